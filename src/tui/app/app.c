@@ -59,12 +59,18 @@ static void look_at_line(struct app *a)
 	buf_free(&before);
 }
 
+static bool is_unused(const struct player *p)
+{
+	return player_steps(p) == 0 && player_typed(p) == 0 && !player_exercise(p);
+}
+
 /* The demo that the start screen or the choice of demos shows. */
 static void run_example(struct app *a)
 {
 	const struct demo *demos;
 	bool first = !a->v.example;
 
+	a->v.welcome = a->v.welcome && is_unused(a->p);
 	if (a->v.overlay == OVERLAY_MENU) {
 		a->v.example = &a->example;
 		if (a->v.over.selected < session_menu(a->session, &demos) &&
@@ -151,7 +157,8 @@ static void look(void *arg)
 		look_at_line(a);
 }
 
-/* Exports the screen as it was before the export was asked for: without the command line. */
+/* Exports the screen as it was before the export was asked for: without the command line, and without a
+ * line that was rejected. */
 static bool export_screen(void *arg, const struct export_request *request, struct buf *out)
 {
 	struct app *a = arg;
@@ -164,6 +171,7 @@ static bool export_screen(void *arg, const struct export_request *request, struc
 	v.typing = false;
 	v.prompt_text = "";
 	v.notice = (struct buf){0};
+	v.rejected[0] = 0;
 	return export_view(&(struct export_source){a->p, &v, a->session, &a->theme, &a->canvas},
 			   request, out);
 }
@@ -377,7 +385,7 @@ static void init_view(struct app *a)
 {
 	for (int i = 0; i < PANE_COUNT; i++)
 		a->v.place[i].follow = true;
-	a->v.welcome = player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p);
+	a->v.welcome = is_unused(a->p);
 	if (!a->v.welcome) /* what was restored, if anything was */
 		app_say(a, session_notice(a->session));
 	a->v.prompt_text = "";

@@ -54,7 +54,11 @@ void film_play(const struct film *f)
 	size_t steps = player_steps(p) ? player_step_number(p) : here.input;
 	bool animated = steps <= ANIMATED_STEPS_MAX && !observation_of(player_world(p));
 	uint64_t interrupts = player_interrupts(p);
+	struct view last = *f->v;
 
+	/* These belong to the present step only. */
+	f->v->said[0] = f->v->asked[0] = 0;
+	f->v->asks = f->v->reveal = false;
 	player_batch_progress(p, true);
 	player_goto(p, 0, UINT64_MAX);
 	for (size_t step = 1; is_before(player_at(p), here); step++) {
@@ -71,5 +75,6 @@ void film_play(const struct film *f)
 	}
 	player_seek(p, here);
 	player_batch_progress(p, false);
+	*f->v = last;
 	show_still(f);
 }
