@@ -212,6 +212,7 @@ void web_press(void)
 
 	page_begin_moment();
 	app_end_motion(a);
+	buf_clear(&a->report);
 	buf_clear(&a->v.notice);
 	if (!b)
 		run_cluster_command(a, name);

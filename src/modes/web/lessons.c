@@ -31,6 +31,7 @@ static void prepare(struct app *a)
 	app_stop_clock(a);
 	player_rest_when(a->p, NULL, NULL);
 	buf_clear(&page.error);
+	buf_clear(&a->report);
 	a->v.playing = false;
 	a->panes = PANES_CHANGED;
 }

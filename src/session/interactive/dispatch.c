@@ -263,8 +263,8 @@ static enum session_result run_versioned(struct session *s, const struct command
 	return session_run_here(s, l, out, err);
 }
 
-enum session_result session_run_parsed(struct session *s, const struct command_line *l,
-				       struct buf *out, struct buf *err)
+static enum session_result run_parsed(struct session *s, const struct command_line *l,
+				      struct buf *out, struct buf *err)
 {
 	struct command_line versioned = {0};
 	struct buf text = {0};
@@ -276,6 +276,83 @@ enum session_result session_run_parsed(struct session *s, const struct command_l
 		result = run_versioned(s, &versioned, out, err);
 	command_line_free(&versioned);
 	buf_free(&text);
+	return result;
+}
+
+/* --- the report */
+
+static bool handles_files(const struct command_line *l)
+{
+	return l->row && (l->row->layer == LAYER_SESSION || l->row->writes_to_host);
+}
+
+enum report_kind session_error_kind(const struct command_line *l)
+{
+	return handles_files(l) ? REPORT_FILE_ERROR : REPORT_ERROR;
+}
+
+void session_put_advice(struct session *s, struct output *following, struct buf *advice)
+{
+	struct output line;
+
+	if (output_first_kind(*following) == OUTPUT_NOTE && output_next_line(following, &line)) {
+		buf_puts(advice, "Note: ");
+		buf_put_bytes(advice, output_slice(line, strlen("note: "), SIZE_MAX).text);
+	} else {
+		player_explain_line(s->player, advice);
+	}
+}
+
+/* Reports the first error in a command's output, if it has one. */
+static void report_printed_error(struct session *s, const struct command_line *l,
+				 struct output printed)
+{
+	struct buf message = {0}, advice = {0};
+	size_t from;
+	struct output error = output_find_error(printed, &from), line;
+	struct output following = output_slice(printed, from + error.text.n, SIZE_MAX);
+
+	if (!output_next_line(&error, &line) || !line.text.n)
+		return;
+	buf_put_bytes(&message, line.text);
+	session_put_advice(s, &following, &advice);
+	if (advice.n)
+		buf_printf(&message, "%s %s", message.p[message.n - 1] == '.' ? "" : ".", advice.p);
+	session_move_to_report(s, session_error_kind(l), l, &message);
+	buf_free(&message);
+	buf_free(&advice);
+}
+
+/* A step shows its own error, but not that a file is missing because of it. */
+static bool leaves_error_unseen(const struct session *s, const struct command_line *l,
+				struct player_position before)
+{
+	struct player_position now = player_at(s->player);
+
+	/* Of these only `source` prints errors, which its commands have reported. */
+	if (l->row && l->row->layer == LAYER_SESSION)
+		return false;
+	return (now.input == before.input && now.event == before.event) ||
+	       (handles_files(l) && command_line_has_argument(l, "--to-host"));
+}
+
+/* SESSION_ERROR leaves its message in err, for the caller may still excuse or extend it. */
+enum session_result session_run_parsed(struct session *s, const struct command_line *l,
+				       struct buf *out, struct buf *err)
+{
+	struct player_position before = player_at(s->player);
+	size_t printed = out->n;
+	enum session_result result = run_parsed(s, l, out, err);
+
+	if (!s->is_reporting)
+		return result;
+	if (result != SESSION_SCREEN)
+		session_move_to_report(s, REPORT_NOTE, NULL, &s->notice);
+	if (result == SESSION_ERROR)
+		return result;
+	if (leaves_error_unseen(s, l, before))
+		report_printed_error(s, l, output_slice(session_output(s, out), printed, SIZE_MAX));
+	session_move_to_report(s, handles_files(l) ? REPORT_NOTE : REPORT_WARNING, NULL, err);
 	return result;
 }
 

@@ -12,6 +12,7 @@
 #include "session/script/unknown_lease.h"
 #include "session/script/stage.h"
 #include "session/interactive/host.h"
+#include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/syntax/parse.h"
@@ -88,8 +89,45 @@ enum session_result session_exec_binding(struct session *s, const char *command,
 					 struct buf *err)
 {
 	buf_clear(&s->notice);
+	if (!s->is_reporting) /* a typed screen command may run a binding */
+		report_free(&s->report);
 	return session_run(s, bytes_of(command), out, err);
 }
+
+/* --- the report */
+
+/* A line begins a new report, unless it continues a paste or answers a question of `source`. */
+static void begin_line(struct session *s)
+{
+	s->told_of_interrupt = false;
+	if (!s->paste.at && !sourced_question(s))
+		report_free(&s->report);
+	s->is_reporting = s->screen && (s->paste.typed.n || sourced_question(s));
+}
+
+/* Moves what err still holds to the report.  `failed` is the command that has failed, or NULL. */
+static void report_rest(struct session *s, enum session_result result,
+			const struct command_line *failed, struct buf *err)
+{
+	if (result != SESSION_ERROR)
+		session_move_to_report(s, REPORT_WARNING, NULL, err);
+	else if (!failed)
+		session_move_to_report(s, REPORT_ERROR, NULL, err);
+	else /* an error of `source` names its file and line */
+		session_move_to_report(s, session_error_kind(failed),
+				       failed->row == &cmd_source ? NULL : failed, err);
+}
+
+static enum session_result answer_source(struct session *s, struct bytes answer, struct buf *out,
+					 struct buf *err)
+{
+	enum session_result result = sourced_answer(s, answer, out, err);
+
+	session_move_to_report(s, REPORT_FILE_ERROR, NULL, err);
+	return result;
+}
+
+/* --- the commands of a line */
 
 /* Whether the next command of a line may run.  If not, err says so. */
 static bool may_continue(struct session *s, uint64_t interrupts, struct buf *err)
@@ -100,6 +138,7 @@ static bool may_continue(struct session *s, uint64_t interrupts, struct buf *err
 		buf_printf(err, "%sthe commands after source were not run", err->n ? "; " : "");
 	else
 		return true;
+	session_move_to_report(s, REPORT_NOTE, NULL, err);
 	return false;
 }
 
@@ -147,6 +186,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
 	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err)) {
+		if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
+			s->is_reporting = true;
 		result = session_run_parsed(s, &r->command, out, err);
 		if (!s->host)
 			unknown_lease_note(r, player_shell(s->player));
@@ -163,6 +204,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))
 		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
 	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);
+	report_rest(s, result, is_read ? &r->command : NULL, err);
 	buf_free(&text);
 	return result;
 }
@@ -193,13 +235,12 @@ static enum session_result run_unfinished(struct session *s, struct buf *out, st
 	return result;
 }
 
-enum session_result session_end_block(struct session *s, struct buf *out, struct buf *err)
+static enum session_result end_block(struct session *s, struct buf *out, struct buf *err)
 {
 	enum shell_block kind = open_block(s);
 
-	s->told_of_interrupt = false;
 	if (sourced_question(s))
-		return sourced_answer(s, BYTES("no"), out, err);
+		return answer_source(s, BYTES("no"), out, err);
 	if (gather_give_up(&s->lines))
 		return run_block(s, out, err);
 	if (kind == BLOCK_WATCH || kind == BLOCK_MANIFEST) {
@@ -212,6 +253,18 @@ enum session_result session_end_block(struct session *s, struct buf *out, struct
 	buf_puts(err, extent_error(&s->lines.extent));
 	session_cancel_block(s);
 	return SESSION_ERROR;
+}
+
+enum session_result session_end_block(struct session *s, struct buf *out, struct buf *err)
+{
+	begin_line(s);
+	enum session_result result = end_block(s, out, err);
+
+	report_rest(s, result, NULL, err);
+	if (s->is_reporting) /* or the next line would continue the report */
+		paste_forget(&s->paste);
+	s->is_reporting = false;
+	return result;
 }
 
 struct gathered *session_is_piped(struct session *s)
@@ -264,6 +317,7 @@ static bool is_mistaken_txn(const struct session *s)
 static enum session_result refuse_txn(struct session *s, struct buf *err)
 {
 	buf_printf(err, "txn on one line needs `if` or `then` first, as in `%s`", cmd_txn.example);
+	session_move_to_report(s, REPORT_ERROR, NULL, err);
 	session_cancel_block(s);
 	return SESSION_ERROR;
 }
@@ -300,15 +354,11 @@ static bool ends_block(const struct session *s, struct bytes line)
 	return is_at_terminal(s) && open_watch_may_end(&g->extent, line);
 }
 
-enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
-				 struct buf *err)
+static enum session_result exec_line(struct session *s, struct bytes line, struct buf *out,
+				     struct buf *err)
 {
-	if (line.n && line.p[line.n - 1] == '\r') /* from a file of Windows */
-		line.n--;
-	buf_clear(&s->notice);
-	s->told_of_interrupt = false;
 	if (sourced_question(s))
-		return sourced_answer(s, line, out, err);
+		return answer_source(s, line, out, err);
 	if (ends_block(s, line) && run_block(s, out, err) == SESSION_ERROR)
 		return SESSION_ERROR;
 	bool is_in_paste = paste_take_line(&s->paste, &s->reader, line);
@@ -322,5 +372,23 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 		return refuse_txn(s, err);
 	if (result != SESSION_MORE)
 		paste_end_command(&s->paste, &s->reader, err);
+	return result;
+}
+
+enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
+				 struct buf *err)
+{
+	uint64_t interrupts = player_interrupts(s->player);
+
+	if (line.n && line.p[line.n - 1] == '\r') /* from a file of Windows */
+		line.n--;
+	buf_clear(&s->notice);
+	begin_line(s);
+	enum session_result result = exec_line(s, line, out, err);
+
+	session_move_to_report(s, REPORT_NOTE, NULL, err); /* the note on a paste's skipped lines */
+	if (s->is_reporting && player_interrupts(s->player) != interrupts)
+		paste_forget(&s->paste); /* the screen drops its other lines */
+	s->is_reporting = false;
 	return result;
 }

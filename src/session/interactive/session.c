@@ -172,6 +172,7 @@ static void end(struct session *s, bool keep_journal)
 	sourced_drop(s);
 	free(s->format);
 	buf_free(&s->notice);
+	report_free(&s->report);
 	buf_free(&err);
 	free(s);
 }

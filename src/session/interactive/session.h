@@ -5,6 +5,7 @@
 #ifndef SESSION_SESSION_H
 #define SESSION_SESSION_H
 
+#include "session/interactive/report.h"
 #include "session/player/player.h"
 
 struct session;
@@ -65,6 +66,16 @@ enum session_result session_exec_binding(struct session *s, const char *command,
 					 struct buf *err);
 /* The `out` of the last such call, with its parts.  Valid until either changes. */
 struct output session_output(const struct session *s, const struct buf *out);
+/* Appends the advice for an error of the last command: the note with which `following` begins, or else
+ * the cause that `why` gives.  `following` is the output after the error, and loses that note. */
+void session_put_advice(struct session *s, struct output *following, struct buf *advice);
+/* The messages of the screen's current action, up to its last line so far.  They are in the report
+ * instead of `err` and the notice.  It is empty for a single typed command, and without a screen.
+ * Valid until the next line. */
+const struct report *session_report(const struct session *s);
+/* Adds the message of a screen command to the report.  Returns false, and does nothing, if no line of such
+ * an action is running. */
+bool session_add_to_report(struct session *s, enum report_kind kind, const char *message);
 /* Brings journal and recording up to date after the caller has moved the player itself.  Appends
  * pending warnings to `warnings`. */
 void session_sync(struct session *s, struct buf *warnings);

@@ -70,6 +70,8 @@ struct session {
 	unsigned loads;		/* see session_loads */
 	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
+	struct report report;
+	bool is_reporting; /* a line is running whose messages go to the report */
 	VEC(struct own_file) own_files;
 	struct session_recording recording;
 	struct buf warning;	 /* for the next message; see session_sync */
@@ -113,11 +115,16 @@ void session_free_own_files(struct session *s);
 struct buf *session_interruption(struct session *s, struct buf *err);
 /* The buffer to which one more warning is appended. */
 struct buf *session_warning(struct session *s);
+/* Moves a message to the report, if is_reporting is set.  `l` is the command to quote, or NULL. */
+void session_move_to_report(struct session *s, enum report_kind kind, const struct command_line *l,
+			    struct buf *message);
 /* Parses and runs one command in the language of scripts, with the lines of its block. */
 enum session_result session_run(struct session *s, struct bytes text, struct buf *out,
 				struct buf *err);
 enum session_result session_run_parsed(struct session *s, const struct command_line *l,
 				       struct buf *out, struct buf *err);
+/* The kind under which an error of this command is reported. */
+enum report_kind session_error_kind(const struct command_line *l);
 /* Whether the command that ran last has succeeded, for && and ||. */
 bool session_succeeded(const struct session *s);
 /* Keeps a `#`, `#?` or `#=` line in the journal, the recording and every script that is saved. */

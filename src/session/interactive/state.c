@@ -46,6 +46,27 @@ struct buf *session_warning(struct session *s)
 	return &s->warning;
 }
 
+const struct report *session_report(const struct session *s)
+{
+	return &s->report;
+}
+
+bool session_add_to_report(struct session *s, enum report_kind kind, const char *message)
+{
+	if (s->is_reporting)
+		report_add(&s->report, kind, BYTES(""), bytes_of(message));
+	return s->is_reporting;
+}
+
+void session_move_to_report(struct session *s, enum report_kind kind, const struct command_line *l,
+			    struct buf *message)
+{
+	if (!s->is_reporting)
+		return;
+	report_add(&s->report, kind, l ? l->text : BYTES(""), buf_bytes(message));
+	buf_clear(message);
+}
+
 struct buf *session_interruption(struct session *s, struct buf *err)
 {
 	s->told_of_interrupt = true;

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/message.h"
 #include "base/os/monotonic.h"
 #include "base/text.h"
 #include "shell/interpreter/table.h"
@@ -294,8 +295,7 @@ static void sync_session(struct app *a)
 	struct buf warnings = {0};
 
 	session_sync(a->session, &warnings);
-	if (warnings.n)
-		app_notice(a, warnings.p);
+	app_add_notice(a, buf_str(&warnings));
 	buf_free(&warnings);
 }
 
@@ -432,6 +432,7 @@ static void end(struct app *a)
 	example_free(&a->example);
 	buf_free(&a->prompt);
 	buf_free(&a->hint);
+	buf_free(&a->report);
 	buf_free(&a->v.notice);
 	buf_free(&a->v.over_text);
 	buf_free(&a->v.selected.key);
@@ -483,6 +484,17 @@ bool app_open(struct app *a, const struct ui_options *o)
 	return true;
 }
 
+/* The screen has closed before it could show the report. */
+static void print_report(const struct app *a)
+{
+	struct buf text = {0};
+
+	report_put(&text, session_report(a->session));
+	if (text.n)
+		message_put((struct bytes){text.p, text.n - 1});
+	buf_free(&text);
+}
+
 int ui_run(struct session *s, const struct ui_options *o)
 {
 	struct app a = {.session = s, .p = session_player(s)};
@@ -499,6 +511,8 @@ int ui_run(struct session *s, const struct ui_options *o)
 	a.mistake = o->mistake;
 	a.v.more_steps = o->opening != NULL;
 	int status = event_loop_run(&a.loop);
+	if (a.has_quit_in_line)
+		print_report(&a);
 	end(&a);
 	return status;
 }

@@ -34,6 +34,7 @@ struct app {
 	enum panes panes;
 	struct layout stage_layout;
 	struct buf prompt, hint; /* what the view points to */
+	struct buf report;	 /* lines with which every notice begins, until the next key */
 	char question[256];	 /* the editor's own */
 	bool asked;  /* a key opened the line with the beginning of a command: `/`, G, E */
 	bool opened; /* just now: BACKSPACE leaves it again */
@@ -50,6 +51,7 @@ struct app {
 	bool asked_to_discard; /* r was the last key, and a second one removes the program */
 	bool has_named_lesson; /* SPACE has named the next lesson, and a second one starts it */
 	bool awaited_student;  /* after the last input; see app_exercise.c */
+	bool has_quit_in_line; /* a typed or pasted line has ended the screen */
 	bool has_left_prompt;  /* by ESC, while the exercise waits */
 	/* 1 + the world's events when the view got its forecast; 0: it needs one */
 	uint64_t forecast_event;
@@ -113,7 +115,14 @@ void app_end_block(struct app *a);
 void app_show_theme(struct app *a);
 /* False: there is no layout of that name (NULL: none). */
 bool app_choose_layout(struct app *a, const char *name);
+/* Shows the first line of the text as the notice, below the report. */
 void app_notice(struct app *a, const char *text);
+/* The same, but it keeps what the notice already says. */
+void app_add_notice(struct app *a, const char *text);
+/* Shows the error of a screen command, so that a later command of the same action does not hide it. */
+void app_fail(struct app *a, const char *text);
+/* Puts the session's report above the notice.  One that would cover half the screen opens as a page. */
+void app_show_report(struct app *a);
 /* Shows a text instead of the story, until the cluster moves. */
 void app_say(struct app *a, const char *text);
 /* In place of the question before the next step. */
@@ -129,7 +138,7 @@ void app_scroll(struct app *a, enum pane_number p, const char *how);
 void app_select_line(struct app *a, enum pane_number p, size_t line);
 /* How long play mode stays at the present step. */
 int app_play_interval_ms(const struct app *a);
-/* Clears the welcome, the revealed answer and the last message, since the cluster has moved. */
+/* Clears the welcome, the revealed answer and the notice, but not the report, since the cluster has moved. */
 void app_moved(struct app *a);
 /* Call it after each input: drops a focus that has no selection, and follows the exercise. */
 void app_settle(struct app *a);

@@ -39,54 +39,35 @@ static bool same_position(struct player_position a, struct player_position b)
 	return a.input == b.input && a.event == b.event;
 }
 
-/* An error that is shown above the prompt, which stays open for the next try. */
-struct short_error {
-	struct bytes line;
-	struct bytes advice; /* the text of its advisory line; empty if it has none */
-};
-
-static bool read_short_error(struct output out, struct short_error *error)
-{
-	enum { FITS = 150 }; /* two rows of 80 columns */
-	struct output line;
-
-	*error = (struct short_error){0};
-	if (!output_is_error(output_first_kind(out)) || !output_next_line(&out, &line))
-		return false;
-	error->line = line.text;
-	if (output_first_kind(out) == OUTPUT_NOTE && output_next_line(&out, &line))
-		error->advice = output_slice(line, strlen("note: "), SIZE_MAX).text;
-	return error->line.n < FITS && out.text.n == 0;
-}
-
-/* Adds the advice, or else what `why` says, if both fit three rows, or two on a narrow screen, with
- * room to wrap. */
-static void show_short_error(struct app *a, const struct short_error *error)
+/* Adds the advice if both fit three rows, or two on a narrow screen, with room to wrap. */
+static void show_short_error(struct app *a, struct bytes error, const struct buf *advice)
 {
 	size_t columns = (size_t)a->canvas.columns;
 	size_t room = (columns >= COLUMNS_STANDARD ? 3 : 2) * (columns - columns / 12);
-	struct buf text = {0}, more = {0};
+	struct buf text = {0};
 
-	buf_put_bytes(&text, error->line);
-	if (error->advice.n)
-		buf_printf(&more, "Note: %.*s", (int)error->advice.n, error->advice.p);
-	else
-		player_explain_line(a->p, &more);
-	if (more.n && text.n + more.n <= room)
-		buf_printf(&text, "%s %s", text.p[text.n - 1] == '.' ? "" : ".", buf_str(&more));
+	buf_put_bytes(&text, error);
+	if (advice->n && text.n + advice->n <= room)
+		buf_printf(&text, "%s %s", text.p[text.n - 1] == '.' ? "" : ".", advice->p);
 	app_notice(a, buf_str(&text));
 	buf_free(&text);
-	buf_free(&more);
 }
 
+/* A short error is shown above the prompt, which stays open for the next try. */
 static void show_output(struct app *a, const char *line, struct output out)
 {
-	struct short_error error;
+	enum { FITS = 150 }; /* two rows of 80 columns */
+	struct output rest = out, error = {0};
+	struct buf advice = {0};
+	bool is_error = output_is_error(output_first_kind(out)) && output_next_line(&rest, &error);
 
-	if (read_short_error(out, &error))
-		show_short_error(a, &error);
-	else
+	if (is_error)
+		session_put_advice(a->session, &rest, &advice);
+	if (!is_error || error.text.n >= FITS || rest.text.n)
 		app_show_text(a, line, out.text);
+	else if (!session_report(a->session)->errors.n)
+		show_short_error(a, error.text, &advice);
+	buf_free(&advice);
 }
 
 /* A request waits because a lesson has switched stepping on, and nothing else says so. */
@@ -118,6 +99,17 @@ static bool show_whatif(struct app *a)
 	return true;
 }
 
+static void show_success(struct app *a, const char *line, struct player_position before,
+			 const struct buf *out)
+{
+	if (show_whatif(a) || !out->n)
+		return;
+	if (a->v.clients && strcspn(out->p, "\n") + 1 >= out->n)
+		app_notice(a, out->p); /* the client pane is soon about a real client again */
+	else if (a->v.clients || same_position(before, player_at(a->p)))
+		show_output(a, line, session_output(a->session, out));
+}
+
 /* Shows what became of a line. */
 static void show_result(struct app *a, const char *line, enum session_result r,
 			struct player_position before, const struct buf *out, const struct buf *err)
@@ -127,18 +119,12 @@ static void show_result(struct app *a, const char *line, enum session_result r,
 		app_moved(a);
 	if (r == SESSION_QUIT)
 		app_quit(a);
-	else if (r == SESSION_OK && show_whatif(a))
-		return;
-	else if (r == SESSION_OK && a->v.clients && out->n && strcspn(out->p, "\n") + 1 >= out->n)
-		app_notice(a, out->p); /* the client pane is soon about a real client again */
-	else if (r == SESSION_OK && out->n &&
-		 (a->v.clients || same_position(before, player_at(a->p))))
-		show_output(a, line, session_output(a->session, out));
-	if (err->n)
-		app_notice(a, buf_str(err));
-	else if (r == SESSION_OK && session_notice(a->session)[0])
-		app_notice(a, session_notice(a->session));
-	else if (r == SESSION_OK && !a->v.notice.n && is_held(a))
+	else if (r == SESSION_OK)
+		show_success(a, line, before, out);
+	app_add_notice(a, buf_str(err));
+	if (r != SESSION_SCREEN) /* its handler has shown that */
+		app_add_notice(a, session_notice(a->session));
+	if (r == SESSION_OK && !a->v.notice.n && is_held(a))
 		app_notice(a, "Stepping is on: SPACE runs the next event; stepping off ends that.");
 }
 
@@ -153,6 +139,8 @@ static void run_line(struct app *a, const char *line)
 {
 	app_end_motion(a); /* a pasted line comes without a key */
 	app_stop_clock(a);
+	buf_clear(&a->report);
+	buf_clear(&a->v.notice);
 	struct buf out = {0}, err = {0};
 	const struct player *player = a->p;
 	struct animation_start start = animation_start_here(a->p);
@@ -163,6 +151,8 @@ static void run_line(struct app *a, const char *line)
 				     : session_end_block(a->session, &out, &err);
 
 	show_result(a, line ? line : "", r, start.at, &out, &err);
+	app_show_report(a);
+	a->has_quit_in_line = a->loop.quit;
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
 	    a->p == player && is_rejection(r, session_output(a->session, &out)))
 		snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);
@@ -179,6 +169,7 @@ void app_run_binding(struct app *a, const char *command)
 	const struct command_row *row = command_row_of(bytes_of(command));
 	struct buf out = {0}, err = {0};
 
+	buf_clear(&a->report);
 	if (!row || row->layer != LAYER_SCREEN || !row->looks)
 		app_stop_clock(a);
 	if (!row || !row->keeps_menu)

@@ -261,6 +261,7 @@ void app_key(struct app *a, uint32_t key)
 	enum panes before = a->panes;
 
 	a->panes = PANES_CHANGED;
+	buf_clear(&a->report);
 	if (is_used_up || second_digit(a, key))
 		return;
 	if (key == (KEY_ALT | K_BACKSPACE) && where(a) & ON_EMPTY_LINE)

@@ -100,7 +100,7 @@ static void do_menu(struct app *a, const char *arg)
 
 	offers_read(&o, &s);
 	if (arg[0] && (!go_parse_uint(bytes_of(arg), 10, &chosen, NULL) || !chosen || chosen > o.n))
-		app_notice(a, "The menu has no such line: `menu` lists them, from line 1.");
+		app_fail(a, "The menu has no such line: `menu` lists them, from line 1.");
 	else if (!o.n || a->v.focus == PANE_TRACE)
 		show_details(a);
 	else if (!a->v.menu_line && !arg[0] && store_tree_is_on_folder(&s))
@@ -120,9 +120,9 @@ static void select_existing(struct app *a, struct selection thing)
 	struct scene s = app_scene(a);
 
 	if (a->v.asks)
-		app_notice(a, "The quiz hides the numbers until SPACE runs the step.");
+		app_fail(a, "The quiz hides the numbers until SPACE runs the step.");
 	else if (!selection_exists(thing, a->p, store_of(&s)))
-		app_notice(a, selection_missing_text(thing.kind));
+		app_fail(a, selection_missing_text(thing.kind));
 	else if (selection_equals(thing, s.selection) && !a->v.menu_line)
 		do_menu(a, "");
 	else
@@ -140,7 +140,7 @@ static void do_select(struct app *a, const char *arg)
 	if (thing.kind && app_can_select(a)) {
 		select_existing(a, thing);
 	} else if (pane == PANE_STAGE || pane == PANE_COUNT || !line) {
-		app_notice(a, selection_missing_text(SELECT_NONE));
+		app_fail(a, selection_missing_text(SELECT_NONE));
 	} else if (pane_row(pane)->moves == MOVES_SELECTION) {
 		a->v.focus = pane;
 		struct scene s = app_scene(a);
@@ -157,7 +157,7 @@ static void do_entry(struct app *a, const char *arg)
 	uint64_t index = 0;
 
 	if (arg[0] && !go_parse_uint(bytes_of(arg), 10, &index, NULL)) {
-		app_notice(a, "Expected the index of an entry, such as `entry 5`.");
+		app_fail(a, "Expected the index of an entry, such as `entry 5`.");
 		return;
 	}
 	index = index < members_oldest_index(w) ? members_oldest_index(w) : index;

@@ -41,7 +41,7 @@ static void tell_panes(struct app *a)
 	buf_puts(&b, "Unknown pane: expected ");
 	pane_put_names(&b);
 	buf_puts(&b, " or stage.");
-	app_notice(a, buf_str(&b));
+	app_fail(a, buf_str(&b));
 	buf_free(&b);
 }
 
@@ -254,7 +254,7 @@ static void do_follow(struct app *a, const char *arg)
 	struct place *at = &a->v.place[a->v.focus];
 
 	if (arg && *arg) {
-		app_notice(a, "follow CLIENT or PREFIX works only in etcdscope serve.");
+		app_fail(a, "follow CLIENT or PREFIX works only in etcdscope serve.");
 		return;
 	}
 	at->follow = a->v.selected.kind || !at->follow;

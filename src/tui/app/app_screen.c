@@ -42,7 +42,8 @@ static void keep(struct app *a, const char *setting, const char *value, struct b
 {
 	struct buf err = {0};
 
-	if (!session_set_setting(a->session, setting, value, &err))
+	if (!session_set_setting(a->session, setting, value, &err) &&
+	    !session_add_to_report(a->session, REPORT_FILE_ERROR, buf_str(&err)))
 		buf_printf(said, " It was not saved: %s", buf_str(&err));
 	buf_free(&err);
 }
@@ -55,7 +56,7 @@ static void do_layout(struct app *a, const char *arg)
 	struct buf said = {0};
 
 	if (!app_choose_layout(a, name)) {
-		app_notice(
+		app_fail(
 		    a,
 		    "Unknown layout: expected auto, raft, store, watch, lease, disk or latency.");
 		return;
@@ -96,8 +97,10 @@ static void do_theme(struct app *a, const char *arg)
 		app_show_theme(a);
 		buf_printf(&err, "Theme %s.", a->theme.name);
 		keep_theme(a, arg, &err);
+		app_notice(a, buf_str(&err));
+	} else {
+		app_fail(a, buf_str(&err));
 	}
-	app_notice(a, buf_str(&err));
 	buf_free(&err);
 }
 
@@ -131,7 +134,10 @@ static void do_etcd_version(struct app *a, const char *arg)
 	if (!session_choose_version(a->session, arg[0] ? etcd_version_named(arg) : next, &err))
 		buf_printf(&err, "This cluster runs etcd %s. To start another: new --etcd=%s",
 			   etcd_release(now)->name, arg[0] ? arg : etcd_release(next)->name);
-	app_notice(a, err.n ? buf_str(&err) : session_notice(a->session));
+	if (err.n)
+		app_fail(a, err.p);
+	else
+		app_notice(a, session_notice(a->session));
 	buf_free(&err);
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/split.h"
 #include "base/text.h"
 #include "session/player/forecast.h"
 #include "session/player/live.h"
@@ -20,10 +21,56 @@ int app_play_interval_ms(const struct app *a)
 
 /* ---- what is said ---- */
 
+static void add_safe_line(struct buf *lines, struct bytes line)
+{
+	if (lines->n && line.n)
+		buf_putc(lines, '\n');
+	text_safe(lines, line, false);
+}
+
+void app_add_notice(struct app *a, const char *text)
+{
+	add_safe_line(&a->v.notice, (struct bytes){text, strcspn(text, "\n")});
+}
+
 void app_notice(struct app *a, const char *text)
 {
 	buf_clear(&a->v.notice);
-	text_safe(&a->v.notice, (struct bytes){text, strcspn(text, "\n")}, false);
+	buf_put_bytes(&a->v.notice, buf_bytes(&a->report));
+	app_add_notice(a, text);
+}
+
+void app_fail(struct app *a, const char *text)
+{
+	if (!session_add_to_report(a->session, REPORT_ERROR, text))
+		app_notice(a, text);
+}
+
+static bool covers_half_screen(const struct app *a, const struct buf *text)
+{
+	int columns, rows;
+
+	tty_size(a->loop.tty, &columns, &rows);
+	return text_rows(&a->canvas, buf_str(text), columns - 4) > rows / 2;
+}
+
+void app_show_report(struct app *a)
+{
+	struct buf text = {0}, below = a->v.notice;
+	struct bytes line;
+
+	report_put(&text, session_report(a->session));
+	if (covers_half_screen(a, &text))
+		app_show_text(a, "messages", buf_bytes(&text));
+	else
+		for (struct bytes rest = buf_bytes(&text); bytes_split(&rest, '\n', &line);)
+			add_safe_line(&a->report, line);
+	a->v.notice = (struct buf){0};
+	app_notice(a, "");
+	for (struct bytes rest = buf_bytes(&below); bytes_split(&rest, '\n', &line);)
+		add_safe_line(&a->v.notice, line);
+	buf_free(&text);
+	buf_free(&below);
 }
 
 /* Tabs as blanks up to the next of a terminal's stops. */
@@ -122,7 +169,7 @@ void app_moved(struct app *a)
 	selection_keep(&a->v.selected, (struct selection){0});
 	a->v.menu_line = 0;
 	a->v.said[0] = a->v.asked[0] = a->v.rejected[0] = 0;
-	buf_clear(&a->v.notice);
+	app_notice(a, "");
 }
 
 static void update_forecast(struct app *a)

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/split.h"
 #include "base/text.h"
 #include "tui/screen/key_bar.h"
 #include "tui/layout/card.h"
@@ -179,17 +180,21 @@ static bool is_blank_from(const struct canvas *c, int x, int y)
 	return x == c->columns;
 }
 
-/* Whether the row of the hint is unused or, on the start page, that of the prompt. */
-static bool has_row_for_notice(const struct scene *s)
+/* Whether the row of the hint is unused or, on the start page, that of the prompt.  A notice of
+ * several rows that ends there would cover the line under edit. */
+static bool has_row_for_notice(const struct scene *s, int rows)
 {
 	if (s->l.hint < 0)
 		return s->l.start_page && !s->v->typing;
-	return !(s->v->typing && s->v->hint && s->v->hint[0]);
+	return !s->v->typing || (rows == 1 && !(s->v->hint && s->v->hint[0]));
 }
 
 static void put_notice(struct buf *out, const struct scene *s)
 {
-	buf_printf(out, "! %s", buf_str(&s->v->notice));
+	struct bytes line;
+
+	for (struct bytes rest = buf_bytes(&s->v->notice); bytes_split(&rest, '\n', &line);)
+		buf_printf(out, "%s! %.*s", out->n ? "\n" : "", (int)line.n, line.p);
 }
 
 int notice_rows(const struct scene *s, const struct canvas *c)
@@ -213,10 +218,11 @@ void draw_notice(const struct scene *s, struct canvas *c)
 		return;
 	put_notice(&b, s);
 	int rows = notice_rows(s, c), width = canvas_width(c, buf_bytes(&b));
-	bool beside = l->hint < 0 && width + 8 <= c->columns && is_blank_from(c, w - width - 1, y);
+	bool fits = rows == 1 && width + 8 <= c->columns;
+	bool beside = l->hint < 0 && fits && is_blank_from(c, w - width - 1, y);
 	if (beside)
 		from = c->columns - 1 - width;
-	else if (!has_row_for_notice(s))
+	else if (!has_row_for_notice(s, rows))
 		y = l->prompt - rows;
 	else
 		y -= rows - 1;

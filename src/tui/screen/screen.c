@@ -110,7 +110,7 @@ void scene_draw_line(struct scene *s, struct canvas *c)
 		draw_prompt(s, c, s->l.prompt);
 	if (!s->l.micro || s->v->overlay == OVERLAY_BLANK)
 		draw_overlay(s, c);
-	if (s->v->overlay == OVERLAY_NONE || s->v->overlay == OVERLAY_TEXT)
+	if (s->v->overlay != OVERLAY_BLANK)
 		draw_notice(s, c);
 	if (s->v->menu_line)
 		draw_selection_menu(s, c);

@@ -40,6 +40,15 @@ int remove_state_dir(void **state)
 	return system(command);
 }
 
+void create_file(const char *path, const char *text)
+{
+	FILE *f = fopen(path, "w");
+
+	assert_non_null(f);
+	fputs(text, f);
+	fclose(f);
+}
+
 static int on_prop(VTermProp p, VTermValue *v, void *user)
 {
 	struct seen *s = user;
@@ -69,7 +78,7 @@ static int on_cursor(VTermPos pos, VTermPos old, int visible, void *user)
 
 static const VTermScreenCallbacks callbacks = {.settermprop = on_prop, .movecursor = on_cursor};
 
-static const char *program(void)
+const char *tested_program(void)
 {
 	static char path[4096];
 	const char *named = getenv("ETCDSCOPE");
@@ -89,7 +98,7 @@ static const char *program(void)
 
 static void run_child(const char *term, const char *const *args, const char *const *env)
 {
-	const char *argv[16] = {program()};
+	const char *argv[16] = {tested_program()};
 
 	setenv("TERM", term, 1);
 	setenv("LC_ALL", "C.UTF-8", 1);

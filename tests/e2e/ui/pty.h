@@ -43,6 +43,10 @@ extern char state_dir[]; /* of the program; a template for mkdtemp at first */
 /* Before and after all tests of a file: a folder of its own for what the program keeps. */
 int make_state_dir(void **state);
 int remove_state_dir(void **state);
+/* Creates or replaces a file, or fails the test. */
+void create_file(const char *path, const char *text);
+/* Returns the path of the program under test, in static memory. */
+const char *tested_program(void);
 
 /* As env: the program is a job of a shell, which can be stopped. */
 extern const char *const as_job[];

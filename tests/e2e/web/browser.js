@@ -82,6 +82,11 @@ async function pasting() {
   await run("history");
   assert.match(await screen(), /put a 1[^]*put b 2[^]*put \/pasted 1[^]*txn[^]*put d 4[^]*put e 5/);
   await lacks("put f");
+  await paste("kill 1\nput d\nput g 6\nwait 3000\n"); // the page continues a long command later
+  await shows("> wait 3000");
+  await idle();
+  await shows("`kill 1`: Error: unknown member");
+  await shows("1 more error is not shown.");
   await paste(fs.readFileSync("demos/exercises/solutions/14-stale-read.scope", "utf8"));
   await shows("GOALS solved");
 }

@@ -1,0 +1,33 @@
+/* The messages of one action on the screen that runs several commands: a line with `;` or `&&`, a
+ * paste, or `source`.
+ *
+ * The screen shows the last command only, so the session collects the messages of all of them.  It keeps
+ * the first error, the first warning and everything about files, and counts the rest.
+ */
+#ifndef SESSION_INTERACTIVE_REPORT_H
+#define SESSION_INTERACTIVE_REPORT_H
+
+#include "base/buf.h"
+
+enum report_kind {
+	REPORT_ERROR,
+	REPORT_FILE_ERROR, /* a command has not written or read its file; never left out */
+	REPORT_WARNING,
+	REPORT_NOTE /* what became of a file, or of the action itself; never left out */
+};
+
+/* Starts zeroed. */
+struct report {
+	struct buf errors, warning, notes; /* one line for each message */
+	size_t more_errors, more_warnings;
+};
+
+/* Forgets all messages, and leaves the report zeroed. */
+void report_free(struct report *r);
+/* Adds a message, unless it is empty.  If `command` is not empty, its start is quoted first. */
+void report_add(struct report *r, enum report_kind kind, struct bytes command,
+		struct bytes message);
+/* Appends the errors, the warning, the notes and the counts, as lines.  They are not escaped. */
+void report_put(struct buf *out, const struct report *r);
+
+#endif
