@@ -68,6 +68,8 @@ static void a_member(void **state)
 	TELLS(&k, w->members[1]->read_asked_ms++);
 	TELLS(&k, w->members[1]->leaderless_since_ms--);
 	TELLS(&k, w->members[1]->was_ready = false);
+	TELLS(&k, w->members[1]->catch_up_term++);
+	TELLS(&k, w->members[1]->catch_up_index++);
 	TELLS(&k, w->members[1]->unguarded = true);
 	TELLS(&k, w->members[1]->store_ahead = true);
 	TELLS(&k, w->members[1]->store_behind = true);

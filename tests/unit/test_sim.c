@@ -317,10 +317,10 @@ static void a_member_with_more_than_5000_unapplied_entries_rejects_writes(void *
 	struct talk k = TALK("members 3");
 
 	(void)state;
-	sim_kill(k.w, 3, KILL_POWER, KILL_NOW);
+	sim_partition(k.w, (uint8_t[MEMBERS_MAX]){0, 0, 1});
 	for (int i = 0; i < 5010; i++)
 		answer(&k, put(&k, "a", "1", 1));
-	sim_restart(k.w, 3);
+	sim_heal(k.w);
 	while (!unapplied(at(&k, 3)))
 		if (!sim_step(k.w))
 			sim_advance(k.w, sim_next_ms(k.w));

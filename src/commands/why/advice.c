@@ -25,6 +25,9 @@ static unsigned promised_member(const struct shell *s, const struct call *c)
 	if (c->obstacle.kind == OBSTACLE_CLUSTER_ID)
 		return 0;
 	unsigned member = c->follows_leader ? world_default_endpoint(w) : c->at;
+
+	if (server_awaits_publish(world_member(w, member)))
+		return 0; /* a lost entry is proposed again only after the request timeout */
 	const struct member_info *info =
 	    membership_find(&most_applied_member(w)->membership, world_member(w, member)->id);
 
@@ -36,7 +39,9 @@ bool why_can_succeed_now(const struct shell *s, const struct call *c)
 	const struct world *w = s->w;
 	unsigned member = promised_member(s, c);
 
-	return member && sim_has_leader(w) && !member_obstacle(w, member, 0).kind &&
+	if (!member || !world_member(w, member)->was_ready)
+		return false;
+	return sim_has_leader(w) && !member_obstacle(w, member, 0).kind &&
 	       raft_lead(world_member(w, member)->raft) == world_member(w, world_leader(w))->id &&
 	       !w->cut[LINK_CLIENT][member] && !w->cut[member][LINK_CLIENT];
 }
@@ -126,11 +131,6 @@ static bool took_else_branch(const struct question *q)
 	       !q->c->response->txn.succeeded && q->c->req->txn.ncompares;
 }
 
-static bool lacked_quorum(const struct call *c)
-{
-	return c->obstacle.kind == OBSTACLE_NO_QUORUM || c->obstacle.kind == OBSTACLE_NO_LEADER;
-}
-
 static const struct advice_subject {
 	enum error errors[5];
 	const char *check, *demo;
@@ -172,7 +172,7 @@ void why_put_check(struct buf *out, const struct question *q)
 
 	if (why_is_in_doubt(q) && writes_keys(r))
 		put_get(out, request_written_key(r), "` shows whether the write has taken effect.");
-	else if (r->kind == REQ_RANGE && !r->range.serializable && lacked_quorum(q->c) &&
+	else if (r->kind == REQ_RANGE && !r->range.serializable && why_lacked_quorum(q->c) &&
 		 q->c->arrived)
 		buf_puts(out,
 			 "With --consistency=s, a member reads its own store, which may be stale.");
@@ -194,6 +194,8 @@ static const char *demo_on_timeout(const struct question *q)
 
 	if (o->kind == OBSTACLE_DISK)
 		return "`demo 31` shows how disk latency delays commits.";
+	if (o->starting)
+		return NULL;
 	if (o->kind == OBSTACLE_NO_QUORUM && q->c->req->kind == REQ_RANGE)
 		return "`demo 7` compares linearizable and serializable reads.";
 	if (o->kind == OBSTACLE_NO_QUORUM && o->cut_off)

@@ -49,11 +49,16 @@ bool why_is_in_doubt(const struct question *q)
 	       !was_never_delivered(q->c);
 }
 
+bool why_lacked_quorum(const struct call *c)
+{
+	return !c->obstacle.starting &&
+	       (c->obstacle.kind == OBSTACLE_NO_QUORUM || c->obstacle.kind == OBSTACLE_NO_LEADER);
+}
+
 static void put_obstacle(struct buf *out, const struct question *q)
 {
 	const struct call *c = q->c;
-	bool waited_for_raft =
-	    c->obstacle.kind == OBSTACLE_NO_QUORUM || c->obstacle.kind == OBSTACLE_NO_LEADER;
+	bool waited_for_raft = why_lacked_quorum(c);
 
 	why_put_obstacle(out, q->w, c->obstacle, PAST);
 	if (was_never_delivered(c))
@@ -122,18 +127,6 @@ static void put_not_leader(struct buf *out, const struct question *q)
 		buf_printf(out, "S%u is the leader: use --endpoints=S%u.", leader, leader);
 }
 
-static void put_dropped(struct buf *out, const struct question *q)
-{
-	if (membership_is_removed(&q->m->membership, q->m->id))
-		buf_printf(out,
-			   "S%u has been removed from the cluster, so Raft dropped the proposal. ",
-			   q->c->at);
-	else
-		buf_puts(out, "Raft dropped the proposal, as a leader does while it transfers its "
-			      "leadership. ");
-	buf_puts(out, "No log has the write, so it is safe to retry.");
-}
-
 void why_no_answer(struct buf *out, const struct question *q)
 {
 	if (q->c->endpoint || put_client_side_ending(out, q)) /* see why_endpoint */
@@ -163,7 +156,8 @@ void why_no_answer(struct buf *out, const struct question *q)
 		put_not_leader(out, q);
 		break;
 	case ERR_PROPOSAL_DROPPED:
-		put_dropped(out, q);
+		buf_puts(out, "Raft dropped the proposal, as a leader does while it transfers its "
+			      "leadership. No log has the write, so it is safe to retry.");
 		break;
 	case ERR_TOO_MANY_REQUESTS:
 		buf_printf(out,

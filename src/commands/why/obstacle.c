@@ -87,6 +87,8 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 				   "entered a new term while the request was pending"},
 	    [OBSTACLE_BEHIND] = {"has yet to apply committed entries",
 				 "had yet to apply committed entries"},
+	    [OBSTACLE_PUBLISH] = {"has yet to apply its publish entry",
+				  "had yet to apply its publish entry"},
 	    [OBSTACLE_ENDPOINT] = {"has the request and has not responded",
 				   "had the request and had not responded"},
 	    [OBSTACLE_TRANSFER] = {[PAST] = "dropped it during a leadership transfer"},
@@ -99,6 +101,11 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 
 	if (o.kind == OBSTACLE_NONE)
 		return false;
+	if (o.starting)
+		buf_printf(out, "After a start, S%u serves no client until it has caught up. ",
+			   o.starting);
+	if (o.kind == OBSTACLE_STARTING)
+		return true;
 	if (o.forward == FORWARD_RECEIVED)
 		put_forward(out, o, "then went down");
 	else if (o.forward)

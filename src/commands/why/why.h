@@ -56,6 +56,8 @@ bool why_changes_state(const struct request *r);
 bool why_is_unanswered(const struct question *q);
 /* Whether the request got no result, or was rejected for the lack of a leader or of members. */
 bool why_is_outage(const struct question *q);
+/* Whether a member that serves clients held the call for the lack of a leader or of a quorum. */
+bool why_lacked_quorum(const struct call *c);
 /* Whether it is an unanswered write that may have reached a member. */
 bool why_is_in_doubt(const struct question *q);
 /* Appends whether a write that is in doubt has taken effect by now; nothing for another request. */

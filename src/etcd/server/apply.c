@@ -499,5 +499,7 @@ const struct entry *server_apply(struct member *m, struct server_env *env,
 		server_go_on(m, env);
 	if (e->type != ENTRY_NORMAL)
 		server_poll(m, env); /* a new peer is to be probed */
+	if (!m->was_ready)
+		server_check_ready(m, env);
 	return e;
 }

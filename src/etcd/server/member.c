@@ -291,6 +291,7 @@ void server_crash(struct member *m, struct prng *prng)
 	m->lead_seen = 0;
 	m->role_seen = STATE_FOLLOWER;
 	m->was_ready = m->published = m->unguarded = false;
+	m->catch_up_term = m->catch_up_index = 0;
 	m->kill_at = 0;
 	m->install = NULL;
 	m->compact_pause_ms = 0;

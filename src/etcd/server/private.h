@@ -166,12 +166,16 @@ bool server_connected_since(const struct member *m, const struct server_env *env
 bool server_connected_to_quorum_since(const struct member *m, const struct server_env *env,
 				      int64_t ms);
 
+/* startup.c: has a running member applied all that it must before it serves clients? */
+bool server_has_caught_up(const struct member *m);
 /* member.c: storage and hard state are what the WAL holds. */
 void server_read_wal(struct member *m);
 /* disk.c: what a crash leaves of what was not synced. */
 void server_lose_unsynced(struct member *m, struct prng *prng);
 
 /* propose.c */
+/* If a member that is not ready has caught up, makes it ready and takes up the calls that wait. */
+void server_check_ready(struct member *m, struct server_env *env);
 void server_begin_write(struct member *m, struct server_env *env, struct waiting *w);
 struct proposal *server_proposal(struct member *m, uint64_t call, const struct request *req);
 /* Something of the server's own: nobody waits for it. */

@@ -178,6 +178,14 @@ const struct entry *server_first_entry(struct member *m, const struct request *a
 	return e;
 }
 
+/* Raft takes no proposal without a leader, or from a removed one (etcd-io/raft: node.go, run). */
+static bool holds_proposals(const struct member *m)
+{
+	uint64_t lead = raft_lead(m->raft);
+
+	return !lead || (m->membership.nremoved && lead == m->id && server_is_removed(m));
+}
+
 bool server_propose(struct member *m, struct server_env *env, const struct proposal *p)
 {
 	bool own = p->call && p->member == m->id;
@@ -185,7 +193,7 @@ bool server_propose(struct member *m, struct server_env *env, const struct propo
 
 	if (own && !w)
 		return false; /* its client has gone meanwhile */
-	if (raft_lead(m->raft) == 0) {
+	if (holds_proposals(m)) {
 		vec_push(&m->held, p);
 		return false;
 	}
@@ -339,6 +347,16 @@ void server_request(struct member *m, struct server_env *env, uint64_t call, con
 	}
 	receive(m, env, w);
 	server_poll(m, env);
+}
+
+void server_check_ready(struct member *m, struct server_env *env)
+{
+	if (!server_has_caught_up(m))
+		return;
+	m->was_ready = true;
+	for (size_t i = 0; i < m->waiting.n; i++)
+		if (m->waiting.v[i].phase == AWAITS_READY)
+			server_cause(m, env, WORK_REQUEST, m->waiting.v[i].call);
 }
 
 /* The error of a proposal that raft took and that was not applied in time (etcd:

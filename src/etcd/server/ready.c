@@ -220,6 +220,16 @@ static uint64_t index_to_wait_for(const struct member *m, const struct ready *rd
 	return 0;
 }
 
+/* A member that is not ready has learned of a leader, which may be itself. */
+static void join_leader(struct member *m, struct server_env *env)
+{
+	if (m->lead_seen == m->id)
+		server_note_leader_log(m, raft_term(m->raft), raft_last_index(m->raft));
+	if (m->publish_ms == INT64_MIN)
+		server_publish(m, env);
+	server_check_ready(m, env);
+}
+
 /* The leader known to this member has changed. */
 static void leader_changed(struct member *m, struct server_env *env)
 {
@@ -230,13 +240,8 @@ static void leader_changed(struct member *m, struct server_env *env)
 	if (m->lead_seen == m->id)
 		m->elected_ms = env->now_ms;
 	server_transferred(m, env);
-	if (!m->was_ready) {
-		m->was_ready = true;
-		server_publish(m, env);
-		for (size_t i = 0; i < m->waiting.n; i++)
-			if (m->waiting.v[i].phase == AWAITS_READY)
-				server_cause(m, env, WORK_REQUEST, m->waiting.v[i].call);
-	}
+	if (!m->was_ready)
+		join_leader(m, env);
 	/* Proposals that waited for a leader go on; reads fail, and the client may try again. */
 	for (size_t i = 0; i < m->held.n; i++)
 		server_cause_proposal(m, env, m->held.v[i]);
@@ -355,7 +360,7 @@ void server_tick(struct member *m, struct server_env *env)
 		server_monitor_version(m, env);
 	if (m->reports.n)
 		server_check_reports(m, env);
-	if (!m->published && m->publish_ms > INT64_MIN &&
+	if (server_awaits_publish(m) &&
 	    env->now_ms - m->publish_ms >= server_request_timeout_ms(env->set->election_ms))
 		server_publish(m, env);
 	server_poll(m, env);

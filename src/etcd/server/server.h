@@ -178,7 +178,7 @@ struct store_image {
 
 /* What a call waits for at its member. */
 enum waiting_phase {
-	AWAITS_READY,	/* the member has not seen a leader since its start: it serves nobody yet */
+	AWAITS_READY,	/* the member has not caught up since its start: it serves nobody yet */
 	AWAITS_PROPOSE, /* a write: in the queue of proposals, or held until there is a leader */
 	AWAITS_APPLY,	/* a write: handed to raft; the reply is made when this member applies it */
 	AWAITS_READ_NEXT, /* a linearizable read that came while a ReadIndex was under way: the next
@@ -319,7 +319,9 @@ struct member {
 	int64_t read_asked_ms;
 	int64_t read_until_ms;	     /* when it is given up; INT64_MAX: no read waits for one */
 	int64_t leaderless_since_ms; /* INT64_MAX: it knows a leader */
-	bool was_ready;		     /* has seen a leader since its start: serves local requests */
+	bool was_ready;		     /* has caught up since its start: serves clients */
+	/* Until then: its latest leader's term, and last index at their first contact; 0: none. */
+	uint64_t catch_up_term, catch_up_index;
 	VEC(struct compaction_hash) hashes; /* since 3.5: of the latest compactions */
 	const struct lock_change *lock_changes[LOCK_CHANGES]; /* newest first (locks.h) */
 	struct compactor compactor;
@@ -387,6 +389,9 @@ int64_t server_wal_size(const struct member *m);
 void server_tick(struct member *m, struct server_env *env);
 /* A message arrives; it may be the end of the process: then the member has a failure. */
 enum raft_error server_step(struct member *m, struct server_env *env, const struct message *msg);
+/* Tells a member that is not ready where the log of the leader of `term` ends.  It must apply that far
+ * before it serves clients.  Only the first call for a term counts. */
+void server_note_leader_log(struct member *m, uint64_t term, uint64_t last_index);
 void server_campaign(struct member *m, struct server_env *env);
 /* Takes the next Ready, if there is one and none is under way, and queues what is to be done of it;
  * called after raft was told something directly (an unreachable peer, a transfer). */
@@ -394,7 +399,7 @@ void server_poll(struct member *m, struct server_env *env);
 /* A call arrives.  A refusal or a local answer is queued as WORK_REPLY at once. */
 void server_request(struct member *m, struct server_env *env, uint64_t call, const char *client,
 		    const struct request *req);
-/* Hands a proposal to raft; held while there is no leader.  False: it was held or dropped.  If no
+/* Hands a proposal to raft; held while there is no leader, and by a removed one.  False: it was held or dropped.  If no
  * other Ready is under way its entries are written to the WAL in the same event. */
 bool server_propose(struct member *m, struct server_env *env, const struct proposal *p);
 void server_append(struct member *m, struct server_env *env);
@@ -488,6 +493,8 @@ static inline bool server_has_bad_store(const struct member *m)
 {
 	return m->disk.store_damaged || m->disk.store_split || m->store_behind;
 }
+/* Has the member proposed its publish entry, and not yet applied it? */
+bool server_awaits_publish(const struct member *m);
 /* Has the member applied its own removal? */
 bool server_is_removed(const struct member *m);
 bool server_is_learner(const struct member *m);

@@ -227,5 +227,7 @@ const struct snapshot *server_install(struct member *m, struct server_env *env)
 	server_serve_reads(m, env);
 	server_applied_all(m, env);
 	server_go_on(m, env);
+	if (!m->was_ready)
+		server_check_ready(m, env);
 	return s;
 }

@@ -59,7 +59,7 @@ bool ports_can_serve(const struct serving *sv, struct buf *err)
 	return false;
 }
 
-/* A member that has not seen a leader since its start listens, but serves nobody yet. */
+/* A member that has not caught up since its start listens, but serves nobody yet. */
 static enum port_state state_of(const struct serving *sv, const struct member *m)
 {
 	const struct world *w = serving_world(sv);

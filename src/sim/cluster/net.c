@@ -317,6 +317,16 @@ static void report_arrival(struct world *w, const struct flight *f)
 		net_report_snapshot(w, world_member(w, f->from), f->m.to, true);
 }
 
+/* No message says where the leader's log ends: a heartbeat's commit index is limited to what the
+ * follower has.  A sender that has died or stepped down could not commit a publish entry. */
+static void note_leader_log(struct member *m, const struct member *sender,
+			    const struct message *msg)
+{
+	if (member_alive(sender) && raft_role(sender->raft) == STATE_LEADER &&
+	    raft_term(sender->raft) == msg->term)
+		server_note_leader_log(m, msg->term, raft_last_index(sender->raft));
+}
+
 static void deliver(struct world *w, const struct flight *f)
 {
 	struct member *m = world_member(w, f->to);
@@ -344,6 +354,8 @@ static void deliver(struct world *w, const struct flight *f)
 			net_report_snapshot(w, world_member(w, f->from), f->m.to, false);
 		return;
 	}
+	if (!m->was_ready)
+		note_leader_log(m, world_member(w, f->from), &f->m);
 	size_t reads = f->m.type == MSG_HEARTBEAT_RESP ? raft_nreads(m->raft) : 0;
 	enum raft_error error = server_step(m, &env, &f->m);
 

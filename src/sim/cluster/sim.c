@@ -168,6 +168,7 @@ static void run_apply(struct world *w, struct member *m)
 	uint64_t snap = m->snap_index;
 	size_t leases = m->lessor.leases.n;
 	struct compaction_sample *compaction = w->trace ? observe_before_compaction(w, m) : NULL;
+	bool was_ready = m->was_ready;
 	enum apply_result result;
 	const struct entry *e = server_apply(m, &env, &result);
 
@@ -187,6 +188,8 @@ static void run_apply(struct world *w, struct member *m)
 	for (unsigned i = 0; i < w->nmembers && m->lessor.primary; i++)
 		if (member_up(w->members[i]) && server_wants_lease_answer(w->members[i]))
 			client_answer_leases(w, w->members[i]);
+	if (!was_ready && m->was_ready)
+		watch_client_member_ready(w, m);
 	process_ends(w, m);
 }
 

@@ -242,8 +242,7 @@ struct watch_client {
 	int64_t retry_ms;      /* when its client makes a new connection; 0: no need */
 	int64_t alone_ms;      /* since when none of its endpoints is there; -1: one is */
 	int64_t dial_ms;       /* not before that it tries its member again, which is back */
-	bool waits_for_leader; /* its member has started again and has no leader yet, or is a
-				  learner */
+	bool waits_for_leader; /* its member has started and is not ready yet, or is a learner */
 	bool told_created;     /* its client has been told that it exists */
 	/* of a response whose last fragment is still to come */
 	VEC(const struct event *) parts;

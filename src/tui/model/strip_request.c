@@ -215,7 +215,13 @@ static void read_strip(struct strip *s, const struct world *w, const struct call
 	strip_finish(s, has_failed(call) || is_rejected);
 }
 
-/* A request that has not reached a member. */
+/* A write may have an entry from an earlier try. */
+static bool is_taken_up(const struct call *call)
+{
+	return call->arrived && (!call->progress.awaits_ready || call->progress.index);
+}
+
+/* A request that no member has begun to serve. */
 static void address_strip(struct strip *s, const struct call *call)
 {
 	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
@@ -242,7 +248,7 @@ void strip_of_call(struct strip *s, const struct world *w, const struct call *ca
 {
 	enum request_kind kind = call->req->kind;
 
-	if (!call->arrived || call->endpoint)
+	if (!is_taken_up(call) || call->endpoint)
 		address_strip(s, call);
 	else if (kind == REQ_COMPACTION)
 		compact_strip(s, call, call_response(w, call));

@@ -426,6 +426,17 @@ static bool has_no_leader(const struct claim *c)
 	return !raft_lead(member(c, 1)->raft) || strcmp(c->text[2], "had") == 0;
 }
 
+static bool is_starting(const struct world *w, int64_t number)
+{
+	return number <= w->nmembers && !world_member(w, (unsigned)number)->was_ready;
+}
+
+/* A member is not ready from its crash until it has caught up. */
+static bool was_starting(const struct claim *c)
+{
+	return is_starting(c->f->before, c->n[1]) || is_starting(c->w, c->n[1]);
+}
+
 static bool entered_new_term(const struct claim *c)
 {
 	return server_term(member(c, 1)) >
@@ -1323,6 +1334,8 @@ static const struct {
      output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
+    {"After a start, S" N " serves no client until it has caught up", was_starting},
+    {"S" N " ha. yet to apply its publish entry", was_starting},
     {"S" N " entered a new term", entered_new_term},
     {"S" N " has entered a new term since", holds_request_after_election},
     {KEY " did not exist at revision " N ": it had been deleted, and was created again later",

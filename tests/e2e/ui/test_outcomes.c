@@ -394,6 +394,29 @@ static void a_failed_keep_alive_in_the_background_has_the_strip(void **state)
 	rig_close(&rig);
 }
 
+static void a_request_fails_at_a_member_that_has_not_caught_up(void **state)
+{
+	static const char *const requests[] = {
+	    "get a --consistency=s --endpoints=S3", "get a --endpoints=S3",
+	    "put a 1 --endpoints=S3", "compact 1 --endpoints=S3", "endpoint status --endpoints=S3"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
+		struct strip strip;
+		struct rig rig;
+
+		play(&rig, "kill S3; partition S3; restart S3");
+		rig_type(&rig, requests[i]);
+		rig_draw(&rig, COLUMNS, ROWS);
+		strip_of_call(&strip, player_world(rig.p),
+			      player_shell(rig.p)->account.failures[0]);
+		assert_string_equal(failed_station(&strip), "S3");
+		assert_true(story_has(&rig, "S3 serves no client until it has caught up"));
+		assert_false(story_has(&rig, "--consistency"));
+		rig_close(&rig);
+	}
+}
+
 /* A restarted member is handed the entry again, and skips it. */
 static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 {
@@ -491,6 +514,7 @@ int main(void)
 	    cmocka_unit_test(a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank),
 	    cmocka_unit_test(a_request_that_a_member_cannot_finish_fails_there),
 	    cmocka_unit_test(a_background_command_shows_the_member_that_failed),
+	    cmocka_unit_test(a_request_fails_at_a_member_that_has_not_caught_up),
 	    cmocka_unit_test(a_restart_does_not_put_an_effect_in_doubt),
 	    cmocka_unit_test(only_an_entry_that_came_from_a_follower_is_shown_as_forwarded),
 	    cmocka_unit_test(a_former_leader_that_writes_an_entry_has_appended_it),

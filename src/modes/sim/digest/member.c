@@ -162,6 +162,8 @@ static void memory(struct digest *d, const struct member *m)
 	digest_int(d, m->elected_ms);
 	digest_int(d, m->publish_ms);
 	digest_add(d, m->published | 2u * m->was_ready | 4u * m->unguarded);
+	digest_add(d, m->catch_up_term);
+	digest_add(d, m->catch_up_index);
 	digest_add(d, m->store_ahead | 2u * m->store_behind);
 	digest_add(d, m->ids);
 	digest_add(d, m->read_context);

@@ -170,11 +170,14 @@ void watch_client_move_all(struct world *w);
 void watch_client_is_alone(struct world *w, struct watch_client *c);
 /* Marks the member's watch clients as waiting, and moves those that can use another member. */
 void watch_client_member_died(struct world *w, unsigned member);
-/* Lets the clients that wait for this member reconnect once it has a leader. */
+/* Lets the clients that wait for this member reconnect once it is ready. */
 void watch_client_member_started(struct world *w, unsigned member);
+/* Repeats the watch requests that this member, which is now ready, has left unanswered.  Clients
+ * without a connection to it wait for watch_client_check_leader. */
+void watch_client_member_ready(struct world *w, const struct member *m);
 /* Cancels the watchers of a member that has had no leader for three election timeouts
  * (tests/golden/cluster/v2-watcher-without-a-leader.scope); an informer without --endpoints waits
- * instead.  If the member has a leader, reconnects the watchers that waited for one. */
+ * instead.  If the member is ready and has a leader, reconnects the watchers that waited for it. */
 void watch_client_check_leader(struct world *w, struct member *m);
 
 /* watch_connection.c */

@@ -184,6 +184,20 @@ struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t 
 	    at(m->applied < raft_commit(leader->raft) ? OBSTACLE_BEHIND : OBSTACLE_NONE, member));
 }
 
+/* As member_obstacle, for a client of the member. */
+static struct obstacle of_service(const struct world *w, unsigned member, int64_t waited_ms)
+{
+	const struct member *m = world_member(w, member);
+	struct obstacle o = member_obstacle(w, member, waited_ms);
+
+	if (!member_up(m) || m->was_ready)
+		return o;
+	if (!o.kind)
+		o = at(server_awaits_publish(m) ? OBSTACLE_PUBLISH : OBSTACLE_STARTING, member);
+	o.starting = (uint8_t)member;
+	return o;
+}
+
 struct obstacle watch_obstacle(const struct world *w, const struct watch_client *k)
 {
 	unsigned address = watch_address(k) ? watch_address(k) : watch_client_choose(w, k);
@@ -193,7 +207,7 @@ struct obstacle watch_obstacle(const struct world *w, const struct watch_client 
 		return at(client_can_connect(w, address) ? OBSTACLE_NONE : OBSTACLE_DOWN, address);
 	return FIRST_OF(of_process(world_member(w, address)),
 			of_link(w, LINK_CLIENT, address, waited_ms),
-			member_obstacle(w, address, waited_ms));
+			of_service(w, address, waited_ms));
 }
 
 static struct obstacle of_endpoint_call(const struct world *w, const struct call *c)
@@ -294,6 +308,15 @@ static struct obstacle of_transferee(const struct world *w, const struct call *c
 			of_disk(world_member(w, target), waited_ms));
 }
 
+/* A removed member holds new writes until it exits. */
+static struct obstacle of_removal(const struct world *w, const struct call *c)
+{
+	bool is_held = request_is_write(c->req) && !c->progress.index &&
+		       server_is_removed(world_member(w, c->at));
+
+	return at(is_held ? OBSTACLE_REMOVED : OBSTACLE_NONE, c->at);
+}
+
 /* The time that the call has waited, or will wait before it times out. */
 static int64_t wait_to_explain(const struct world *w, const struct call *c)
 {
@@ -315,13 +338,13 @@ struct obstacle call_obstacle(const struct world *w, const struct call *c)
 		return of_link(w, c->at, LINK_CLIENT, waited_ms);
 	if (c->parked && c->lease_stream) /* a member also closes a stream that it cannot serve */
 		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms),
-				member_obstacle(w, c->at, waited_ms));
+				of_service(w, c->at, waited_ms));
 	if (c->parked || c->under_way || c->gives_up_ms)
 		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms));
-	struct obstacle held = member_obstacle(w, c->at, waited_ms);
+	struct obstacle held = of_service(w, c->at, waited_ms);
 
-	if (process.kind || (held.kind == OBSTACLE_NO_QUORUM && !held.slow))
+	if (process.kind || held.starting || (held.kind == OBSTACLE_NO_QUORUM && !held.slow))
 		return held; /* no write could succeed, wherever this one went */
-	return FIRST_OF(of_transferee(w, c, waited_ms), of_forward(w, c, waited_ms), held,
-			of_old_term(w, c));
+	return FIRST_OF(of_transferee(w, c, waited_ms), of_forward(w, c, waited_ms),
+			of_removal(w, c), held, of_old_term(w, c));
 }

@@ -181,7 +181,7 @@ static void move(struct world *w, struct watch_client *c)
 {
 	const struct member *m = c->at && c->connection.open ? world_member(w, c->at) : NULL;
 	/* A leader that hands over in order to exit ends a real client's connection too. */
-	bool was_running = m && member_up(m) && m->kill_at != KILL_WHEN_FOLLOWER;
+	bool was_running = m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER;
 
 	watch_client_reconnect(w, c);
 	c->left_running_member = was_running;
@@ -222,6 +222,27 @@ void watch_client_member_started(struct world *w, unsigned member)
 	}
 }
 
+static bool waits_at(const struct watch_client *c, const struct member *m)
+{
+	return watch_client_is_connected(c) && c->at == m->number && c->waits_for_leader;
+}
+
+static void end_wait(struct world *w, struct watch_client *c)
+{
+	c->waits_for_leader = false;
+	watch_client_reconnect(w, c);
+}
+
+void watch_client_member_ready(struct world *w, const struct member *m)
+{
+	for (size_t i = 0; i < watch_client_count(w); i++) {
+		struct watch_client *c = watch_client_at(w, i);
+
+		if (waits_at(c, m) && c->connection.open && c->connection.life == m->life)
+			end_wait(w, c);
+	}
+}
+
 static void lose_leader(struct world *w, struct watch_client *c, struct member *m)
 {
 	if (outlasts_leader(c)) {
@@ -234,10 +255,10 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
 }
 
 /* Would this member have got a watcher that has lost its own and waits for a leader?  One that has
- * had no leader since it started accepts no clients. */
+ * not caught up since it started accepts no clients. */
 static bool would_serve(const struct world *w, const struct member *m, const struct watch_client *c)
 {
-	if (c->confined_to && c->confined_to != m->number)
+	if (!m->was_ready || (c->confined_to && c->confined_to != m->number))
 		return false;
 	return !c->nasked && !c->endpoint && !c->connection.open && !outlasts_leader(c) &&
 	       m->leaderless_since_ms > m->since_ms && !world_leader(w) &&
@@ -268,17 +289,16 @@ void watch_client_check_leader(struct world *w, struct member *m)
 			cancel_for_lack_of_leader(w, m);
 		return;
 	}
-	if (!w->index.awaited[m->number])
+	if (!m->was_ready || !w->index.awaited[m->number])
 		return;
 	w->index.awaited[m->number] = false;
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
-		if (!watch_client_is_connected(c) || c->at != m->number || !c->waits_for_leader)
+		if (!waits_at(c, m))
 			continue;
 		w->index.awaited[m->number] = true;
-		if (!server_is_learner(m) && w->now_ms >= c->dial_ms) {
-			c->waits_for_leader = false;
-			watch_client_reconnect(w, c);
-		}
+		bool awaits_promotion = c->told_created && server_is_learner(m);
+		if (!awaits_promotion && w->now_ms >= c->dial_ms)
+			end_wait(w, c);
 	}
 }

@@ -139,6 +139,14 @@ static void wait_for_promotion(struct world *w, struct watch_client *c)
 	watch_client_tell(w, (struct watch_note){.watcher = c->number, .kind = NOTE_CREATED});
 }
 
+/* A member that is not ready neither creates a watch nor rejects it. */
+static void wait_until_ready(struct world *w, struct watch_client *c)
+{
+	c->waits_for_leader = true;
+	c->dial_ms = 0;
+	watch_client_changed(w, c);
+}
+
 void watch_client_arrive(struct world *w, uint64_t stream)
 {
 	struct watch_client *c = watch_client_of_stream(w, stream);
@@ -150,11 +158,18 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 		return;
 	}
 	struct member *m = world_member(w, c->at);
-	if (raft_lead(m->raft) == 0 && watch_requires_leader(c)) {
-		if (c->told_created && !c->nasked)
-			watch_client_wait_for_leader(w, c);
-		else
-			watch_client_refuse(w, c, ERR_NO_LEADER);
+	bool lacks_leader = raft_lead(m->raft) == 0 && watch_requires_leader(c);
+
+	if (lacks_leader && c->told_created && !c->nasked) {
+		watch_client_wait_for_leader(w, c);
+		return;
+	}
+	if (!m->was_ready) {
+		wait_until_ready(w, c);
+		return;
+	}
+	if (lacks_leader) {
+		watch_client_refuse(w, c, ERR_NO_LEADER);
 		return;
 	}
 	if (server_is_learner(m) && !etcd_has(m->etcd_version, ETCD_LEARNER_REJECTS_AT_ONCE)) {

@@ -44,6 +44,7 @@ struct call_progress {
 	uint8_t committer; /* the leader that has committed it; 0: none is known */
 	uint8_t nvoters;   /* how many voters that leader had then */
 	bool at_follower;  /* the member that it reached last did not lead */
+	bool awaits_ready; /* that member is not ready, and has not looked at the request */
 	/* Voters, with bit i for S(i). */
 	/* Those that the leader has counted for the entry or the read, perhaps itself. */
 	uint16_t acks;

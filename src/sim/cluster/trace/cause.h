@@ -30,6 +30,8 @@ enum obstacle_kind {
 	OBSTACLE_CLUSTER_ID, /* reaches too few voters, because its peers belong to another cluster */
 	OBSTACLE_NEW_TERM,   /* has entered a new term since it got the request */
 	OBSTACLE_BEHIND,     /* has yet to apply entries that its leader has committed */
+	OBSTACLE_PUBLISH,    /* has yet to apply its publish entry */
+	OBSTACLE_STARTING,   /* is not ready, and nothing else holds it */
 	OBSTACLE_ENDPOINT,   /* is not a member, and has the request */
 	OBSTACLE_TRANSFER,   /* dropped a forwarded proposal while it transferred its leadership */
 	OBSTACLE_NOT_LEADER, /* dropped one, because it neither leads nor knows a leader */
@@ -48,6 +50,8 @@ struct obstacle {
 	uint8_t kind; /* enum obstacle_kind */
 	uint8_t address, from;
 	uint8_t forward; /* enum forward_state: of a proposal that `from` forwarded to `address` */
+	/* The client's member, if it is not ready; else 0.  `kind` is then what holds that member. */
+	uint8_t starting;
 	/* The remaining fields are for OBSTACLE_NO_QUORUM. */
 	uint8_t voters; /* how many the cluster has */
 	uint8_t others; /* how many of them respond, not counting the member at `address` */

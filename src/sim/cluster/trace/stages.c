@@ -11,13 +11,15 @@ static void pass(const struct world *w, struct call_progress *p, enum call_stage
 
 void stages_note_arrival(struct world *w, uint64_t call, bool at_leader)
 {
-	struct call_progress *p = &client_call(w, call)->progress;
+	struct call *c = client_call(w, call);
+	struct call_progress *p = &c->progress;
 
 	if (!p->index) /* an earlier try has left nothing behind */
 		*p = (struct call_progress){0};
 	p->events[STAGE_ARRIVAL] = w->events;
 	p->events[STAGE_RESULT] = 0;
 	p->at_follower = !at_leader;
+	p->awaits_ready = !world_member(w, c->at)->was_ready;
 }
 
 void stages_note_lessor(struct world *w, uint64_t call)
