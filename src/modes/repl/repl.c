@@ -87,11 +87,29 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
 }
 
+/* An exercise introduces itself, but a script's steps print nothing here. */
+static void introduce_script(struct repl *r)
+{
+	const struct player *p = session_player(r->session);
+	struct buf text = {0};
+
+	if (!player_steps(p) || player_exercise(p))
+		return;
+	buf_printf(
+	    &text,
+	    "Opened %s. `next` runs a step, and `show screen` prints it. `etcdscope --plain` "
+	    "is a prompt that narrates each step.",
+	    player_title(p));
+	prompt_loop_say(&r->loop, buf_bytes(&text));
+	buf_free(&text);
+}
+
 /* False: leave. */
 static bool run_line(void *arg, struct bytes line)
 {
 	struct repl *r = arg;
 	struct buf out = {0}, err = {0};
+	unsigned loads = session_loads(r->session);
 	enum session_result result = work(r, line, &out, &err);
 
 	sink_put(&r->loop.out, buf_bytes(&out));
@@ -103,6 +121,8 @@ static bool run_line(void *arg, struct bytes line)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
+	if (r->loop.interactive && session_loads(r->session) != loads)
+		introduce_script(r);
 	r->loop.refused = r->loop.refused || result == SESSION_ERROR;
 	buf_free(&out);
 	buf_free(&err);

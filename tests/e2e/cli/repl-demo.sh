@@ -1,0 +1,24 @@
+# At a terminal, `repl` says that a demo has opened, and how to see its steps.  A pipe is not told.
+. tests/e2e/cli/expect.inc
+export XDG_STATE_HOME="$work/state" XDG_DATA_HOME="$work/data" TERM=dumb
+
+typed() # LINE...
+{
+	printf '%s\n' "$@" quit | tests/e2e/cli/on-terminal "$ETCDSCOPE" repl >"$work/out"
+}
+
+typed 'put a 1' 'demo 1' next 'show screen'
+has "$work/out" 'Your 1 command is kept'
+has "$work/out" 'Opened Demo 1 Write path. `next` runs a step, and `show screen` prints it.'
+has "$work/out" 'step 1 of 10'
+is 'introductions of one demo' "$(grep -ac Opened "$work/out")" 1
+
+echo 'put a 1' >"$work/own.scope"
+typed "demo $work/own.scope" 'demo i1; goto x'
+has "$work/out" 'Opened own.scope.'
+has "$work/out" 'Opened Incident 1 '
+
+typed 'demo e1' new "source $work/own.scope" 'demo nonesuch'
+is 'introductions without a demo' "$(grep -ac Opened "$work/out")" 0
+is 'a demo in a pipe' "$(printf 'demo 1\nnext\n' | "$ETCDSCOPE" repl 2>&1)" ''
+finish
