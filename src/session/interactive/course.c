@@ -156,7 +156,7 @@ size_t session_current_demo(struct session *s)
 	size_t n = s->loads ? session_demos(s, &list) : 0;
 
 	for (size_t i = 0; i < n; i++)
-		if (strcmp(list[i].title, s->loaded.title) == 0 &&
+		if (strcmp(list[i].name, s->loaded.title) == 0 &&
 		    (!s->loaded.number || list[i].number == s->loaded.number))
 			return i;
 	return SIZE_MAX;

@@ -12,6 +12,7 @@
 #include "base/path.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
+#include "session/script/release.h"
 #include "session/script/script_file.h"
 
 #define COMPILED_IN "compiled in: "
@@ -54,6 +55,18 @@ static void read_incident(struct demo *d, struct bytes line, size_t from)
 	buf_free(&title);
 }
 
+struct bytes demos_plain_title(struct bytes line)
+{
+	enum { TITLE_MAX = 60, MARK = sizeof "# " - 1 };
+
+	while (line.n && line.p[line.n - 1] == ' ')
+		line.n--;
+	if (!bytes_starts(line, BYTES("# ")) || bytes_starts(line, BYTES(RELEASE_PREFIX)) ||
+	    line.n - MARK > TITLE_MAX || strchr(".,:", line.p[line.n - 1]))
+		return BYTES("");
+	return (struct bytes){line.p + MARK, line.n - MARK};
+}
+
 void demos_describe(struct demo *d, struct bytes text)
 {
 	const struct bytes demo = BYTES("# Demo "), incident = BYTES("# Incident ");
@@ -62,11 +75,17 @@ void demos_describe(struct demo *d, struct bytes text)
 	struct bytes rest = text, line = {"", 0};
 
 	scope_next_line(&rest, &line);
+	bool is_numbered = true;
 	if (bytes_starts(line, demo))
 		d->number = read_heading(d, line, demo.n);
 	else if (!d->own && bytes_starts(line, incident) && bytes_find(line, BYTES(" - ")))
 		read_incident(d, line, incident.n);
+	else
+		is_numbered = false;
+	memcpy(d->name, d->title, sizeof d->name);
 	scope_parse(&s, "demo", text, &ignored);
+	if (!is_numbered && s.has_questions && demos_plain_title(line).n)
+		copy(d->title, sizeof d->title, demos_plain_title(line));
 	d->steps = s.steps;
 	scope_free(&s);
 	buf_free(&ignored);
@@ -244,13 +263,13 @@ static const char *const renamed_incidents[ORIGINAL_INCIDENTS + 1] = {
 static const char *original_title(const struct demo *d)
 {
 	if (d->own || d->number < 0 || d->incident < 0)
-		return d->title;
+		return d->name;
 	if (d->number > ORIGINAL_DEMOS || d->incident > ORIGINAL_INCIDENTS)
 		return NULL;
 
 	const char *title = d->incident ? renamed_incidents[d->incident] : renamed_demos[d->number];
 
-	return title ? title : d->title;
+	return title ? title : d->name;
 }
 
 static bool is_named(const struct demo *d, const char *title, const char *which)
@@ -280,7 +299,7 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 			      : is_named(&list->v.v[i], original_title(&list->v.v[i]), which))
 			return &list->v.v[i];
 	for (size_t i = 0; i < list->v.n && !is_number; i++)
-		if (is_named(&list->v.v[i], list->v.v[i].title, which))
+		if (is_named(&list->v.v[i], list->v.v[i].name, which))
 			return &list->v.v[i];
 	buf_printf(err,
 		   "unknown demo %s: expected a file, or a number or name that `demo list` shows",

@@ -11,7 +11,6 @@
 #include "session/exercise/open.h"
 #include "session/player/exercises.h"
 #include "session/player/loader.h"
-#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
@@ -29,20 +28,14 @@ static void set_title(struct session *s, int number, const char *title)
 	player_set_title(s->player, text);
 }
 
-/* A lesson's first line is its title if it is a short comment and not a sentence. */
 static void take_lesson_title(struct session *s, struct bytes line)
 {
-	enum { TITLE_MAX = 60, MARK = sizeof "# " - 1 };
-	char title[TITLE_MAX + 1];
+	struct buf title = {0};
 
-	while (line.n && line.p[line.n - 1] == ' ')
-		line.n--;
-	if (!player_is_lesson(s->player) || !bytes_starts(line, BYTES("# ")) ||
-	    bytes_starts(line, BYTES(RELEASE_PREFIX)) || line.n - MARK > TITLE_MAX ||
-	    strchr(".,:", line.p[line.n - 1]))
-		return;
-	snprintf(title, sizeof title, "%.*s", (int)(line.n - MARK), line.p + MARK);
-	player_set_title(s->player, title);
+	buf_put_bytes(&title, demos_plain_title(line));
+	if (title.n && player_is_lesson(s->player))
+		player_set_title(s->player, title.p);
+	buf_free(&title);
 }
 
 static void run_set_up(struct session *s, const struct scope *scope)

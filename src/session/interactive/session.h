@@ -129,6 +129,7 @@ struct demo {
 	int number;
 	int incident; /* its number on the second shelf, in place of `number`; 0: it is no incident */
 	char title[64];	  /* "Write path" */
+	char name[64];	  /* that selects it: the title of a `# Demo N:` line, or the file's name */
 	char summary[96]; /* "put, commit, apply, reply, watch" */
 	size_t steps;
 	bool own; /* the user's, not the program's */

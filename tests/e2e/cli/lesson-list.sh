@@ -31,6 +31,19 @@ has "$work/out" 'c\x1b\x0ad.scope a\x1b[2J: b\x07\xc2\x9b'
 mkfifo "$mine/fifo.scope" && mkdir "$mine/directory.scope" && ln -s /dev/null "$mine/device.scope"
 is 'the list beside special files' "$("$ETCDSCOPE" demo list)" "$(cat "$work/out")"
 
+# A lesson's first line is listed as its title.  It selects nothing, so it hides no other name.
+printf '# Counter\n#? Why?\nput a 1\n' >"$mine/mine.scope"
+printf '# A sentence.\n#? Why?\nput a 1\n' >"$mine/sentence.scope"
+printf '# No lesson\nput a 1\n' >"$mine/script.scope"
+try demo list
+for line in 'mine.scope Counter' 'sentence.scope sentence.scope' 'script.scope script.scope'; do
+	has "$work/out" "$line"
+done
+try demo counter
+has "$work/out" 'Exercise 4 '
+try demo MINE
+has "$work/out" 'Counter. Step 1 of 1.'
+
 # A user's file or demo of that name still opens.
 cd "$work" || exit 1
 printf '# Demo 77: Mine\nput a 1\n' >list

@@ -7,7 +7,7 @@ trap 'rm -rf "$dir"' EXIT
 cd "$dir"
 
 awk '
-BEGIN { file[">"] = "session"; file["$"] = "shell"; file["#"] = "quorum.scope" }
+BEGIN { file[">"] = "session"; file["$"] = "shell"; file["#"] = "losing-quorum.scope" }
 /^\.Bd -literal/ { inside = 1; type = ""; next }
 /^\.Ed/ { inside = 0 }
 inside {
@@ -26,6 +26,13 @@ grep -v '^> ' session | diff -u - printed
 } >commands
 sh -e commands >printed
 grep -v '^\$ ' shell | diff -u - printed
+
+# In the directory of demos, the reader's demo is listed with its title, and opens by its file name.
+export XDG_DATA_HOME="$dir/data"
+mkdir -p data/etcdscope/demos
+mv losing-quorum.scope data/etcdscope/demos
+"$ETCDSCOPE" demo list | grep -q 'losing-quorum.scope Losing quorum$'
+[ "$("$ETCDSCOPE" demo losing-quorum.scope </dev/null | sed -n 1p)" = 'Losing quorum' ]
 
 # The course is the program's, and each lesson has its own title.
 sed -n '/^.Sh THE COURSE/,/^.El/p' "$page" | sed -n '/^.It /{s/^.It //;N;s/\n/; /p;}' >units
