@@ -24,6 +24,7 @@ struct rerun {
 	struct buf *out;
 	struct diff diff;
 	struct buf notes;      /* one line for each tolerated difference */
+	struct buf warnings;   /* one line for each rejection that is newly recorded */
 	VEC(struct buf) fresh; /* recorded text that the diff points to */
 };
 
@@ -197,6 +198,15 @@ static bool same_output(const struct rerun *x, struct bytes region, struct bytes
 		differs_in_escapes(region, output));
 }
 
+/* Once it is recorded, the error counts as expected, and no mode warns of it. */
+static void warn_of_rejection(struct rerun *x, const struct scope_item *it)
+{
+	if (x->warnings.n)
+		buf_putc(&x->warnings, '\n');
+	scope_error(&x->warnings, x->scope.name, it->line,
+		    "warning: this command was rejected; check the error in its output");
+}
+
 /* What stands between a command and the next one, with the recorded lines brought up to date. */
 static void finish_region(struct rerun *x, const struct scope_item *it, struct bytes region)
 {
@@ -215,6 +225,9 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 			    "note: explanatory output differs; --verify=all shows how\n");
 	} else {
 		x->differs = true;
+		if (x->o->mode == RUN_UPDATE && x->runner.was_rejected &&
+		    !same_output(x, region, buf_bytes(&out)))
+			warn_of_rejection(x, it);
 		put_records(x, it, &out, &trace);
 		rewrite_region(x, region, buf_bytes(&out));
 	}
@@ -367,6 +380,9 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	bool holds = runner_end(&x->runner, &rule);
 	if (ok && !holds)
 		buf_printf(err, "%s: %s", x->scope.name, buf_str(&rule));
+	else if (ok)
+		buf_put_bytes(err, buf_bytes(&x->warnings));
+	buf_free(&x->warnings);
 	buf_free(&rule);
 	diff_end(&x->diff);
 	if (x->differs)

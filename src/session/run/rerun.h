@@ -9,7 +9,7 @@
 
 enum rerun_result {
 	RERUN_SAME,
-	RERUN_DIFFERS, /* out has the diff (RUN_VERIFY) */
+	RERUN_DIFFERS, /* out has the diff (RUN_VERIFY); err may have warnings (RUN_UPDATE) */
 	RERUN_BROKEN,  /* a script error, in err */
 	RERUN_VIOLATED /* what etcd promises was broken, in err */
 };

@@ -261,6 +261,13 @@ static void count(struct run *r, const char *name, enum rerun_result result, str
 		sink_put(&r->out, buf_bytes(out));
 }
 
+static int status_of_message(enum rerun_result result)
+{
+	if (result == RERUN_BROKEN)
+		return PROGRAM_USAGE;
+	return result == RERUN_VIOLATED ? PROGRAM_FAILED : PROGRAM_FINE;
+}
+
 static void rerun_text(struct run *r, const char *name, struct buf *text)
 {
 	struct script_form form = script_decode(text);
@@ -276,8 +283,7 @@ static void rerun_text(struct run *r, const char *name, struct buf *text)
 		sink_put(&r->out, buf_bytes(&out));
 	count(r, name, result, &out, &form);
 	if (err.n)
-		complain(r, buf_bytes(&err),
-			 result == RERUN_VIOLATED ? PROGRAM_FAILED : PROGRAM_USAGE);
+		complain(r, buf_bytes(&err), status_of_message(result));
 	buf_free(&out);
 	buf_free(&err);
 }

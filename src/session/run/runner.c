@@ -264,11 +264,13 @@ static bool command(struct runner *r, struct buf *err)
 
 static bool run_on_cluster(struct runner *r, struct bytes recorded, struct buf *err)
 {
+	uint32_t rejections = stage_of(r)->sh->rejections;
 	bool ok = r->target   ? r->target->run(r->target->arg, &r->reader.command, recorded,
 					       r->stage.sh, err)
 		  : r->player ? command_with_history(r, err)
 			      : command(r, err);
 
+	r->was_rejected = r->was_rejected || stage_of(r)->sh->rejections > rejections;
 	if (ok && !shell_has_output(r))
 		output_append(&r->output, &r->parts, shell_output(stage_of(r)->sh));
 	return ok;
@@ -340,6 +342,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	r->agreed = 0;
 	buf_clear(&r->output);
 	r->parts.n = 0;
+	r->was_rejected = false;
 	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);

@@ -38,8 +38,9 @@ struct runner {
 	bool numbering;	       /* as given to runner_init */
 	struct buf output;     /* of the last line, unless the shell has all of it */
 	struct output_parts parts;
-	bool violated;	 /* a rule was broken: the script ends here */
-	bool noted_host; /* see pasted_warn_of_host */
+	bool was_rejected; /* a command of the last line has rejected its arguments */
+	bool violated;	   /* a rule was broken: the script ends here */
+	bool noted_host;   /* see pasted_warn_of_host */
 };
 
 /* The runner must stay where it is: its shells point to it.  name: of the script; "-" is standard

@@ -104,6 +104,28 @@ static bool start_item(struct buf *list, size_t *count)
 	return (*count)++ < NAMES_IN_ERROR;
 }
 
+/* NULL if there is none.  A helper, such as a lock's session, has no text and is no command. */
+static const struct job *find_unnamed_command(const struct shell *s)
+{
+	for (size_t i = 0; i < s->bg.n; i++)
+		if (!s->bg.v[i]->number && s->bg.v[i]->text.n)
+			return s->bg.v[i];
+	return NULL;
+}
+
+static void put_lack_of_names(struct buf *out, const struct shell *s)
+{
+	const struct job *unnamed = find_unnamed_command(s);
+
+	if (unnamed)
+		buf_printf(out,
+			   "%s is running, but has no name; in a script, names count from the "
+			   "first `#?`",
+			   unnamed->row->name);
+	else
+		buf_puts(out, "none is running");
+}
+
 void background_reject(struct shell *s, struct job *j, struct bytes name)
 {
 	struct buf list = {0};
@@ -112,9 +134,10 @@ void background_reject(struct shell *s, struct job *j, struct bytes name)
 	for (const struct job *running; (running = background_next(s, &position));)
 		if (start_item(&list, &count))
 			buf_printf(&list, "r%" PRIu64 " (%s)", running->number, running->row->name);
+	if (!count)
+		put_lack_of_names(&list, s);
 	command_fail_own(s, j, STATUS_BAD_ARGS, "unknown background command \"%.*s\": %s%s%s",
-			 (int)name.n, name.p, count ? "expected " : "none is running",
-			 buf_str(&list),
+			 (int)name.n, name.p, count ? "expected " : "", buf_str(&list),
 			 command_find_watcher(s, name) ? "; `unwatch` ends a watcher" : "");
 	buf_free(&list);
 }

@@ -148,7 +148,9 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	struct job *j = new_job(s, l);
 	struct account_mark before = account_mark(s->w);
 	run_job(s, j, l);
-	if (may_reject && j->rejected && !j->acted) {
+	bool is_rejected = j->rejected && !j->acted;
+	s->rejections += is_rejected;
+	if (may_reject && is_rejected) {
 		accounting_explain(s);
 		end_rejected(s, j, pending);
 		return false;

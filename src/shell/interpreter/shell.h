@@ -84,6 +84,7 @@ struct shell {
 	QUEUE(struct job *) bg;
 	struct sleepers sleepers; /* what they wait for */
 	uint32_t commands;	  /* begun so far; each job has the number of its own */
+	uint32_t rejections;	  /* commands that have rejected their arguments */
 	uint64_t turns;		  /* jobs that have gone there */
 	bool settling;	       /* the command has its reply; the instant is being run to its end */
 	bool held;	       /* with `stepping on`: fg is open and waits for `step` */
