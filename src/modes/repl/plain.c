@@ -10,13 +10,21 @@
 #include "tui/screen/plain_words.h"
 #include "tui/screen/stops.h"
 #include "session/player/forecast.h"
+#include "session/player/live.h"
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
 #include "session/run/run.h"
 #include "modes/repl/prompt_loop.h"
-#include "session/interactive/demos.h"
-#include "session/interactive/course.h"
-#include "session/interactive/exercises.h"
+#include "modes/repl/plain_advice.h"
+
+struct conversation {
+	struct plain t;
+	struct advice advice;
+	struct prompt_loop loop;
+	struct progress_report progress;
+	bool has_input;
+	bool is_stuck; /* the last line was rejected, or was ENTER with no step left */
+};
 
 /* Columns of the terminal; 0: there is none. */
 static int terminal_columns(void)
@@ -40,22 +48,6 @@ static void tell_answer(struct plain *t)
 	t->asked = false;
 }
 
-static void offer_next_demo(struct plain *t)
-{
-	const struct demo *next = session_next_demo(t->session);
-	const struct exercise *exercise = session_demo_exercise(t->session);
-	struct buf text = {0};
-
-	if (exercise && t->prompts)
-		plain_prose(t, "To practise this demo, type: exercise ", exercise->name);
-	if (!next || !t->prompts)
-		return;
-	buf_printf(&text, "%s. Type: demo ", next->title);
-	demos_put_argument(&text, next);
-	plain_prose(t, next->exercise ? "Next exercise: " : "Next demo: ", buf_str(&text));
-	buf_free(&text);
-}
-
 static bool next_step(struct plain *t)
 {
 	if (t->asked)
@@ -72,7 +64,6 @@ static bool next_step(struct plain *t)
 	if (!has_moved) {
 		const char *end = player_end_text(t->p);
 		plain_say(t, end[0] ? end : "This is the end. Type a command, demo N, or quit.");
-		offer_next_demo(t);
 		return false;
 	}
 	plain_step(t, true);
@@ -101,9 +92,17 @@ static void tell_changes(struct plain *t, struct player_position before)
 	t->step = player_step_number(t->p);
 }
 
-/* A line that is NULL ends those that a command reads.  False: it was `quit`. */
-static bool run_line(struct plain *t, struct bytes line)
+static bool has_error(struct output printed)
 {
+	size_t at;
+
+	return output_find_error(printed, &at).text.n > 0;
+}
+
+/* A line that is NULL ends those that a command reads. */
+static enum session_result run_line(struct conversation *c, struct bytes line)
+{
+	struct plain *t = &c->t;
 	struct buf out = {0}, err = {0};
 	struct player_position before = player_at(t->p);
 	unsigned loads = session_loads(t->session);
@@ -111,31 +110,32 @@ static bool run_line(struct plain *t, struct bytes line)
 				       : session_end_block(t->session, &out, &err);
 
 	t->p = session_player(t->session);
-	t->asked = t->asked && same_position(before, player_at(t->p));
+	bool has_moved = !same_position(before, player_at(t->p));
+	c->is_stuck =
+	    r == SESSION_ERROR || (!has_moved && has_error(session_output(t->session, &out)));
+	t->asked = t->asked && !has_moved;
+	bool has_loaded = session_loads(t->session) != loads;
 	if (r != SESSION_ERROR)
 		plain_prose(t, "", buf_str(&err));
+	if (has_loaded)
+		advice_introduce_lesson(&c->advice, t);
 	plain_put(t, buf_bytes(&out));
-	if (session_loads(t->session) != loads)
+	if (has_loaded)
 		plain_start(t);
 	else
 		tell_changes(t, before);
+	if (t->prompts)
+		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
 		plain_prose(t, "Error: ", buf_str(&err));
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
 	buf_free(&out);
 	buf_free(&err);
-	return r != SESSION_QUIT;
+	return r;
 }
 
 /* ---- the loop ---- */
-
-struct conversation {
-	struct plain t;
-	struct prompt_loop loop;
-	struct progress_report progress;
-	bool has_input;
-};
 
 static void speak(struct conversation *c)
 {
@@ -180,17 +180,28 @@ static bool tell_selection(struct plain *t, struct bytes line)
 	return selects;
 }
 
-static bool interpret(struct plain *t, struct bytes line)
+/* Lessons tell the user to press the colon, which opens the screen's prompt. */
+static struct bytes without_colon(struct bytes line)
 {
+	return bytes_starts(line, BYTES(":")) ? (struct bytes){line.p + 1, line.n - 1} : line;
+}
+
+static enum session_result interpret(struct conversation *c, struct bytes line)
+{
+	struct plain *t = &c->t;
+
 	if (session_asks(t->session)[0])
-		return run_line(t, line);
+		return run_line(c, line);
+	if (t->prompts)
+		line = without_colon(line);
+	c->is_stuck = !line.n && player_is_at_end(t->p) && !player_is_held(t->p);
 	if (!line.n)
 		next_step(t);
 	else if (bytes_is(line, "=") && !player_exercise(t->p))
 		tell_answer(t);
 	else if (!tell_selection(t, line))
-		return run_line(t, bytes_is(line, "?") ? BYTES("help") : line);
-	return true;
+		return run_line(c, bytes_is(line, "?") ? BYTES("help") : line);
+	return SESSION_OK;
 }
 
 static bool handle_line(void *arg, struct bytes line)
@@ -201,10 +212,13 @@ static bool handle_line(void *arg, struct bytes line)
 
 	c->has_input = true;
 	signals_working(true);
-	bool on = interpret(t, line);
+	enum session_result result = interpret(c, line);
 	signals_working(false);
+	bool on = result != SESSION_QUIT;
 	if (player_interrupts(t->p) != interrupts)
 		plain_say(t, "Stopped.");
+	if (on && result != SESSION_MORE)
+		advice_tell(&c->advice, t, c->is_stuck);
 	if (!t->prompts && session_misread(t->session)) {
 		plain_say(t,
 			  "The remaining input was not run, because it may depend on that line.");
@@ -241,9 +255,12 @@ static bool end_of_input(void *arg)
 	return false;
 }
 
-static void greet(struct plain *t)
+static void greet(struct conversation *c)
 {
+	struct plain *t = &c->t;
+
 	if (player_steps(t->p) || player_exercise(t->p)) {
+		advice_introduce_lesson(&c->advice, t);
 		plain_start(t);
 	} else if (t->prompts) {
 		plain_say(t, "etcdscope, a simulated etcd cluster. Type a command, or help for a "
@@ -251,6 +268,7 @@ static void greet(struct plain *t)
 			     "shows the answer. exercise lists the exercises. quit exits.");
 		plain_members(t, true);
 	}
+	advice_tell(&c->advice, t, false);
 }
 
 int plain_run(struct session *s)
@@ -272,7 +290,7 @@ int plain_run(struct session *s)
 	signals_begin(false);
 	player_interrupt_on(c.t.p, signals_interrupt());
 	progress_follow(&c.progress, c.t.p);
-	greet(&c.t);
+	greet(&c);
 	speak(&c);
 	prompt_loop_run(&c.loop, &ops, &c);
 	player_on_the_way(c.t.p, NULL, NULL);

@@ -162,6 +162,13 @@ static void put_opening(struct buf *out, const struct exercise *e)
 	buf_putc(out, '\n');
 }
 
+static void put_score(struct buf *out, const struct attempt *a)
+{
+	buf_printf(out, "note: %s: %d of %zu answers are right.\n",
+		   a->state == ATTEMPT_SOLVED ? "Solved" : "Not solved",
+		   __builtin_popcount(a->goals_met), a->exercise->goals.n);
+}
+
 static void put_prediction(struct buf *out, const struct attempt *before, const struct attempt *now)
 {
 	const struct exercise *e = now->exercise;
@@ -176,9 +183,7 @@ static void put_prediction(struct buf *out, const struct attempt *before, const 
 	if (now->state == ATTEMPT_OPEN)
 		put_question(out, e, now->commands);
 	else
-		buf_printf(out, "note: %s: %d of %zu answers are right.\n",
-			   now->state == ATTEMPT_SOLVED ? "Solved" : "Not solved",
-			   __builtin_popcount(now->goals_met), e->goals.n);
+		put_score(out, now);
 }
 
 static void put_checklist(struct buf *out, const struct attempt *before, const struct attempt *now)
@@ -277,6 +282,8 @@ void notes_put_hint(struct buf *out, const struct exercise *e, const struct atte
 			   e->hints.v[hint - 1]);
 	else if (e->kind == EXERCISE_PREDICT && a->commands < e->tasks.n)
 		put_question(out, e, a->commands);
+	else if (e->kind == EXERCISE_PREDICT)
+		put_score(out, a);
 	else
 		put_opening(out, e);
 }

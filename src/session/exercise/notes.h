@@ -11,7 +11,8 @@ void notes_put_changes(struct buf *out, const struct attempt *before, const stru
 void notes_put_program(struct buf *out, const struct attempt *a);
 /* Appends the verdict of a search. */
 void notes_put_search(struct buf *out, const struct exercise *e, const struct search_result *r);
-/* Appends hint number `hint`, from 1; after the last one, the task. */
+/* Appends hint number `hint`, from 1; after the last one, the task, or the score of a finished
+ * prediction. */
 void notes_put_hint(struct buf *out, const struct exercise *e, const struct attempt *a,
 		    size_t hint);
 

@@ -36,6 +36,11 @@ struct player_submission player_submission(const struct player *p)
 					  .is_counterexample = is_counterexample};
 }
 
+const char *player_program_branch(const struct player *p)
+{
+	return p->b->submission ? p->b->submission->branch->name : NULL;
+}
+
 bool player_has_solved(const struct player *p)
 {
 	struct player_submission s = player_submission(p);

@@ -487,13 +487,18 @@ bool player_left_script(const struct player *p)
 	return script_left(p) != NULL;
 }
 
-bool player_left_lesson(const struct player *p)
+const char *player_lesson_branch(const struct player *p)
 {
 	const struct branch *b = script_left(p);
 
 	while (b && (!b->script || b->is_whatif_run))
 		b = parent_of(p, b);
-	return b != NULL;
+	return b ? b->name : NULL;
+}
+
+bool player_left_lesson(const struct player *p)
+{
+	return player_lesson_branch(p) != NULL;
 }
 
 bool player_back_to_script(struct player *p)

@@ -71,6 +71,8 @@ bool player_is_inside_step(const struct player *p);
 bool player_left_script(const struct player *p);
 /* The same, but a run that `whatif` opened in free play does not count as a script. */
 bool player_left_lesson(const struct player *p);
+/* Returns the name of that script's branch; NULL unless player_left_lesson. */
+const char *player_lesson_branch(const struct player *p);
 
 /* See clock.h. */
 enum clock_state { CLOCK_STOPPED, CLOCK_IN_LAST_STEP, CLOCK_OWN_STEP };
@@ -140,6 +142,10 @@ struct player_submission {
 	bool is_running, is_counterexample;
 };
 struct player_submission player_submission(const struct player *p);
+
+/* Returns the name of the branch with the submitted program, if the current branch is its
+ * counterexample or has left that; otherwise NULL. */
+const char *player_program_branch(const struct player *p);
 
 struct player_hint {
 	/* The hint that was asked for at this position, from 1; past the last one: the task; 0: none. */

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "commands/why/last_error.h"
 #include "session/interactive/session.h"
+#include "session/player/outputs.h"
 #include "session/player/whatif.h"
 #include "tui/model/caption/caption.h"
 #include "commands/why/story/narrative.h"
@@ -229,6 +230,22 @@ static void tell_output(struct plain *t)
 	buf_free(&output);
 }
 
+/* Tells the commands that a lesson's step has run before its newest one, with their output. */
+static void tell_earlier_commands(struct plain *t)
+{
+	size_t earlier = SIZE_MAX;
+
+	for (size_t i = player_step_input(t->p); i < player_inputs_begun(t->p); i++) {
+		if (!player_input_at(t->p, i).text)
+			continue;
+		if (earlier != SIZE_MAX) {
+			plain_prose(t, "Command: ", player_input_at(t->p, earlier).text);
+			plain_put(t, player_input_output(t->p, earlier).text);
+		}
+		earlier = i;
+	}
+}
+
 void plain_step(struct plain *t, bool events)
 {
 	struct player *p = t->p;
@@ -236,6 +253,8 @@ void plain_step(struct plain *t, bool events)
 	if (player_steps(p))
 		buf_printf(&t->out, "%s. Step %zu of %zu.\n", player_title(p),
 			   player_step_number(p), player_steps(p));
+	if (player_is_lesson(p) && player_step_number(p))
+		tell_earlier_commands(t);
 	if (player_command_text(p)[0])
 		plain_prose(t, "Command: ", player_command_text(p));
 	if (events)
@@ -271,6 +290,7 @@ void plain_notes(struct plain *t)
 /* Tells a script that was loaded: its title, how the members stand, and the first question. */
 void plain_start(struct plain *t)
 {
+	t->step = player_step_number(t->p);
 	if (player_attempt(t->p)->exercise) { /* its notes introduce it */
 		plain_members(t, true);
 		plain_notes(t);

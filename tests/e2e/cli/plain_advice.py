@@ -1,0 +1,207 @@
+"""At a terminal, --plain names the command that continues a lesson, and that command works."""
+import os
+import pathlib
+import pty
+import re
+import subprocess
+import tempfile
+import unittest
+
+DEMOS = pathlib.Path('demos').resolve()
+PROGRAM = os.path.abspath(os.environ['ETCDSCOPE'])
+COURSE = re.findall(r'"([ei]?\d+)"', pathlib.Path('src/session/interactive/course.def').read_text())
+WRONG_PROGRAM = 'get /n', 'put /n $((VALUE+1))', 'submit'
+
+
+def lesson_file(directory, number):
+    return next((DEMOS / directory).glob(f'{int(number):02}-*.scope'))
+
+
+def solution(number):
+    lines = lesson_file('exercises/solutions', number).read_text().splitlines()
+    return [line for line in lines if line and not line.startswith(('#', '|', 'exercise '))]
+
+
+class Terminal(unittest.TestCase):
+    """`said` is what the program has printed since the last line was typed."""
+
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.home = pathlib.Path(directory.name)
+        self.environment = dict(os.environ, **{f'XDG_{kind}_HOME': directory.name for kind in ('STATE', 'DATA', 'CONFIG')})
+
+    def start(self, *arguments):
+        self.keyboard, terminal = pty.openpty()
+        program = subprocess.Popen([PROGRAM, '--plain', *arguments], stdin=terminal, stdout=terminal, stderr=terminal,
+                                   env=self.environment, cwd=self.home)
+        os.close(terminal)
+        self.addCleanup(os.close, self.keyboard)
+        self.addCleanup(program.wait)
+        self.addCleanup(program.kill)
+        return self.listen()
+
+    def listen(self):
+        shown = b''
+        while not re.search(rb'\n\w+> \Z', shown):
+            shown += os.read(self.keyboard, 65536)
+        self.said = shown.decode().replace('\r', '').rpartition('\n')[0]
+        return self.said
+
+    def type(self, *lines):
+        for line in lines:
+            os.write(self.keyboard, line.encode() + b'\n')
+            self.said = self.listen().partition('\n')[2]  # without the echo
+        return self.said
+
+    def advised(self):
+        found = re.search(r'[Tt]ype: (.*)\Z', self.said)
+        self.assertTrue(found, self.said)
+        return found[1]
+
+    def follow(self):
+        self.assertNotRegex(self.type(self.advised()), '(?m)^Error')
+        return self.said
+
+    def finish_steps(self):
+        while not re.search(r'Step (\d+) of \1\.', self.said):
+            self.type('')
+
+    def piped(self, *lines):
+        return subprocess.run([PROGRAM, '--plain'], input='\n'.join(lines) + '\n', env=self.environment, cwd=self.home,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=True).stdout
+
+
+class Lessons(Terminal):
+    def test_a_command_leaves_a_demo(self):
+        self.start('demo', '2')
+        for lines in ['get a'], ['put a 1', 'back', 'put a 2'], ['new'], ['whatif put k v --open=1,1', 'put a 3']:
+            self.type('goto 1', *lines)
+            self.follow()
+            self.assertIn('Step 2 of', self.type(''))
+
+    def test_enter_repeats_the_advice(self):
+        self.start('demo', '2')
+        self.type('get a', '')
+        self.assertEqual(self.advised(), 'branch main')
+        self.type('demo e3', *solution(3), '')
+        self.assertIn('note: Exercise ', self.follow())
+
+    def test_a_wrong_prediction(self):
+        self.start('demo', 'e1')
+        self.assertIn('`submit WORD`', self.type('3'))
+        self.type(*['submit 0'] * 5)
+        self.assertIn('Question 1 of 5', self.follow())
+        self.assertNotIn('submit', self.type(*['submit 0'] * 5, 'hint'))
+        self.type('submit 3')
+        self.follow()
+        self.assertIn('Solved', self.type(*solution(1)))
+
+    def test_a_counterexample(self):
+        self.start('demo', 'course')
+        self.type('demo e4')
+        self.assertEqual(self.advised(), 'submit')
+        self.type(*WRONG_PROGRAM)
+        self.assertEqual(self.advised(), 'edit')
+        self.finish_steps()
+        self.assertNotIn('Next', self.type(''))
+        self.assertIn('2  put /n', self.follow())
+        self.follow()
+        self.type('get /n')  # which leaves the counterexample
+        self.follow()
+        self.assertEqual(self.advised(), 'submit')
+        self.assertRegex(self.type('remove 1', 'edit 1 get /other', 'edit'), r'\Anote:  1  get /other .*\Z')
+
+    def test_the_advice_for_goals(self):
+        self.assertRegex(self.start('demo', 'e2'), '`back` .* `hint`')
+        self.assertIn('Hint 1', self.type('compact 6', 'hint'))
+        self.assertIn('Solved', self.type('back', *solution(2)))
+
+    def test_a_demo_outside_the_course(self):
+        self.start('demo', '2')
+        self.assertIn('type: exercise revisions\n', self.type('goto end'))
+        self.assertIn('Demo 3 ', self.follow())
+
+    def test_exercises_from_a_file(self):
+        text = lesson_file('exercises', 1).read_text()
+        (self.home / 'own.scope').write_text(text.replace('exercise revisions', 'exercise quorum'))  # also Demo 9
+        self.start('own.scope')
+        self.type(*['submit 0'] * 5)
+        self.assertIn('Exercise: Count the revisions', self.follow())
+        self.type(*solution(1))
+        self.assertIn('Write path', self.follow())
+
+    def test_demos_from_files(self):
+        mine = self.home / 'etcdscope/demos'
+        mine.mkdir(parents=True)
+        (mine / 'a.scope').write_text('# First\n#? Why?\nput a 1\n')
+        (mine / "b; it's.scope").write_text('# Second\n#? Why?\nput a 1\n')
+        self.assertIn('ENTER continues.', self.start('demo', 'a.scope'))
+        self.type('')
+        self.assertIn('Second', self.follow())
+        (self.home / 'script.scope').write_text('put a 1\n')
+        self.type('demo script.scope', '')
+        self.assertIn('Write path', self.follow())
+
+    def test_the_file_of_solutions_is_named(self):
+        self.start('demo', 'e3')
+        named = re.fullmatch('saved 1 solution to (.*)', self.type(*solution(3), 'save --solutions'))
+        self.assertTrue(named and (self.home / named[1]).exists(), self.said)
+
+    def test_what_lessons_refer_to(self):
+        self.assertIn('`show store` prints the pane MVCC STORE', self.start('demo', '1'))
+        self.assertEqual(self.type(':help quorum'), self.type('help quorum'))
+        self.assertRegex(self.type(': demo e2'), r'(?s)2 commands, par 2\..*"par 2" above')
+        self.assertNotIn('show store', self.said)
+        for lesson in '2', 'e1', 'e2', 'e4':
+            self.assertIn('keyIndex', self.type('demo ' + lesson, 'show store'))
+
+    def test_a_pipe_gets_no_advice(self):
+        said = self.piped('demo 2', 'get a', 'demo e2', *solution(2), 'save --solutions', ':help')
+        self.assertNotRegex(said, '[Tt]ype: |show store|target|saved 1')
+        self.assertIn('unknown command ":help"', said)
+
+
+class Steps(Terminal):
+    def test_a_step_tells_each_command_with_its_output(self):
+        (self.home / 'own.scope').write_text('put z 0\n#? One\nput a 1\n# Text\nget a\ncompact 9\ndel a\n#? Two\nget z\n')
+        said = self.piped('demo own.scope', '', '', 'back', 'back')
+        step = ('Command: put a 1\nOK\nCommand: get a\na\n1\nCommand: compact 9\nError: .* future revision\n'
+                'Command: del a\n')
+        self.assertEqual(len(re.findall('Step 1 of 2.\n' + step, said)), 2, said)
+        self.assertIn('Step 2 of 2.\nCommand: get z\n', said)
+        self.assertEqual(len(re.findall(step, self.piped(*['demo own.scope', 'next'] * 2))), 2)
+
+
+class Course(Terminal):
+    def take_demo(self, path):
+        heard = ''
+        while not re.search(r'Step (\d+) of \1\.', self.said):
+            heard += self.type('') + '\n'
+        steps = path.read_text().partition('\n#?')[2].splitlines()[1:]
+        told = iter(re.findall('(?m)^Command: (.*)', heard))
+        for line in steps:
+            if line and line[0] not in '#|~':
+                self.assertIn(line, told)  # which also checks the order
+
+    def take_exercise(self, number):
+        ends_with_submit = self.said.endswith('type: submit')
+        self.type(*solution(number), *['submit'] * ends_with_submit)
+        self.assertIn('Solved', self.said)
+
+    def test_the_advice_leads_through_every_lesson(self):
+        self.start('demo', 'course')
+        for lesson in COURSE:
+            if lesson != COURSE[0]:
+                self.assertEqual(self.advised(), 'demo ' + lesson)
+                self.follow()
+            if lesson[0] == 'e':
+                self.take_exercise(lesson[1:])
+            else:
+                self.take_demo(lesson_file('incidents' if lesson[0] == 'i' else '.', lesson.lstrip('i')))
+        self.assertIn('The course is over', self.said)
+        self.assertIn('Write path', self.follow())
+
+
+if __name__ == '__main__':
+    unittest.main()
