@@ -111,6 +111,11 @@ void recording_cut(struct recording *r, struct recording_mark at)
 		r->error = errno;
 }
 
+bool recording_read(struct recording *r, struct buf *out)
+{
+	return recording_flush(r) && lseek(r->fd, 0, SEEK_SET) == 0 && buf_read_fd(out, r->fd) == 0;
+}
+
 bool recording_is_at(const struct recording *r, const char *path)
 {
 	struct stat ours, named;

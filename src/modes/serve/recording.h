@@ -44,6 +44,8 @@ void recording_cut(struct recording *r, struct recording_mark at);
 /* Replaces a file by all that there is so far, with mode 0600.  follow: the recording goes on in
  * that file, and locks it against a second server. */
 bool recording_copy(struct recording *r, const char *path, bool follow, struct buf *err);
+/* Appends all that there is so far.  False: errno says why it cannot be written or read. */
+bool recording_read(struct recording *r, struct buf *out);
 /* Is that the file which is being written? */
 bool recording_is_at(const struct recording *r, const char *path);
 

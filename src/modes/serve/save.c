@@ -1,8 +1,11 @@
 /* The files of a served session: its recording, and the stand-ins for passwords beside it. */
+#include <errno.h>
 #include <sys/stat.h>
 
 #include "modes/serve/serving.h"
 #include "session/interactive/rows.h"
+#include "session/interactive/write/backup.h"
+#include "session/interactive/write/inclusion.h"
 
 bool save_would_replace(const char *path)
 {
@@ -11,10 +14,35 @@ bool save_would_replace(const char *path)
 	return stat(path, &st) == 0 && S_ISREG(st.st_mode) && st.st_size > 0;
 }
 
-bool save_to(struct serving *sv, const char *path, bool follow, struct buf *err)
+/* Copies recording and stand-ins; follow: both go on there. */
+static bool save_to(struct serving *sv, const char *path, bool follow, struct buf *err)
 {
 	return recording_copy(&sv->feed.recording, path, follow, err) &&
 	       passwords_save(&sv->passwords, path, err);
+}
+
+/* Commands of the screen, comments at the ends of lines and what follows `quit` are not recorded. */
+static bool keep_edits(struct serving *sv, const char *path, struct buf *err)
+{
+	struct buf file = {0}, recorded = {0}, copy = {0};
+	bool ok = backup_read(&file, path) && recording_read(&sv->feed.recording, &recorded);
+
+	if (!ok)
+		buf_printf(err, "%s cannot be continued: %s", path, strerror(errno));
+	else if (!script_includes_authored(buf_bytes(&recorded), buf_bytes(&file)))
+		ok = backup_write_new(&copy, path, buf_bytes(&file), err);
+	if (ok && copy.n)
+		buf_printf(&sv->told, "The previous %s is kept in %s.\n", path, copy.p);
+	buf_free(&file);
+	buf_free(&recorded);
+	buf_free(&copy);
+	return ok;
+}
+
+bool save_name_recording(struct serving *sv, const char *path, struct buf *err)
+{
+	return (!save_would_replace(path) || keep_edits(sv, path, err)) &&
+	       save_to(sv, path, true, err);
 }
 
 /* False: why says why they are not in their file. */

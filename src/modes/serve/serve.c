@@ -170,7 +170,7 @@ struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 	feed_begin(&sv->feed, session_player(s), hooks);
 	if (!ports_choose(sv, err) || !begin_tls(sv, err) || !begin_recording(sv, err) ||
 	    !run_script(sv, err) || !ports_follow(sv, err) || !begin_control(sv, err) ||
-	    (o->record && !save_to(sv, o->record, true, err))) {
+	    (o->record && !save_name_recording(sv, o->record, err))) {
 		free_serving(sv);
 		return NULL;
 	}

@@ -207,8 +207,9 @@ bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf
 bool script_feed(struct serving *sv, const char *path, struct buf *err);
 
 /* save.c */
-/* Copies recording and stand-ins; follow: both go on there.  False: err says why not. */
-bool save_to(struct serving *sv, const char *path, bool follow, struct buf *err);
+/* Moves the recording and its stand-ins to the file of --record.  A continued recording that would lose
+ * one of its lines is copied first.  False: err says why not. */
+bool save_name_recording(struct serving *sv, const char *path, struct buf *err);
 /* Writes what is not in the files yet. */
 void save_flush(struct serving *sv);
 /* Keeps a copy of a named recording whose end is about to be cut off. */

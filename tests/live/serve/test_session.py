@@ -173,6 +173,10 @@ class Files(Case):
         s = self.serve(s.path)
         self.assertEqual(self.connect(5).call("KV/Range", {1: "a"})[2, 5], b"--password=no password")
         self.assertIn("unwatch w1", s.recording())
+        s.type("wait 100ms", "wait 1")
+        s.stop()
+        self.serve(s.path)
+        self.assertFalse(os.path.exists(self.file("session-2.scope")))  # the first copy has the torn line
 
     def test_demo_as_script(self):
         self.serve(os.path.abspath(min(e.path for e in os.scandir("demos") if e.name.endswith(".scope"))))
@@ -203,6 +207,16 @@ class Files(Case):
         added = "#? Is it stored?\n#= Yes,\n#= it is.\nput a 1\n# Narration.\n"
         self.file(s.path, s.recording() + added)
         self.assertIn(added, self.serve(s.path).recording())
+        self.assertFalse(os.path.exists(self.file("session-1.scope")))
+
+    def test_a_continued_recording_is_copied_if_it_loses_a_line(self):
+        s = self.serve()
+        for number, added in enumerate(["put a 1  # a note\n", "say Hello\n", "quit\nput after 1\n"], 1):
+            s.stop()
+            edited = read(self.file(s.path, s.recording() + added))
+            s = self.serve(s.path)
+            self.assertEqual(read(self.file("session-%d.scope" % number)), edited)
+            self.assertIn("session-%d.scope" % number, s.greeting + s.type())
 
     @needs_linux
     def test_full_disk(self):

@@ -4,6 +4,7 @@
 
 #include "session/script/release.h"
 #include "session/script/scope.h"
+#include "session/script/script_file.h"
 
 /* A line `wait N` or `wait Nms`; zeroed for any other line. */
 struct plain_wait {
@@ -82,7 +83,14 @@ bool script_includes(struct bytes whole, struct bytes part)
 	return includes(whole, part, true);
 }
 
-bool script_includes_authored(struct bytes whole, struct bytes part)
+bool script_includes_authored(struct bytes whole, struct bytes file)
 {
-	return includes(whole, part, false);
+	struct buf script = {0};
+
+	buf_put_bytes(&script, file);
+	script_decode(&script);
+	bool is_included = includes(whole, buf_bytes(&script), false);
+
+	buf_free(&script);
+	return is_included;
 }

@@ -11,7 +11,6 @@
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/inclusion.h"
 #include "session/script/release.h"
-#include "session/script/script_file.h"
 
 /* NULL: the session has neither written nor opened it. */
 static struct own_file *find(const struct session *s, const char *path)
@@ -78,18 +77,6 @@ bool session_may_write(const struct session *s, const char *path, const char *co
 	return false;
 }
 
-static bool would_lose_lines(struct bytes file, struct bytes replacement)
-{
-	struct buf script = {0};
-
-	buf_put_bytes(&script, file);
-	script_decode(&script);
-	bool loses = !script_includes_authored(replacement, buf_bytes(&script));
-
-	buf_free(&script);
-	return loses;
-}
-
 static bool copy_authored(struct session *s, const char *path, struct bytes file, struct buf *err)
 {
 	struct buf copy = {0};
@@ -111,7 +98,7 @@ static bool keep_authored(struct session *s, const char *path, struct bytes repl
 
 	if (!ok)
 		buf_printf(err, "%s cannot be read: %s", path, strerror(errno));
-	else if (would_lose_lines(buf_bytes(&file), replacement))
+	else if (!script_includes_authored(replacement, buf_bytes(&file)))
 		ok = copy_authored(s, path, buf_bytes(&file), err);
 	if (!ok)
 		buf_printf(err, "; %s is not replaced without a copy", path);
