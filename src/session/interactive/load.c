@@ -136,6 +136,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	scope_next_line(&text, &heading);
 	demos_describe(&d, heading);
 	s->loads++;
+	s->has_annotations = false;
 	set_title(s, d.number, d.title[0] ? d.title : base_name(name));
 	if (!d.title[0]) {
 		take_lesson_title(s, heading);

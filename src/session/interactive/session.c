@@ -143,6 +143,7 @@ static void end(struct session *s, bool keep_journal)
 {
 	struct buf err = {0};
 
+	buf_clear(&s->warning);
 	if (!session_end_recording(s, &err)) {
 		keep_journal = true;
 		if (journal_works(s->journal))
@@ -156,6 +157,8 @@ static void end(struct session *s, bool keep_journal)
 				   journal_path(s->journal), journal_commands(s->journal));
 		message_printf("%s", buf_str(&err));
 	}
+	if (s->warning.n) /* it names a copy of the recording */
+		message_put(buf_bytes(&s->warning));
 	journal_close(s->journal, keep_journal || s->journal_stays);
 	player_free(s->player);
 	catalog_free(&s->exercises);

@@ -68,6 +68,7 @@ struct session {
 	bool told_of_interrupt; /* see session_told_of_interrupt */
 	bool sourcing;		/* the command comes from a script, through `source` */
 	unsigned loads;		/* see session_loads */
+	bool has_annotations;	/* session_annotate has kept a line since the last load */
 	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;

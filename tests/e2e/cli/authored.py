@@ -142,6 +142,29 @@ class Recordings(Case):
                                  'goto 1', 'put third 3', 'whatif --open=1,1 get a', 'branch main', arguments=('demo', 'talk.scope'))
         self.assert_parts(printed, 'put first 1', 'put second 2', 'put third 3')
 
+    def test_narration_alone_is_a_part(self):
+        printed = self.run_lines('record class.scope', '# My words', 'demo 3', 'demo 4', 'say Hello', 'demo 5', arguments=('repl',))
+        self.assert_parts(printed, '# My words', 'Hello')
+        self.assertEqual(len(self.files()), 3)
+
+    def test_only_a_step_back_replaces_a_copy(self):
+        self.write('talk.scope', 'put a 1\nput b 2\nput c 3\n')
+        printed = self.run_lines('goto end', 'put end 1', 'record class.scope', 'goto 1', 'put first 1', 'branch main',
+                                 'goto 2', 'put second 2', 'branch b', 'branch main', arguments=('demo', 'talk.scope'))
+        self.assert_parts(printed, 'put end 1', 'put first 1', 'put second 2')
+
+    def test_a_load_copies_an_opened_recording_once(self):
+        self.write('talk.scope', TALK)
+        self.run_lines('demo talk.scope', 'record talk.scope', 'goto end', 'put z 1', 'demo 3')
+        self.assertEqual(self.files(), ['talk-1.scope', 'talk.scope'])
+        self.assertIn('put z 1', self.read('talk-1.scope'))
+
+    def test_quit_names_the_copy_of_an_edit(self):
+        session = Session(self.directory, 'repl')
+        session.type('record class.scope', 'put a 1')
+        self.append('class.scope', '# an edit')
+        self.assertIn('kept in class-1.scope', session.quit())
+
     def test_every_edit_is_copied_and_the_recording_continues(self):
         session = Session(self.directory, 'repl')
         session.type('record class.scope')

@@ -96,7 +96,7 @@ has "$work/err" 'the recording so far is in tail-1.scope'
 has tail-1.scope 'put dropped 2'
 has tail.scope 'put c 3'
 try run --verify tail*.scope
-is 'a recording and its copies' "$(cat "$work/out")" '2 passed, 0 failed'
+is 'a recording and its copies' "$(cat "$work/out")" '3 passed, 0 failed'
 {
 	printf '%s\n' 'put a 1' 'record live.scope' 'save ready.scope'
 	until [ -e ready.scope ]; do sleep 0.1; done

@@ -54,13 +54,21 @@ static void warn_once_of_password(struct session *s)
 	s->recording.has_password = true;
 }
 
+static void note_branch(struct session *s)
+{
+	struct session_recording *r = &s->recording;
+
+	snprintf(r->branch, sizeof r->branch, "%s", player_branch_name(s->player));
+	r->branches = player_branches(s->player);
+}
+
 static bool write_whole(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
 
 	if (!session_write_branch(s, r->path.p, err))
 		return false;
-	snprintf(r->branch, sizeof r->branch, "%s", player_branch_name(s->player));
+	note_branch(s);
 	r->loads = s->loads;
 	r->chosen_version = s->chosen_version;
 	r->interrupts = player_interrupts(s->player);
@@ -107,66 +115,60 @@ static enum backup_result back_up(struct session *s, struct bytes text, const ch
 	return result;
 }
 
-/* The index of the branch with this name; SIZE_MAX if there is none. */
-static size_t find_branch(const struct player *p, const char *name)
-{
-	for (size_t i = 0; i < player_branches(p); i++)
-		if (strcmp(name, player_branch_at(p, i)) == 0)
-			return i;
-	return SIZE_MAX;
-}
-
-/* The index of the recorded branch; SIZE_MAX if it is the present one, or a load has replaced it. */
-static size_t left_branch(const struct session *s)
+static bool left_typed_branch(const struct session *s)
 {
 	const struct session_recording *r = &s->recording;
 
 	if (r->loads != s->loads || strcmp(r->branch, player_branch_name(s->player)) == 0)
-		return SIZE_MAX;
-	return find_branch(s->player, r->branch);
+		return false;
+	for (size_t i = 0; i < player_branches(s->player); i++)
+		if (strcmp(r->branch, player_branch_at(s->player, i)) == 0)
+			return player_branch_has_typed(s->player, i);
+	return false;
 }
 
-static bool left_typed_branch(const struct session *s)
+/* As after a command that is typed in the past.  A return to the script makes no branch. */
+static bool has_new_branch(const struct session *s)
 {
-	size_t left = left_branch(s);
-
-	return left != SIZE_MAX && player_branch_typed(s->player, left) > 0;
+	return s->recording.loads == s->loads && player_branches(s->player) > s->recording.branches;
 }
 
-static bool returned_to_script(const struct session *s)
+/* Writes a copy that replaces none, and that none replaces. */
+static enum backup_result back_up_part(struct session *s, struct bytes text, const char *reason,
+				       struct buf *err)
 {
-	const struct player *p = s->player;
-	size_t left = left_branch(s);
+	backup_release(&s->recording.backup);
+	enum backup_result result = back_up(s, text, reason, err);
 
-	return left != SIZE_MAX && player_branch_has_typed(p, left) &&
-	       !player_branch_has_typed(p, find_branch(p, player_branch_name(p)));
+	backup_release(&s->recording.backup);
+	return result;
 }
 
 static bool back_up_typed(struct session *s, struct buf *err)
 {
+	enum backup_result result = BACKUP_SKIPPED;
 	struct buf file = {0};
-	bool ok = !file_has_more(s, &file) ||
-		  back_up(s, buf_bytes(&file), new_branch, err) != BACKUP_FAILED;
 
+	if (file_has_more(s, &file))
+		result = has_new_branch(s) ? back_up(s, buf_bytes(&file), new_branch, err)
+					   : back_up_part(s, buf_bytes(&file), new_branch, err);
 	buf_free(&file);
-	return ok;
+	return result != BACKUP_FAILED;
 }
 
 /* Like write_whole, but first copies a file that would lose typed commands or the user's edits. */
 static bool rewrite(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
-	bool ends_part = returned_to_script(s);
-	bool left_typed = s->keeps_work && (ends_part || left_typed_branch(s));
 
 	if (!files_unchanged(r->path.p, r->stamp))
-		session_owns_authored(s, r->path.p);
-	/* write_whole copies an authored file. */
-	if (left_typed && !session_is_authored(s, r->path.p) && !back_up_typed(s, err))
-		return false;
-	if (ends_part)
+		session_owns_authored(s, r->path.p); /* write_whole copies such a file */
+	if (r->loads != s->loads)
 		backup_release(&r->backup);
-	return write_whole(s, err);
+	bool needs_backup =
+	    s->keeps_work && left_typed_branch(s) && !session_is_authored(s, r->path.p);
+
+	return (!needs_backup || back_up_typed(s, err)) && write_whole(s, err);
 }
 
 static bool append_text(struct session *s, struct bytes text, struct buf *err)
@@ -255,8 +257,8 @@ static bool can_cut(const struct session *s)
 {
 	const struct session_recording *r = &s->recording;
 
-	return r->branch[0] && has_same_inputs(s) && files_unchanged(r->path.p, r->stamp) &&
-	       !session_is_authored(s, r->path.p);
+	return r->branch[0] && has_same_inputs(s) && has_new_branch(s) &&
+	       files_unchanged(r->path.p, r->stamp) && !session_is_authored(s, r->path.p);
 }
 
 /* Cuts the file back to where the present branch has left the recorded one, in time that does not depend
@@ -273,7 +275,7 @@ static void cut_to_branch(struct session *s)
 	    truncate(r->path.p, (off_t)offset) == 0) {
 		r->backup.shared = offset < r->backup.shared ? offset : r->backup.shared;
 		if (append_text(s, is_stamped ? BYTES(RELEASE_LINE "\n") : BYTES(""), &ignored))
-			snprintf(r->branch, sizeof r->branch, "%s", player_branch_name(s->player));
+			note_branch(s);
 		r->inputs = rest.first;
 		r->commands -= rest.commands;
 	}
@@ -362,16 +364,16 @@ bool session_begin_recording(struct session *s, const char *path, struct buf *er
 bool session_copy_recording(struct session *s, struct buf *err)
 {
 	const char *path = session_recording(s);
+	bool has_typed = player_typed(s->player) || s->has_annotations;
 	struct buf text = {0};
 
-	if (!path || s->restoring || !s->keeps_work || !player_typed(s->player))
+	if (!path || s->restoring || !s->keeps_work || !has_typed || session_is_authored(s, path))
 		return true;
 	player_write_all(s->player, &text);
 	release_stamp(&text);
-	bool ok = back_up(s, buf_bytes(&text), "starts again", err) != BACKUP_FAILED;
+	bool ok = back_up_part(s, buf_bytes(&text), "starts again", err) != BACKUP_FAILED;
 	if (!ok)
 		buf_printf(err, "; loading would replace %s: type `record off` first", path);
-	backup_release(&s->recording.backup);
 	buf_free(&text);
 	return ok;
 }
@@ -419,5 +421,6 @@ void session_annotate(struct session *s, struct bytes line)
 	session_write_place(s);
 	journal_annotation(s->journal, line, &s->warning);
 	player_annotate(s->player, line);
+	s->has_annotations = true;
 	session_record_annotation(s, line);
 }

@@ -3,8 +3,8 @@
  * New commands are appended as they end, so a killed session leaves a complete file.  A new branch
  * replaces the end of the file.  Any other change (an older branch, another script, a command
  * inserted before the end) replaces all of it.  Both come after a backup if they would lose
- * something.  Steps back share one backup; after a load or a return to the script, the next backup is
- * a new file.  Lines that the user has written get a copy of their own (session_replace_file).
+ * something.  Steps back share one backup, but a load or a switch to an older branch gets a new
+ * one.  Lines that the user has written get a copy of their own (session_replace_file).
  */
 #ifndef SESSION_INTERACTIVE_WRITE_RECORDING_H
 #define SESSION_INTERACTIVE_WRITE_RECORDING_H
@@ -18,6 +18,7 @@ struct session_recording {
 	/* Copies of the session's and the player's state at the last write.  If the state has changed
 	 * since, the file must be written again, because appending cannot bring it up to date. */
 	char branch[24];
+	size_t branches;
 	unsigned loads, chosen_version;
 	uint64_t interrupts, rewrites;
 	/* The numbers of the player's inputs and commands that the file holds. */
@@ -44,7 +45,7 @@ bool session_end_recording(struct session *s, struct buf *err);
  * In that case, or if the write fails, it ends the recording and returns false, with a message in
  * `err`. */
 bool session_resume_recording(struct session *s, struct buf *err);
-/* Copies a recording of typed commands to its backup, before a script replaces the history.  On
+/* Copies a recording of typed lines to a new backup, before a script replaces the history.  On
  * failure returns false, with a message in `err`. */
 bool session_copy_recording(struct session *s, struct buf *err);
 /* Appends a line that player_annotate has just kept, unless the file must be rewritten anyway. */
