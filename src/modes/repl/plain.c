@@ -23,7 +23,8 @@ struct conversation {
 	struct prompt_loop loop;
 	struct progress_report progress;
 	bool has_input;
-	bool is_stuck; /* the last line was rejected, or was ENTER with no step left */
+	/* The last line was rejected, was ENTER with no step left, or went back outside the demo. */
+	bool is_stuck;
 };
 
 /* Columns of the terminal; 0: there is none. */
@@ -111,8 +112,10 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 
 	t->p = session_player(t->session);
 	bool has_moved = !same_position(before, player_at(t->p));
-	c->is_stuck =
+	bool is_rejected =
 	    r == SESSION_ERROR || (!has_moved && has_error(session_output(t->session, &out)));
+	c->is_stuck =
+	    is_rejected || (player_at(t->p).input < before.input && player_left_lesson(t->p));
 	t->asked = t->asked && !has_moved;
 	bool has_loaded = session_loads(t->session) != loads;
 	if (r != SESSION_ERROR)

@@ -87,7 +87,7 @@ static void put_advice(struct buf *out, const struct plain *t, enum lesson_place
 		buf_puts(out, "Type `submit WORD`, with your answer in place of WORD.");
 		break;
 	case PLACE_STEPS:
-		buf_puts(out, t->asked ? "" : "ENTER continues.");
+		buf_puts(out, "ENTER continues.");
 		break;
 	case PLACE_LEFT_DEMO:
 		buf_printf(out, "You have left the demo. To return, type: branch %s",
@@ -135,8 +135,11 @@ void advice_tell(struct advice *a, struct plain *t, bool repeats)
 	a->place = place_of(t->p);
 	a->loads = session_loads(t->session);
 	a->branches = player_branches(t->p);
-	if (repeats || a->place != told.place || a->loads != told.loads ||
-	    a->branches != told.branches)
+	bool is_new =
+	    a->place != told.place || a->loads != told.loads || a->branches != told.branches;
+	bool question_has_advised = a->place == PLACE_STEPS && t->asked;
+
+	if (repeats || (is_new && !question_has_advised))
 		put_advice(&text, t, a->place);
 	plain_prose(t, "", buf_str(&text));
 	buf_free(&text);

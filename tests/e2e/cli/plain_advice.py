@@ -87,6 +87,16 @@ class Lessons(Terminal):
         self.type('demo e3', *solution(3), '')
         self.assertIn('note: Exercise ', self.follow())
 
+    def test_going_back_outside_a_demo_repeats_the_advice(self):
+        self.start('demo', '2')
+        self.type('', 'get a', 'back')
+        self.assertEqual(self.advised(), 'branch main')
+
+    def test_a_rejected_line_at_a_question_of_a_demo(self):
+        self.start('demo', '2')
+        for line in 'hint', 'get a; bogus', 'kill 1':
+            self.assertIn('ENTER continues.', self.type(line))
+
     def test_a_wrong_prediction(self):
         self.start('demo', 'e1')
         self.assertIn('`submit WORD`', self.type('3'))
