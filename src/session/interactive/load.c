@@ -179,6 +179,13 @@ static bool file_has_text(const char *path, struct bytes text)
 	return has;
 }
 
+/* A lesson that is opened by name may come from a file of the user, or be built in. */
+static void own_lesson_file(struct session *s, const char *path, struct bytes text)
+{
+	if (file_has_text(path, text))
+		session_owns_authored(s, path);
+}
+
 void session_wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err)
 {
 	struct buf whole = {0};
@@ -285,24 +292,27 @@ bool session_load_exercise(struct session *s, const char *which, struct buf *err
 	}
 	struct bytes text = s->script_then.n ? s->script_then : e->source;
 	bool ok = session_load_text(s, e ? e->path : which, text, err);
+	if (ok && e)
+		own_lesson_file(s, e->path, text);
 	if (ok)
 		journal_loaded(s, "exercise", which, text, err);
 	return ok;
 }
 
-static bool names_demo(const struct session *s, const char *which)
+/* NULL: no demo has that name. */
+static const struct demo *find_demo(const struct session *s, const char *which)
 {
 	struct buf ignored = {0};
-	bool is_demo = demos_named(&s->demos, which, &ignored);
+	const struct demo *d = demos_named(&s->demos, which, &ignored);
 
 	buf_free(&ignored);
-	return is_demo;
+	return d;
 }
 
 /* A name that means a demo or a file keeps that meaning. */
 static bool means_exercise(struct session *s, const char *which)
 {
-	return !names_demo(s, which) && !isdigit((unsigned char)which[0]) &&
+	return !find_demo(s, which) && !isdigit((unsigned char)which[0]) &&
 	       session_exercise_named(s, which);
 }
 
@@ -313,7 +323,7 @@ bool session_means_lesson_list(struct session *s, const char *which)
 	if (strcmp(which, "list") != 0)
 		return false;
 	session_demos(s, &list);
-	return !names_demo(s, which) && !demos_means_file(&s->demos, which) &&
+	return !find_demo(s, which) && !demos_means_file(&s->demos, which) &&
 	       !means_exercise(s, which);
 }
 
@@ -344,9 +354,9 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 		return session_load_file(s, which, err);
 	if (means_exercise(s, which))
 		return session_load_exercise(s, which, err);
-	if (strcmp(which, "course") == 0 && !names_demo(s, which) && session_course_resume(s))
+	if (strcmp(which, "course") == 0 && !find_demo(s, which) && session_course_resume(s))
 		return load_course(s, err);
-	if (demos_of_topic(which) && !names_demo(s, which))
+	if (demos_of_topic(which) && !find_demo(s, which))
 		which = demos_of_topic(which);
 	bool then = was_then(s, &text);
 	const struct demo *d = then ? NULL : demos_named(&s->demos, which, err);
@@ -358,6 +368,8 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 	if (ok && other_size)
 		buf_printf(err, "%sA demo sets its own number of members; `new` gives you %u.",
 			   err->n ? " " : "", s->members);
+	if (ok && find_demo(s, which))
+		own_lesson_file(s, find_demo(s, which)->path, buf_bytes(&text));
 	if (ok)
 		journal_loaded(s, "demo", which, buf_bytes(&text), err);
 	buf_free(&text);

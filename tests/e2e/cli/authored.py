@@ -95,6 +95,17 @@ class OpenedScripts(Case):
         self.assert_not_copied(TALK.encode('utf-16'), 'record talk.scope')
         self.assert_not_copied('put a 1\n| old\n\n \nwait 1\nwait 5ms\n# recorded by etcdscope 0.7.0\n', 'save talk.scope')
 
+    def test_a_lesson_that_is_opened_by_name_is_copied(self):
+        exercise = pathlib.Path('demos/exercises/02-old-value.scope').read_text().replace('exercise old-value', 'exercise mine')
+        for text, opening in (TALK, 'demo mine'), (exercise, 'exercise mine'):
+            for force in '', ' --force':
+                self.setUp()
+                path = '.home/etcdscope/demos/mine'
+                (self.directory / path).parent.mkdir(parents=True)
+                self.write(path + '.scope', text)
+                self.assertIn('mine-1.scope', self.run_lines(opening, 'new', f'save {path}.scope{force}'))
+                self.assertEqual(self.read(path + '-1.scope'), text)
+
     def test_a_write_without_a_copy_does_not_end_the_protection(self):
         for command in 'save', 'record':
             self.write(f'{command}.scope', TALK)
