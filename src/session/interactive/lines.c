@@ -205,6 +205,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
 	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);
 	report_rest(s, result, is_read ? &r->command : NULL, err);
+	if (is_read && result == SESSION_ERROR && r->next < r->count)
+		session_add_to_report(s, REPORT_NOTE, "The rest of the line was not run.");
 	buf_free(&text);
 	return result;
 }

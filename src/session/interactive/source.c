@@ -143,6 +143,14 @@ static enum session_result run_item(struct session *s, const struct scope_item *
 	return result;
 }
 
+static bool has_later_command(const struct sourced *script)
+{
+	for (size_t i = script->next; i < script->scope.items.n; i++)
+		if (script->scope.items.v[i].kind == ITEM_COMMAND)
+			return true;
+	return false;
+}
+
 /* Runs to the end, an error or a question. */
 static bool resume(struct session *s, struct buf *out, struct buf *err)
 {
@@ -161,6 +169,8 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 	}
 	if (result == SESSION_ERROR)
 		scope_error(err, script->path, script->line, buf_str(&why));
+	if (result == SESSION_ERROR && !s->told_of_interrupt && has_later_command(script))
+		session_add_to_report(s, REPORT_NOTE, "The rest of the file was not run.");
 	player_batch_progress(s->player, false);
 	if (result != SESSION_MORE) {
 		transcript_note_put(&s->warning, &script->reader.note, script->path);

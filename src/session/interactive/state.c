@@ -58,12 +58,20 @@ bool session_add_to_report(struct session *s, enum report_kind kind, const char 
 	return s->is_reporting;
 }
 
+/* With real clients or a real cluster, a command's arguments may be passwords or hidden values. */
+static struct bytes quotable_part(const struct session *s, const struct command_line *l)
+{
+	if (l && !s->host)
+		return l->text;
+	return l && l->row ? bytes_of(l->row->name) : BYTES("");
+}
+
 void session_move_to_report(struct session *s, enum report_kind kind, const struct command_line *l,
 			    struct buf *message)
 {
 	if (!s->is_reporting)
 		return;
-	report_add(&s->report, kind, l ? l->text : BYTES(""), buf_bytes(message));
+	report_add(&s->report, kind, quotable_part(s, l), buf_bytes(message));
 	buf_clear(message);
 }
 

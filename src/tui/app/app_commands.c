@@ -104,10 +104,14 @@ static void show_success(struct app *a, const char *line, struct player_position
 {
 	if (show_whatif(a) || !out->n)
 		return;
-	if (a->v.clients && strcspn(out->p, "\n") + 1 >= out->n)
+	struct output printed = session_output(a->session, out);
+	bool is_reported =
+	    output_is_error(output_first_kind(printed)) && session_report(a->session)->errors.n;
+
+	if (a->v.clients && !is_reported && strcspn(out->p, "\n") + 1 >= out->n)
 		app_notice(a, out->p); /* the client pane is soon about a real client again */
 	else if (a->v.clients || same_position(before, player_at(a->p)))
-		show_output(a, line, session_output(a->session, out));
+		show_output(a, line, printed);
 }
 
 /* Shows what became of a line. */

@@ -50,6 +50,22 @@ static void errors_come_first_and_others_are_counted(void **state)
 	stop(s);
 }
 
+static void commands_that_an_error_skips_are_mentioned(void **state)
+{
+	struct seen *s = enter(80, 24);
+
+	(void)state;
+	press(s, "put a 1; save old.scope; save new.scope\r");
+	ASSERT_ORDER(s, "old.scope already exists", "The rest of the line was not run.");
+	create_file("f.scope", "put a 2\nptu b 2\nsave new.scope\n");
+	press(s, "source f.scope\r");
+	ASSERT_ORDER(s, "f.scope:2: unknown command", "The rest of the file was not run.");
+	assert_int_equal(access("new.scope", F_OK), -1);
+	press(s, "kill 1; put a 3; save old.scope\r");
+	assert_false(shows(s, "The rest of"));
+	stop(s);
+}
+
 static void every_file_is_named(void **state)
 {
 	struct seen *s = enter(80, 24);
@@ -230,6 +246,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(errors_come_first_and_others_are_counted),
+	    cmocka_unit_test(commands_that_an_error_skips_are_mentioned),
 	    cmocka_unit_test(every_file_is_named),
 	    cmocka_unit_test(every_copy_of_an_opened_script_is_named),
 	    cmocka_unit_test(a_long_report_opens_as_a_page),

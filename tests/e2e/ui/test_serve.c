@@ -93,11 +93,23 @@ static void the_past_is_a_pause_and_leaving_asks(void **state)
 	stop(s);
 }
 
+static void an_error_of_a_pasted_command_quotes_no_password(void **state)
+{
+	struct seen *s = serve();
+
+	(void)state;
+	press(s, ":\033[200~user add bob:hunter2 --bogus\nput a 1\n\033[201~");
+	assert_shows(s, "`user add`: ");
+	assert_false(shows(s, "hunter2"));
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_request_waits_and_is_stepped_through),
 	    cmocka_unit_test(the_past_is_a_pause_and_leaving_asks),
+	    cmocka_unit_test(an_error_of_a_pasted_command_quotes_no_password),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
