@@ -82,6 +82,18 @@ class Stall34(SeriesCase):
         for session in sessions:
             session.expect("Verdict: " + STALLED)
 
+    def test_an_expired_token_is_not_sent_again(self):
+        key = self.directory / "key"
+        key.write_text("a key for tests")
+        member = self.member("--auth-token=jwt,sign-method=HS256,ttl=1s,priv-key=%s" % key)
+        for line in "user add root:pw", "auth enable":
+            member.ctl(*line.split())
+        self.connect([member], "--plain", "--user=root:pw").expect("Verdict: healthy")
+        self.await_probes(member, 3)
+        warnings = member.log.read_text().count("invalid auth token")
+        self.await_probes(member, 3)
+        self.assertLessEqual(member.log.read_text().count("invalid auth token"), max(warnings, 1))
+
     def test_a_proxy_and_a_slow_link(self):
         member, port = self.member(), free_ports(1)[0]
         process = start_etcd(["grpc-proxy", "start", "--endpoints=" + member.url, "--listen-addr=127.0.0.1:%d" % port,

@@ -11,12 +11,15 @@ void probe_enable(struct remote *r)
 	    (struct request){.kind = REQ_RANGE, .range = {.range.key = key, .count_only = true}};
 }
 
-/* With a token of its own, a call neither waits for a login nor causes one. */
+/* With a token of its own, a call neither waits for a login nor causes one.  etcd logs a warning for
+ * each request with an expired token, but none for a request without one. */
 static void begin_probe(struct remote *r, struct remote_member *m)
 {
+	bool has_token = r->token && r->token != r->rejected_token;
+
 	m->probe = (struct remote_call){.request = &r->probe,
 					.members = 1u << (m - r->members),
-					.token = r->token ? r->token : "",
+					.token = has_token ? r->token : "",
 					.timeout_ms = PROBE_TIMEOUT_MS};
 	remote_call_poll(r, &m->probe); /* sends it */
 }

@@ -212,6 +212,8 @@ static bool retry_after_login(struct remote *r, struct remote_call *call, enum e
 	bool stale = call->stream->code == RPC_UNAUTHENTICATED || e == ERR_USER_EMPTY ||
 		     e == ERR_AUTH_OLD_REVISION || e == ERR_MAINTENANCE_NO_USER;
 
+	if (stale && call->token == r->token)
+		r->rejected_token = r->token;
 	if (call->anonymous && (stale || e == ERR_USER_NOT_FOUND || e == ERR_PERMISSION_DENIED)) {
 		r->polls_need_token = true;
 		return true;

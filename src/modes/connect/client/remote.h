@@ -71,7 +71,8 @@ struct remote {
 	unsigned nmembers, ngiven;
 	struct remote_call listing;
 	int64_t listed_ms;
-	struct request probe; /* its key is empty if no probes are sent */
+	struct request probe;	    /* its key is empty if no probes are sent */
+	const char *rejected_token; /* a value of `token` that a member has called invalid */
 
 	struct request credentials;
 	struct remote_call login;
