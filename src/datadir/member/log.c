@@ -137,11 +137,12 @@ static void lose_from(struct disk_log *l, uint64_t index, enum entry_fate fate)
 
 /* --force-new-cluster writes configuration changes in the member's current term.  A leader cannot
  * replace an entry with one of those: its term begins with an empty entry, so such a change would
- * have to be from an earlier term than the entry that it replaces. */
-static void replace_from(struct disk_log *l, uint64_t index, uint64_t term, bool is_conf_change)
+ * have to be from an earlier term than the entry that it replaces, or be that entry again. */
+static void replace_from(struct disk_log *l, const struct log_entry *e, bool is_conf_change)
 {
+	uint64_t index = e->index;
 	const struct log_entry *old = is_conf_change ? log_entries_at(&l->kept, index) : NULL;
-	bool is_forced = old && term >= old->term;
+	bool is_forced = old && e->term >= old->term && e->crc != old->crc;
 
 	if (is_forced)
 		vec_push(&l->discards, (struct log_discard){
@@ -165,14 +166,16 @@ static void take_entry(struct disk_log *l, struct log_fields f)
 
 	if (version)
 		l->etcd_version = version;
-	replace_from(l, f.number[2], f.number[1], f.number[0] == 1);
-	vec_push(&l->kept, (struct log_entry){.term = f.number[1],
-					      .index = f.number[2],
-					      .record = (uint32_t)l->records.n,
-					      .changes_members = names_member || f.number[0] == 1,
-					      .is_v2 = !f.number[0] && entry_is_v2(f.payload),
-					      .undecodable = is_undecodable(l, f),
-					      .crc = crc32c(0, f.payload.p, f.payload.n)});
+	struct log_entry e = {.term = f.number[1],
+			      .index = f.number[2],
+			      .record = (uint32_t)l->records.n,
+			      .changes_members = names_member || f.number[0] == 1,
+			      .is_v2 = !f.number[0] && entry_is_v2(f.payload),
+			      .undecodable = is_undecodable(l, f),
+			      .crc = crc32c(0, f.payload.p, f.payload.n)};
+
+	replace_from(l, &e, f.number[0] == 1);
+	vec_push(&l->kept, e);
 	if (names_member)
 		vec_push(&l->named, member);
 }

@@ -127,6 +127,7 @@ class Forced34(SeriesCase):
         text = self.etcdscope("open", *(member.data for member in members), "compare")[1]
         self.assertIn("m1 once held 1 entry that --force-new-cluster discarded", text)
         self.assertNotIn("later leader", text)
+        self.assertIn("put a new-value", self.etcdscope("open", first.data, "log", "--for=a")[1])
         self.assert_corruption_is_rescued(first, served, has_note=True)
 
     def test_an_uncommitted_put(self):

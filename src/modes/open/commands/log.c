@@ -4,6 +4,7 @@
 #include "modes/open/commands/entry.h"
 #include "modes/open/commands/query.h"
 #include "datadir/recovery/verify.h"
+#include "datadir/recovery/wal_discarded.h"
 
 /* widths: of each member's column. */
 static void begin_log(struct query *q, int widths[SOURCES_MAX])
@@ -46,7 +47,8 @@ static bool some_entry_writes(struct query *q, uint64_t index, struct bytes key)
 	for (size_t i = 0; i < q->in->n; i++) {
 		struct disk_log *log = &q->in->sources[i]->log;
 		const struct log_entry *e = log_entries_at(&log->kept, index);
-		if (e && disk_log_request(log, e, &r, &header, q->heap) && may_write(&r, 1, key))
+		if (e && disk_log_request(log, disk_log_as_applied(log, e), &r, &header, q->heap) &&
+		    may_write(&r, 1, key))
 			return true;
 	}
 	return false;
@@ -61,8 +63,11 @@ static void run_log(struct query *q)
 	if ((q->p.args.n > 0 && !query_number(q, q->p.args.v[0], &from)) ||
 	    (q->p.args.n > 1 && !query_number(q, q->p.args.v[1], &to)))
 		return;
-	for (size_t i = 0; key.set && i < q->in->n; i++)
+	for (size_t i = 0; key.set && i < q->in->n; i++) {
 		query_use_entries(q, i, from ? (uint64_t)from - 1 : 0, (uint64_t)to);
+		if (q->in->sources[i]->log.discards.n)
+			wal_discarded_settle(q->in->sources[i]);
+	}
 	begin_log(q, widths);
 	for (uint64_t i = entries_next(q->in, (uint64_t)from);
 	     i && i <= (uint64_t)to && query_goes_on(q); i = entries_next(q->in, i + 1)) {
