@@ -39,15 +39,32 @@ static bool runs_are_equal(const struct whatif_run *a, const struct whatif_run *
 
 /* --- rows */
 
-static bool begins_row(const struct whatif *w, size_t moment, enum merge_by by)
+static bool moments_differ(const struct whatif *w, size_t a, size_t b, enum merge_by by)
 {
-	if (!moment || whatif_is_before_request(&w->moments.v[moment - 1]))
-		return true;
 	for (size_t i = 0; i < w->faults.n; i++)
-		if (!runs_are_equal(whatif_run_at(w, moment, i), whatif_run_at(w, moment - 1, i),
-				    by))
+		if (!runs_are_equal(whatif_run_at(w, a, i), whatif_run_at(w, b, i), by))
 			return true;
 	return false;
+}
+
+/* The moment is not the first. */
+static bool begins_row(const struct whatif *w, size_t moment)
+{
+	return whatif_is_before_request(&w->moments.v[moment - 1]) ||
+	       moments_differ(w, moment - 1, moment, BY_CELLS);
+}
+
+static void number_moments(struct whatif *w)
+{
+	whatif_index_list *numbered = &w->numbered_moments;
+
+	for (size_t moment = 0; moment < w->moments.n; moment++) {
+		if (!numbering_has_key(w, moment, 0) || w->moments.v[moment].is_catching_up)
+			continue;
+		if (!numbered->n ||
+		    moments_differ(w, numbered->v[numbered->n - 1], moment, BY_KEYS))
+			vec_push(numbered, moment);
+	}
 }
 
 static bool is_listed(const struct whatif *w, size_t first, size_t moment)
@@ -99,13 +116,11 @@ static void describe_row(struct whatif_row *row, const struct whatif *w, size_t 
 
 static void merge_rows(struct whatif *w)
 {
-	for (size_t moment = 0; moment < w->moments.n; moment++)
-		if (numbering_has_key(w, moment, 0) && begins_row(w, moment, BY_KEYS))
-			vec_push(&w->numbered_moments, moment);
+	number_moments(w);
 	for (size_t first = 0, end; first < w->moments.n; first = end) {
 		struct whatif_row row = {.moment = first};
 
-		for (end = first + 1; end < w->moments.n && !begins_row(w, end, BY_CELLS);)
+		for (end = first + 1; end < w->moments.n && !begins_row(w, end);)
 			end++;
 		numbering_name_row(w, &row);
 		describe_row(&row, w, end);

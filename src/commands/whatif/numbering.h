@@ -7,6 +7,7 @@
  *   - all faults are repaired at the same time, and the run does not wait for clients to reconnect;
  *   - there is no row 0, and `wait` has no faults of the client;
  *   - a cell names no holder of a lock and no new leader, and no write under a lock;
+ *   - a member that starts under a running leader serves at their first contact, so its catching up has no rows;
  *   - an entry is pending as long as a log has it;
  *   - a write that changes no key or lease, such as a compaction, is stored once it is applied, unless the run
  *     without a fault gets a rejection in the same millisecond as the apply.

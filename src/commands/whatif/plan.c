@@ -254,6 +254,15 @@ static void add_moment_before_request(struct whatif *w)
 	vec_push(&w->moments, m);
 }
 
+static bool is_catching_up(const struct observer *o)
+{
+	unsigned number = o->facts[WHATIF_FIRST].first_member;
+	const struct world *w = o->sh->w;
+	const struct member *m = number && number <= w->nmembers ? world_member(w, number) : NULL;
+
+	return m && m->condition == MEMBER_UP && !m->was_ready && raft_lead(m->raft);
+}
+
 /* `stepping off` drops a held command that waits for a timer, so such a one runs in the background. */
 static void add_event_moment(struct plan *p, const struct observer *o, uint64_t events)
 {
@@ -262,6 +271,7 @@ static void add_event_moment(struct plan *p, const struct observer *o, uint64_t 
 
 	if (follows_last_moment(p, o, events))
 		m.unaffected = unaffected_members(p, o);
+	m.is_catching_up = world_leader(p->start.sh->w) && is_catching_up(o);
 	words_name_event(&m, &o->first, &o->facts[WHATIF_FIRST]);
 	if (j && j->row != &cmd_wait && j->wait != WAIT_CALLS && j->wait != WAIT_WATCHER)
 		put_background_steps(&m, p->w);

@@ -24,4 +24,11 @@ repl 'whatif --open=2,1 put k v' 'save whole.scope' 'kill S2' 'save changed.scop
 has whole.scope 'restart S1'
 is 'the commands after a typed one' "$(grep -v '^#' changed.scope)" 'kill S2'
 is 'the story of a changed run' "$(grep -c 'wins term' out)" 0
+
+# Rows keep the numbers of release 803c3f7b, in which a restarted member served before it had caught up.
+printf '%s\n' 'kill S3' 'put a 0' 'restart S3' 'whatif put a 1 --endpoints=S3' >"$work/restart.scope"
+try run "$work/restart.scope"
+for row in '1 *S3 gets the request' '3 *0.1 s: S3 sends MsgProp' '8 *0.1 s: S3 replies'; do
+	grep -q "^$row" "$work/out" || complain "no row $row: $(cat "$work/out")"
+done
 finish
