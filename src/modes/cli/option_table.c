@@ -279,7 +279,7 @@ const struct option_row option_table[] = {
     {.name = "update", .shortest = 1, .modes = RUN | REAL_RUN, CUSTOM(set_update),
      .help = "write each script's output into the script file",
      .details = "Comments and empty lines are kept. The file must be writable, and is replaced "
-		"atomically."},
+		"atomically. A rejected command gets a warning when its error is first recorded."},
     {.name = "grade", .modes = RUN, .value = "FORMAT", .is_optional = true, CUSTOM(set_grade),
      .choices = "text|csv|json|gradebook",
      .help = "grade solutions of exercises, in files or directories",
