@@ -165,6 +165,7 @@ class Forced34(SeriesCase):
         until(lambda: b"skipped" in wal_of(first))
         served = self.finish(first)
         self.assertEqual((served["k4"], "skipped" in served), ("new-value", False))
+        self.assertIn("put skipped", self.etcdscope("open", first.data, "log", "--for=skipped")[1])
         self.assert_verify(first, 0, has_note=True)
         self.assert_corruption_is_rescued(first, served, has_note=True)
 

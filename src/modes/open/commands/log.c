@@ -38,17 +38,26 @@ static bool may_write(const struct request *r, size_t n, struct bytes key)
 	return false;
 }
 
-static bool some_entry_writes(struct query *q, uint64_t index, struct bytes key)
+static bool entry_writes(struct query *q, struct disk_log *log, const struct log_entry *e,
+			 struct bytes key)
 {
 	struct entry_header header;
 	struct request r;
 
+	return disk_log_request(log, e, &r, &header, q->heap) && may_write(&r, 1, key);
+}
+
+static bool some_entry_writes(struct query *q, uint64_t index, struct bytes key)
+{
 	heap_clear(q->heap);
 	for (size_t i = 0; i < q->in->n; i++) {
 		struct disk_log *log = &q->in->sources[i]->log;
-		const struct log_entry *e = log_entries_at(&log->kept, index);
-		if (e && disk_log_request(log, disk_log_as_applied(log, e), &r, &header, q->heap) &&
-		    may_write(&r, 1, key))
+		const struct log_entry *kept = log_entries_at(&log->kept, index);
+		if (!kept)
+			continue;
+		const struct log_entry *applied = disk_log_as_applied(log, kept);
+		if (entry_writes(q, log, kept, key) ||
+		    (applied != kept && entry_writes(q, log, applied, key)))
 			return true;
 	}
 	return false;
