@@ -288,7 +288,7 @@ static bool handles_files(const struct command_line *l)
 
 enum report_kind session_error_kind(const struct command_line *l)
 {
-	return handles_files(l) ? REPORT_FILE_ERROR : REPORT_ERROR;
+	return handles_files(l) ? REPORT_LISTED_ERROR : REPORT_ERROR;
 }
 
 void session_put_advice(struct session *s, struct output *following, struct buf *advice)

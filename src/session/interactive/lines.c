@@ -123,7 +123,7 @@ static enum session_result answer_source(struct session *s, struct bytes answer,
 {
 	enum session_result result = sourced_answer(s, answer, out, err);
 
-	session_move_to_report(s, REPORT_FILE_ERROR, NULL, err);
+	session_move_to_report(s, REPORT_LISTED_ERROR, NULL, err);
 	return result;
 }
 

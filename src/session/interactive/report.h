@@ -11,7 +11,7 @@
 
 enum report_kind {
 	REPORT_ERROR,
-	REPORT_FILE_ERROR, /* a command has not written or read its file; never left out */
+	REPORT_LISTED_ERROR, /* about a file, or in a session with a host; never left out */
 	REPORT_WARNING,
 	REPORT_NOTE /* what became of a file, or of the action itself; never left out */
 };

@@ -71,6 +71,8 @@ void session_move_to_report(struct session *s, enum report_kind kind, const stru
 {
 	if (!s->is_reporting)
 		return;
+	if (s->host && kind == REPORT_ERROR) /* it may say that a real write was not sent */
+		kind = REPORT_LISTED_ERROR;
 	report_add(&s->report, kind, quotable_part(s, l), buf_bytes(message));
 	buf_clear(message);
 }

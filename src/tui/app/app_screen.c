@@ -43,7 +43,7 @@ static void keep(struct app *a, const char *setting, const char *value, struct b
 	struct buf err = {0};
 
 	if (!session_set_setting(a->session, setting, value, &err) &&
-	    !session_add_to_report(a->session, REPORT_FILE_ERROR, buf_str(&err)))
+	    !session_add_to_report(a->session, REPORT_LISTED_ERROR, buf_str(&err)))
 		buf_printf(said, " It was not saved: %s", buf_str(&err));
 	buf_free(&err);
 }
