@@ -303,8 +303,7 @@ static bool may_send(struct live *lv, const struct command_line *l, bool confirm
 		return false;
 	}
 	if (lv->question_unread) {
-		buf_puts(err, "a pasted command needs confirmation: it and the commands after it "
-			      "were not sent");
+		buf_puts(err, "not sent, because an earlier pasted command needs confirmation");
 		return false;
 	}
 	bool allowed = target_check(l, lv->remote.options, &lv->remote, err) &&
@@ -382,6 +381,16 @@ static void draw_while_waiting(struct live *lv, const struct command_line *l)
 	buf_free(&notice);
 }
 
+/* In a line of several commands or a paste, the next one replaces this one in the pane. */
+static void report_failure(struct live *lv, const struct command_line *l, const char *output)
+{
+	struct buf message = {0};
+
+	buf_printf(&message, "`%s`: %s", l->row->name, *output ? output : "failed");
+	session_add_to_report(lv->session, REPORT_LISTED_ERROR, message.p);
+	buf_free(&message);
+}
+
 static void run_on_cluster(struct live *lv, const struct command_line *l, struct buf *out)
 {
 	struct shell *shell = lv->bridge.shell;
@@ -403,6 +412,8 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 	if (lv->console || !fits_pane)
 		output_append(out, player_line_parts(session_player(lv->session)),
 			      output_of(&output, &parts));
+	else if (shell->exit_status)
+		report_failure(lv, l, buf_str(&output));
 	player_mutable_shell(session_player(lv->session))->exit_status = shell->exit_status;
 	lv->failed_command = shell->exit_status ? l->row->name : NULL;
 	buf_free(&output);

@@ -323,7 +323,8 @@ static void report_printed_error(struct session *s, const struct command_line *l
 	buf_free(&advice);
 }
 
-/* A step shows its own error, but not that a file is missing because of it. */
+/* A step shows its own error, but not that a file is missing because of it.  With a host, the screen
+ * keeps no step in view. */
 static bool leaves_error_unseen(const struct session *s, const struct command_line *l,
 				struct player_position before)
 {
@@ -332,7 +333,7 @@ static bool leaves_error_unseen(const struct session *s, const struct command_li
 	/* Of these only `source` prints errors, which its commands have reported. */
 	if (l->row && l->row->layer == LAYER_SESSION)
 		return false;
-	return (now.input == before.input && now.event == before.event) ||
+	return s->host || (now.input == before.input && now.event == before.event) ||
 	       (handles_files(l) && command_line_has_argument(l, "--to-host"));
 }
 

@@ -93,7 +93,7 @@ static void the_past_is_a_pause_and_leaving_asks(void **state)
 	stop(s);
 }
 
-static void an_error_of_a_pasted_command_quotes_no_password(void **state)
+static void errors_of_a_paste_are_shown_without_arguments(void **state)
 {
 	struct seen *s = serve();
 
@@ -101,6 +101,8 @@ static void an_error_of_a_pasted_command_quotes_no_password(void **state)
 	press(s, ":\033[200~user add bob:hunter2 --bogus\nput a 1\n\033[201~");
 	assert_shows(s, "`user add`: ");
 	assert_false(shows(s, "hunter2"));
+	press(s, "\033[200~put d 1 --lease=1234\nput e 1\n\033[201~");
+	assert_shows(s, "`put`: Error: etcdserver: requested lease not found");
 	stop(s);
 }
 
@@ -109,7 +111,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_request_waits_and_is_stepped_through),
 	    cmocka_unit_test(the_past_is_a_pause_and_leaving_asks),
-	    cmocka_unit_test(an_error_of_a_pasted_command_quotes_no_password),
+	    cmocka_unit_test(errors_of_a_paste_are_shown_without_arguments),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

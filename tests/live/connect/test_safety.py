@@ -124,6 +124,15 @@ class Writes(Case):
         session.send("del a --prefix\r")
         until(lambda: member.status()["header"]["revision"] == 3)
 
+    def test_a_failed_write_is_shown_after_a_later_command(self):
+        member = self.member()
+        session = self.connect([member], "--allow=write", terminal=True)
+        session.expect("REAL CLUSTER")
+        session.send(":put m 1 --lease=1234; put n 1\r")
+        session.expect("`put`: Error: etcdserver: requested lease not found")
+        session.send("\x1b[200~lease revoke 1 x\nlease list\n\x1b[201~")
+        session.expect("revoke`: Error")
+
     def test_no_line_of_a_pasted_transcript_becomes_a_password(self):
         member = self.member()
         session = self.connect([member], "--allow=admin", terminal=True)
