@@ -124,14 +124,15 @@ class Writes(Case):
         session.send("del a --prefix\r")
         until(lambda: member.status()["header"]["revision"] == 3)
 
-    def test_a_failed_write_is_shown_after_a_later_command(self):
+    def test_a_failure_is_shown_after_a_later_command(self):
         member = self.member()
-        session = self.connect([member], "--allow=write", terminal=True)
-        session.expect("REAL CLUSTER")
-        session.send(":put m 1 --lease=1234; put n 1\r")
-        session.expect("`put`: Error: etcdserver: requested lease not found")
-        session.send("\x1b[200~lease revoke 1 x\nlease list\n\x1b[201~")
-        session.expect("revoke`: Error")
+        for keys, expected in (("put m 1 --lease=1234; put n 1\r", "`put`: Error: etcdserver: requested lease not found"),
+                               ("\x1b[200~lease revoke 1 x\nlease list\n\x1b[201~", "`lease revoke`: Error"),
+                               ("get a --rev=999 | wc -l; get a\r", "`get`: failed")):
+            session = self.connect([member], "--allow=write", terminal=True)
+            session.expect("REAL CLUSTER")
+            session.send(":" + keys)
+            session.expect(expected)
 
     def test_no_line_of_a_pasted_transcript_becomes_a_password(self):
         member = self.member()
