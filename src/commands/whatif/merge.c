@@ -47,7 +47,7 @@ static bool moments_differ(const struct whatif *w, size_t a, size_t b, enum merg
 	return false;
 }
 
-/* The moment is not the first. */
+/* `moment` must be at least 1. */
 static bool begins_row(const struct whatif *w, size_t moment)
 {
 	return whatif_is_before_request(&w->moments.v[moment - 1]) ||

@@ -44,7 +44,7 @@ struct whatif_moment {
 	struct buf script;   /* the command lines that run up to this moment */
 	bool is_time;	     /* a whole second of a `wait` */
 	bool in_background;  /* the script has the command with `&` */
-	bool is_catching_up; /* of the command's member, after its start: see numbering.h */
+	bool is_catching_up; /* the command waits at a member that has just started */
 	uint16_t unaffected; /* bit i: a fault of S(i) does the same here as one event earlier */
 };
 

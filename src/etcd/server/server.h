@@ -399,8 +399,9 @@ void server_poll(struct member *m, struct server_env *env);
 /* A call arrives.  A refusal or a local answer is queued as WORK_REPLY at once. */
 void server_request(struct member *m, struct server_env *env, uint64_t call, const char *client,
 		    const struct request *req);
-/* Hands a proposal to raft; held while there is no leader, and by a removed one.  False: it was held or dropped.  If no
- * other Ready is under way its entries are written to the WAL in the same event. */
+/* Hands a proposal to raft, or holds it if there is no leader or this member is a removed leader.
+ * False: it was held or dropped.  If no other Ready is under way its entries are written to the WAL in
+ * the same event. */
 bool server_propose(struct member *m, struct server_env *env, const struct proposal *p);
 void server_append(struct member *m, struct server_env *env);
 void server_fsync(struct member *m, struct server_env *env);

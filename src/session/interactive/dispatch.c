@@ -323,8 +323,8 @@ static void report_printed_error(struct session *s, const struct command_line *l
 	buf_free(&advice);
 }
 
-/* A step shows its own error, but not that a file is missing because of it.  With a host, the screen
- * keeps no step in view. */
+/* True if an error in the command's output belongs in the report.  It does not if the command became a step
+ * of the simulator, which shows the error, unless the command should have written a file. */
 static bool leaves_error_unseen(const struct session *s, const struct command_line *l,
 				struct player_position before)
 {

@@ -127,13 +127,14 @@ static bool left_typed_branch(const struct session *s)
 	return false;
 }
 
-/* As after a command that is typed in the past.  A return to the script makes no branch. */
+/* True if a branch was created since the last write, as by a command after a step back.  False after a
+ * switch to an existing branch. */
 static bool has_new_branch(const struct session *s)
 {
 	return s->recording.loads == s->loads && player_branches(s->player) > s->recording.branches;
 }
 
-/* Writes a copy that replaces none, and that none replaces. */
+/* Like back_up, but the copy is a new file, and no later backup replaces it. */
 static enum backup_result back_up_part(struct session *s, struct bytes text, const char *reason,
 				       struct buf *err)
 {
