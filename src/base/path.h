@@ -1,4 +1,4 @@
-/* Parts of slash-separated paths. */
+/* Slash-separated paths. */
 #ifndef BASE_PATH_H
 #define BASE_PATH_H
 
@@ -11,5 +11,9 @@ static inline const char *base_name(const char *path)
 
 	return slash ? slash + 1 : path;
 }
+
+/* Returns a copy of `path` in which a leading "~/" names the directory $HOME; the caller frees it.
+ * If HOME is not set, the copy is unchanged. */
+char *path_expand_home(const char *path);
 
 #endif

@@ -13,6 +13,7 @@
 #include <libgen.h>
 #include <sys/stat.h>
 
+#include "base/path.h"
 #include "base/text.h"
 #include "base/text_form.h"
 #include "shell/interpreter/syntax/command_line.h"
@@ -23,7 +24,7 @@ enum { MOST_MIB = 16 }; /* the API server takes 3 in one request */
 
 struct attachment {
 	struct buf flags, block, *err;
-	struct buf real; /* room for on_host */
+	char *real; /* the last result of on_host */
 	const struct pasted_commands *from;
 	bool manifests;
 	bool deep;	/* a directory stands for those in it, too */
@@ -34,13 +35,9 @@ struct attachment {
 /* The path with the home directory for its ~; valid until the next call. */
 static const char *on_host(struct attachment *a, const char *path)
 {
-	const char *home = getenv("HOME");
-
-	if (!home || strncmp(path, "~/", 2) != 0)
-		return path;
-	buf_clear(&a->real);
-	buf_printf(&a->real, "%s%s", home, path + 1);
-	return a->real.p;
+	free(a->real);
+	a->real = path_expand_home(path);
+	return a->real;
 }
 
 static bool fits_in_block(struct bytes text)
@@ -223,7 +220,7 @@ static void put_with_files(struct buf *out, struct bytes text, const struct past
 	buf_free(&paths);
 	buf_free(&a.flags);
 	buf_free(&a.block);
-	buf_free(&a.real);
+	free(a.real);
 }
 
 bool pasted_attach_files(struct pasted_commands *c, struct buf *err)

@@ -1,0 +1,14 @@
+#include "base/path.h"
+
+#include "base/buf.h"
+
+char *path_expand_home(const char *path)
+{
+	const char *home = getenv("HOME");
+	struct buf expanded = {0};
+
+	if (!home || strncmp(path, "~/", 2) != 0)
+		return xstrdup(path);
+	buf_printf(&expanded, "%s%s", home, path + 1);
+	return expanded.p;
+}
