@@ -154,7 +154,7 @@ static void run_line(struct app *a, const char *line)
 	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
 				     : session_end_block(a->session, &out, &err);
 
-	show_result(a, line ? line : "", r, start.at, &out, &err);
+	show_result(a, line && !in_block ? line : "", r, start.at, &out, &err);
 	app_show_report(a);
 	a->has_quit_in_line = a->loop.quit;
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&

@@ -106,12 +106,54 @@ static void errors_of_a_paste_are_shown_without_arguments(void **state)
 	stop(s);
 }
 
+/* Curses may write a word in parts, so this searches for one letter that only the passwords have. */
+static void assert_passwords_are_never_drawn(struct seen *s)
+{
+	static const char *const dialogs[][3] = {
+	    {":user add kim\r", "oneΩ\r", "oneΩ\r"},
+	    {":user add kim\r", "oneΩ\r", "oneΩ\r"},
+	    {":user passwd kim\r", "oneΩ\r", "twoΩ\r"},
+	    {":etcdctl user passwd kim | cat\r", "twoΩ\r", "twoΩ\r"},
+	};
+
+	for (size_t i = 0; i < sizeof dialogs / sizeof *dialogs; i++) {
+		press(s, dialogs[i][0]);
+		press(s, dialogs[i][1]);
+		assert_shows(s, "password, again:");
+		press(s, dialogs[i][2]);
+		press(s, "\033");
+	}
+	press(s, ":user list\r");
+	assert_shows(s, "kim");
+	assert_null(strstr(buf_str(&s->raw), "Ω"));
+	press(s, "Ω");
+	assert_non_null(strstr(buf_str(&s->raw), "Ω"));
+	stop(s);
+}
+
+static void a_masked_password_is_never_drawn(void **state)
+{
+	(void)state;
+	assert_passwords_are_never_drawn(serve());
+}
+
+static void a_masked_password_is_never_drawn_in_free_play(void **state)
+{
+	struct seen *s = start(80, 24, (const char *const[]){NULL});
+
+	(void)state;
+	sync_screen(s);
+	assert_passwords_are_never_drawn(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_request_waits_and_is_stepped_through),
 	    cmocka_unit_test(the_past_is_a_pause_and_leaving_asks),
 	    cmocka_unit_test(errors_of_a_paste_are_shown_without_arguments),
+	    cmocka_unit_test(a_masked_password_is_never_drawn),
+	    cmocka_unit_test(a_masked_password_is_never_drawn_in_free_play),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

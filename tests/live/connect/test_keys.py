@@ -121,6 +121,17 @@ class Past(Case):
         self.assertNotIn("hunter", text + (self.home / "a.txt").read_text())
         self.assertIn("without --hide-values", self.pipe(member, "put a 1\ndiff start end --script\n", "--hide-values", "--allow=write"))
 
+    def test_a_masked_password_is_never_drawn(self):
+        """Curses may write a word in parts, so this searches for one letter that only the passwords have."""
+        session = self.connect([self.member()], "--allow=admin", terminal=True)
+        session.expect("REAL CLUSTER")
+        for line, again, result in (("user add kim", "oneΩ", "alone"), ("user add kim", "oneΩ", "created"),
+                                    ("user passwd kim", "twoΩ", "different")):
+            for keys, shown in (":\x15%s\r" % line, "password:"), ("oneΩ\r", "again:"), (again + "\r", result):
+                session.send(keys)
+                session.expect(shown)
+        self.assertNotIn("Ω".encode().decode("latin-1"), session.text)
+
 
 class Questions(Case):
     def test_a_question_says_what_is_lost(self):
