@@ -98,6 +98,17 @@ class Limits(Case):
                 c.frame(*frame)
             c.wait_until_closed()
 
+    def test_a_goaway_of_the_client_is_no_failure(self):
+        """grpc-go 1.64 closes with a GOAWAY that names its own last stream, which RFC 9113 does not allow."""
+        s = self.serve("--plain")
+        for stream, payload, is_failure in (0, b"\0\0\0\1" + bytes(4), False), (0, bytes(8), False), (0, b"x", True), (1, bytes(8), True):
+            c = self.connect()
+            c.start("KV/Put", {1: "a", 3: 1234}).status()
+            c.frame(wire.GOAWAY, 0, stream, payload)
+            c.wait_until_closed()
+            s.type()
+            self.assertIn("GOAWAY" if is_failure else "lease not found", s.type("why"))
+
     def test_headers(self):
         s, c = self.serve(), self.connect()
         large = c.start("KV/Put", {1: "a"}, **dict.fromkeys("abc", "x" * 45000))

@@ -21,8 +21,9 @@ struct http2 {
 	unsigned continuations; /* frames in a row */
 	unsigned ping_strikes;
 	int64_t pinged_ms;
-	bool may_ping; /* no ping has come since our last headers or data */
-	bool leaving;  /* the connection is about to close: new streams are refused */
+	bool may_ping;	/* no ping has come since our last headers or data */
+	bool leaving;	/* the connection is about to close: new streams are refused */
+	bool in_goaway; /* the client's latest frame is a GOAWAY of the connection */
 };
 
 /* ---- requests ---- */
@@ -38,6 +39,7 @@ static int on_begin_frame(nghttp2_session *h2, const nghttp2_frame_hd *frame, vo
 
 	(void)h2;
 	h->continuations = frame->type == NGHTTP2_CONTINUATION ? h->continuations + 1 : 0;
+	h->in_goaway = frame->type == NGHTTP2_GOAWAY && frame->stream_id == 0;
 	return h->continuations > CONTINUATIONS_MAX ? NGHTTP2_ERR_CALLBACK_FAILURE : 0;
 }
 
@@ -207,15 +209,25 @@ static void resume(struct stream *s)
 		submit_headers(s, empty ? NULL : &body);
 }
 
-static void close_after_error(struct connection *c, const nghttp2_goaway *goaway)
+static void report_goaway(struct connection *c, const nghttp2_goaway *goaway)
 {
 	struct buf why = {0};
 
 	buf_printf(&why, "GOAWAY %s ", nghttp2_http2_strerror(goaway->error_code));
 	buf_add(&why, goaway->opaque_data, goaway->opaque_data_len);
 	connection_report(c, "connection", why.p);
-	c->closing = true;
 	buf_free(&why);
+}
+
+/* grpc-go closes with a GOAWAY that names its own last stream.  nghttp2 rejects that frame, but the
+ * client has only hung up. */
+static void close_after_error(struct connection *c, const nghttp2_goaway *goaway)
+{
+	if (c->http2->in_goaway)
+		c->hung_up = true;
+	else
+		report_goaway(c, goaway);
+	c->closing = true;
 }
 
 static int on_sent(nghttp2_session *h2, const nghttp2_frame *frame, void *arg)
