@@ -27,6 +27,14 @@ static void take_answer(void *arg, uint64_t number, const struct response *r)
 		vec_push(&f->news.answers, (struct answer){number, r});
 }
 
+static void discard_news(void *arg)
+{
+	struct feed *f = arg;
+
+	f->news.answers.n = f->news.notes.n = 0;
+	f->heard_events = player_world(f->player)->events;
+}
+
 void feed_begin(struct feed *f, struct player *p, struct shell_hooks hooks)
 {
 	*f = (struct feed){.player = p, .recording.fd = -1};
@@ -34,12 +42,14 @@ void feed_begin(struct feed *f, struct player *p, struct shell_hooks hooks)
 	hooks.answered = take_answer;
 	hooks.notes_arg = f;
 	player_set_hooks(p, hooks, "simple");
+	player_on_discard(p, discard_news, f);
 	player_limit_memory(p, SIZE_MAX); /* feed_trim bounds the past */
 }
 
 void feed_free(struct feed *f)
 {
 	player_set_hooks(f->player, (struct shell_hooks){0}, "simple");
+	player_on_discard(f->player, NULL, NULL);
 	recording_close(&f->recording);
 	vec_free(&f->marks);
 	vec_free(&f->news.answers);

@@ -11,8 +11,8 @@
 #include "sim/cluster/world.h"
 
 struct token {
-	char text[TOKEN_SIZE];	     /* random digits, a dot, its place */
-	struct bytes user, password; /* in the world's heap */
+	char text[TOKEN_SIZE];	   /* random digits, a dot, its place */
+	struct buf user, password; /* copies: a step back can free the world's heap */
 	int64_t used_ms;
 	uint32_t life[MEMBERS_MAX];
 };
@@ -26,10 +26,10 @@ struct tokens {
 /* A token for a user whom that member has just let in; valid until the next call. */
 const char *tokens_issue(struct tokens *t, const struct world *w, unsigned member,
 			 struct bytes user);
-/* The user of a token at that member; p NULL: it is not valid there. */
+/* The user of a token at that member, until the next call; p NULL: it is not valid there. */
 struct bytes tokens_user(struct tokens *t, const struct world *w, unsigned member,
 			 const char *text);
-/* Ends all tokens and frees their memory; needed before their world goes. */
+/* Ends all tokens and frees their memory. */
 void tokens_clear(struct tokens *t);
 
 #endif

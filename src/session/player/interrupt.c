@@ -63,6 +63,8 @@ static void step_count_instead(struct player *p, size_t i)
 static void run_instead(struct player *p, size_t i, struct bytes text)
 {
 	player_jump(p, (struct player_position){i, 0}, false);
+	if (p->discarded)
+		p->discarded(p->discarded_arg);
 	branch_forget(p->b, i);
 	input_set_text(p->b->inputs.v[i], text);
 	player_run_to(p, (struct player_position){i + 1, 0});

@@ -99,6 +99,12 @@ void player_forget_future(struct player *p)
 	replace_branch(p, head);
 }
 
+void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg)
+{
+	p->discarded = discarded;
+	p->discarded_arg = arg;
+}
+
 int player_take_status(struct player *p)
 {
 	int status = p->line_status;

@@ -28,6 +28,11 @@ size_t player_forget_past(struct player *p, size_t n);
 /* Discards the inputs after the current position, and the running command if there is one. */
 void player_forget_future(struct player *p);
 
+/* Ctrl-C can take a command back, and run a shorter form of it.  `discarded` (NULL: nothing) is
+ * called between the two runs.  What the shell's hooks reported during the command has then not
+ * happened, and its memory may have been freed. */
+void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg);
+
 /* Returns etcdctl's exit status for the last command, and resets it to 0. */
 int player_take_status(struct player *p);
 

@@ -99,6 +99,8 @@ struct player {
 	void *told_arg;
 	void (*leave)(void *arg);
 	void *leave_arg;
+	void (*discarded)(void *arg); /* see player_on_discard */
+	void *discarded_arg;
 	struct looks *looks;
 	VEC(struct submission *) submissions; /* owned; oldest first */
 	struct hints hints;

@@ -63,10 +63,13 @@ class Server:
             text += line
         return text
 
+    def send(self, *lines):
+        self.process.stdin.write("".join(line + "\n" for line in lines))
+        self.process.stdin.flush()
+
     def type(self, *lines, may_fail=False):
         """What it prints until they have run.  The complaint about a command that does not exist marks the end."""
-        self.process.stdin.write("".join(line + "\n" for line in lines) + "end-of-the-lines\n")
-        self.process.stdin.flush()
+        self.send(*lines, "end-of-the-lines")
         said = self.read_until('"end-of-the-lines"')
         assert may_fail or not re.search("^(Error|unknown command)", said, re.M), said
         return said

@@ -3,6 +3,7 @@
 import os
 import re
 import resource
+import signal
 
 from served import ETCDSCOPE, Case, main, needs_linux, read, run, until
 
@@ -93,6 +94,48 @@ class Time(Case):
         self.assertIn("too long", s.type("share"))
         s.type("goto 0", "put other 1", "put other 1")
         self.assertEqual([kv[1] for kv in self.connect().call("KV/Range", {1: "a", 2: "z"}).all(2)], [b"k0", b"other"])
+
+
+class DiscardedRuns(Case):
+    """A replay of `set etcd` frees the heap of the previous world, and MALLOC_PERTURB_ makes glibc overwrite it."""
+
+    def serve_3_5(self, script=""):
+        return self.serve(self.file("start", "set etcd 3.5\n" + script), env=dict(os.environ, MALLOC_PERTURB_="219"),
+                          preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+
+    def test_a_token_survives_a_step_back(self):
+        s, c = self.serve_3_5("user add root:pw\nuser grant-role root root\nauth enable\n"), self.connect()
+        self.user = "--user=root:pw"
+        token = c.call("Auth/Authenticate", {1: "root", 2: "pw"})[2]
+        s.type("back", "continue")
+        self.assertEqual(c.put("a", token=token), 2)
+
+    def events_until(self, watcher, revision):
+        events = []
+        while not events or events[-1][0] < revision:
+            events += [(e[2, 3], e[1], e[2, 1]) for e in watcher.next().all(11)]
+        return events
+
+    def interrupt(self, command):
+        s, c = self.serve_3_5(), self.connect()
+        everything = {1: "\0", 2: "\0"}
+        watcher, start = c.watch(everything), s.cpu_seconds()
+        s.send(command)
+        until(lambda: s.cpu_seconds() > start + 0.3)
+        s.process.send_signal(signal.SIGINT)
+        self.assertNotRegex(s.type("wait 1", may_fail=True), "PASS|FAIL")
+        revision = c.put("last")
+        self.assertGreater(revision, 2)
+        stored = self.events_until(c.watch({**everything, 3: 1}), revision)
+        self.assertEqual(self.events_until(watcher, revision), stored)
+
+    @needs_linux
+    def test_ctrl_c_in_a_command_that_takes_time(self):
+        self.interrupt("check perf --load=l")
+
+    @needs_linux
+    def test_ctrl_c_in_a_command_that_takes_no_time(self):
+        self.interrupt("check datascale --load=l")
 
 
 class Faults(Case):
