@@ -217,6 +217,8 @@ static enum session_result change(struct serving *sv, const struct command_line 
 		buf_puts(err, "clients cannot connect to the model of kine: use it without serve");
 		return SESSION_ERROR;
 	}
+	if (past && !save_can_cut(sv, err))
+		return SESSION_ERROR;
 	if ((past || (l->row == &cmd_new && sv->told_revision)) && !is_repeated(sv, l->text)) {
 		warn(sv, past, err);
 		return SESSION_ERROR;

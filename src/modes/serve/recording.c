@@ -11,6 +11,8 @@
 
 #include "base/os/file_lock.h"
 #include "base/die.h"
+#include "base/minmax.h"
+#include "session/interactive/files.h"
 
 /* A new file of mode 0600; name gets an ending that no other file has. */
 static int make_file(struct buf *name)
@@ -72,9 +74,23 @@ void recording_wait(struct recording *r, int64_t ms)
 	r->end.waited_ms += ms;
 }
 
+static int64_t unwritten_offset(const struct recording *r)
+{
+	return r->end.offset - (int64_t)r->unwritten.n;
+}
+
+/* The size of the file, unless someone has just edited it. */
 static off_t written(const struct recording *r)
 {
-	return r->end.offset - (off_t)r->unwritten.n;
+	return unwritten_offset(r) + r->edited_growth;
+}
+
+static void note_own_write(struct recording *r)
+{
+	struct stat st;
+
+	if (fstat(r->fd, &st) == 0)
+		r->modified = files_written(&st);
 }
 
 /* Writes what is unwritten, or nothing: a full disk must not leave half a line. */
@@ -100,15 +116,22 @@ bool recording_flush(struct recording *r)
 	r->error = write_rest(r, r->fd) ? 0 : errno;
 	if (!r->error)
 		buf_clear(&r->unwritten);
+	note_own_write(r);
 	return !r->error;
+}
+
+bool recording_can_cut(const struct recording *r, struct recording_mark at)
+{
+	return at.offset >= r->edited_at;
 }
 
 void recording_cut(struct recording *r, struct recording_mark at)
 {
-	r->unwritten.n = at.offset > written(r) ? (size_t)(at.offset - written(r)) : 0;
+	r->unwritten.n = (size_t)max_i64(at.offset - unwritten_offset(r), 0);
 	r->end = at;
 	if (ftruncate(r->fd, written(r)) != 0)
 		r->error = errno;
+	note_own_write(r);
 }
 
 bool recording_read(struct recording *r, struct buf *out)
@@ -122,6 +145,42 @@ bool recording_is_at(const struct recording *r, const char *path)
 
 	return fstat(r->fd, &ours) == 0 && stat(path, &named) == 0 && ours.st_dev == named.st_dev &&
 	       ours.st_ino == named.st_ino;
+}
+
+/* ---- changes by other programs ---- */
+
+static bool ends_inside_line(int fd, off_t size)
+{
+	char last;
+
+	return size > 0 && pread(fd, &last, 1, size - 1) == 1 && last != '\n';
+}
+
+bool recording_accept_edit(struct recording *r)
+{
+	struct stat st;
+
+	if (fstat(r->fd, &st) != 0 ||
+	    (st.st_size == written(r) && !files_later(files_written(&st), r->modified)))
+		return false;
+	r->modified = files_written(&st);
+	r->edited_at = unwritten_offset(r);
+	if (ends_inside_line(r->fd, st.st_size)) {
+		buf_putc(&r->unwritten, '\n');
+		memmove(r->unwritten.p + 1, r->unwritten.p, r->unwritten.n - 1);
+		r->unwritten.p[0] = '\n';
+	}
+	r->edited_growth = st.st_size - unwritten_offset(r);
+	return true;
+}
+
+bool recording_is_replaced(const struct recording *r)
+{
+	struct stat st;
+
+	if (recording_is_at(r, r->path))
+		return false;
+	return stat(r->path, &st) == 0 || (fstat(r->fd, &st) == 0 && st.st_nlink == 0);
 }
 
 /* ---- copies ---- */
@@ -195,9 +254,13 @@ bool recording_copy(struct recording *r, const char *path, bool follow, struct b
 		close(fd);
 		return true;
 	}
-	struct recording moved = {.fd = fd, .path = xstrdup(path), .end = r->end};
+	close(r->fd);
+	free(r->path);
+	r->fd = fd;
+	r->path = xstrdup(path);
+	r->error = 0;
+	buf_clear(&r->unwritten);
 	file_try_lock(fd);
-	recording_close(r);
-	*r = moved;
+	note_own_write(r);
 	return true;
 }

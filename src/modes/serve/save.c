@@ -1,7 +1,9 @@
 /* The files of a served session: its recording, and the stand-ins for passwords beside it. */
 #include <errno.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
+#include "base/os/message.h"
 #include "modes/serve/serving.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/write/backup.h"
@@ -45,6 +47,63 @@ bool save_name_recording(struct serving *sv, const char *path, struct buf *err)
 	       save_to(sv, path, true, err);
 }
 
+/* Sets `name` to the first of PATH.1, PATH.2 ... that has no content. */
+static void find_free_name(struct buf *name, const char *path)
+{
+	unsigned number = 0;
+
+	do {
+		buf_clear(name);
+		buf_printf(name, "%s.%u", path, ++number);
+	} while (save_would_replace(name->p));
+}
+
+/* The descriptor still leads to the whole recording, so it is copied to a new name. */
+static bool leave_replaced_file(struct serving *sv, struct buf *err)
+{
+	struct recording *r = &sv->feed.recording;
+	struct buf other = {0};
+	char *path = xstrdup(r->path);
+
+	find_free_name(&other, path);
+	bool ok = recording_copy(r, other.p, true, err);
+	if (ok)
+		buf_printf(&sv->told,
+			   "%s was replaced or deleted: the whole recording continues in %s.\n",
+			   path, other.p);
+	sv->passwords.unsaved |= ok;
+	free(path);
+	buf_free(&other);
+	return ok;
+}
+
+static void notice_edit(struct serving *sv)
+{
+	struct recording *r = &sv->feed.recording;
+
+	if (r->path && recording_accept_edit(r))
+		buf_printf(
+		    &sv->told,
+		    "%s was edited. Recording continues at its end, but requests that arrived "
+		    "during the edit may be missing.\n",
+		    r->path);
+}
+
+/* Writes the unwritten lines, without overwriting what another program has done to the file.
+ * False: why says why they are not in a file. */
+static bool flush_recording(struct serving *sv, struct buf *why)
+{
+	struct recording *r = &sv->feed.recording;
+
+	notice_edit(sv);
+	if (r->path && recording_is_replaced(r))
+		return leave_replaced_file(sv, why);
+	if (!recording_flush(r))
+		buf_printf(why, "%s cannot be written: %s", r->path ? r->path : "The recording",
+			   strerror(r->error));
+	return !r->error;
+}
+
 /* False: why says why they are not in their file. */
 static bool flush_passwords(struct serving *sv, struct buf *why)
 {
@@ -60,14 +119,12 @@ static bool flush_passwords(struct serving *sv, struct buf *why)
  * lack must not leave: its connection closes, as if the member had died. */
 void save_flush(struct serving *sv)
 {
-	struct recording *r = &sv->feed.recording;
 	bool answered = sv->flushed_answers != sv->answers;
+	bool is_due = sv->feed.recording.unwritten.n || answered || sv->unrecorded;
 	struct buf why = {0};
 
 	sv->flushed_answers = sv->answers;
-	if ((r->unwritten.n || answered) && !recording_flush(r))
-		buf_printf(&why, "The recording cannot be written: %s", strerror(r->error));
-	bool failed = why.n || !flush_passwords(sv, &why);
+	bool failed = (is_due && !flush_recording(sv, &why)) || !flush_passwords(sv, &why);
 	if (failed && !sv->unrecorded)
 		buf_printf(&sv->told,
 			   "%s. Requests are rejected until it is writable; `record FILE` switches "
@@ -80,18 +137,44 @@ void save_flush(struct serving *sv)
 	buf_free(&why);
 }
 
+bool save_finish(struct serving *sv)
+{
+	const struct recording *r = &sv->feed.recording;
+	struct buf why = {0};
+
+	if (!r->path)
+		return true;
+	if (flush_recording(sv, &why) && flush_passwords(sv, &why) && fsync(r->fd) != 0)
+		buf_printf(&why, "%s cannot be written: %s", r->path, strerror(errno));
+	if (sv->told.n)
+		message_printf("%.*s", (int)sv->told.n - 1, sv->told.p);
+	bool whole = !why.n;
+	if (!whole)
+		message_printf("the end of the session is not saved: %s", why.p);
+	buf_free(&why);
+	return whole;
+}
+
+bool save_can_cut(struct serving *sv, struct buf *err)
+{
+	const struct feed *f = &sv->feed;
+
+	notice_edit(sv);
+	if (recording_can_cut(&f->recording, f->marks.v[player_at(f->player).input]))
+		return true;
+	buf_puts(err, "the recording was edited after this point, so this past cannot be changed: "
+		      "`continue` returns to the present");
+	return false;
+}
+
 bool save_before_cut(struct serving *sv, struct buf *err)
 {
 	const char *path = sv->feed.recording.path;
 	struct buf other = {0};
-	unsigned number = 0;
 
 	if (!path)
 		return true;
-	do {
-		buf_clear(&other);
-		buf_printf(&other, "%s.%u", path, ++number);
-	} while (save_would_replace(other.p));
+	find_free_name(&other, path);
 	bool ok = save_to(sv, other.p, false, err);
 	if (ok)
 		buf_printf(&sv->told, "The previous recording is kept in %s.\n", other.p);
@@ -108,6 +191,7 @@ static bool write_named(struct serving *sv, const struct command_row *row, const
 		buf_printf(err, "%s exists: `%s %s --force` replaces it", path, row->name, path);
 		return false;
 	}
+	notice_edit(sv);
 	if (!save_to(sv, path, row == &cmd_record, err))
 		return false;
 	sv->saved = files_stamp(path);

@@ -1,5 +1,4 @@
 /* The beginning and the end of a served session (serve.h). */
-#include <errno.h>
 #include <signal.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -183,20 +182,13 @@ struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 
 bool serve_close(struct serving *sv)
 {
-	struct recording *r = &sv->feed.recording;
+	bool whole = save_finish(sv);
+	const char *path = sv->feed.recording.path;
 
-	save_flush(sv);
-	bool whole = !r->path || (recording_flush(r) && fsync(r->fd) == 0);
-	if (!whole)
-		message_printf("%s lacks the end of the session: %s", r->path,
-			       strerror(r->error ? r->error : errno));
-	else if (r->path && sv->unrecorded)
-		message_printf("%s.passwords lacks the newest passwords", r->path);
-	else if (r->path && isatty(STDERR_FILENO))
+	if (whole && path && isatty(STDERR_FILENO))
 		message_printf(
-		    "the session is in %s: `etcdscope serve --record=%s %s` continues it", r->path,
-		    r->path, r->path);
-	whole = whole && !(r->path && sv->unrecorded);
+		    "the session is in %s: `etcdscope serve --record=%s %s` continues it", path,
+		    path, path);
 	session_set_host(sv->session, NULL);
 	free_serving(sv);
 	return whole;

@@ -212,6 +212,10 @@ bool script_feed(struct serving *sv, const char *path, struct buf *err);
 bool save_name_recording(struct serving *sv, const char *path, struct buf *err);
 /* Writes what is not in the files yet. */
 void save_flush(struct serving *sv);
+/* The last flush, down to the disk.  Prints the messages that nobody has seen; false: a file is incomplete. */
+bool save_finish(struct serving *sv);
+/* Can the recording be cut at the player's position, which is in the past?  False: err says why not. */
+bool save_can_cut(struct serving *sv, struct buf *err);
 /* Keeps a copy of a named recording whose end is about to be cut off. */
 bool save_before_cut(struct serving *sv, struct buf *err);
 /* Is there a file that has something in it? */

@@ -90,6 +90,7 @@ class Server:
         self.process.terminate()
         rest = self.process.communicate(timeout=PATIENCE)[0]
         assert self.process.returncode == status, (self.process.returncode, rest)
+        return rest
 
     def kill(self):
         if self.process.returncode is None:

@@ -3,6 +3,7 @@
 import os
 import re
 import resource
+import shutil
 import signal
 
 from served import ETCDSCOPE, Case, main, needs_linux, read, run, until
@@ -317,6 +318,99 @@ class Files(Case):
         self.serve(s.path).type("user add eve:first --user=root:" + stand_in)
         self.assertEqual([self.login(name, "first").status()[0] for name in ("root", "ann", "eve")], [3, 3, 0])
         self.user = "--user=root:" + stand_in
+
+
+class EditedRecording(Case):
+    def begin(self):
+        """Returns the server after one put, and a client."""
+        s, c = self.serve(), self.connect()
+        c.put("first", "1")
+        return s, c
+
+    def replace(self, text):
+        os.replace(self.file("edited", text), self.server.path)
+
+    def puts(self, path):
+        status, output = run(ETCDSCOPE, "run", path)
+        self.assertEqual(status, 0, output)
+        return re.findall(r"(?m)^(?:as \S+ grpc S1 -- )?put (\w+)", read(path))
+
+    def test_replaced(self):
+        s, c = self.begin()
+        s.type("user add ann:pw")
+        edited = s.recording() + "put mine 1\n"
+        self.replace(edited)
+        c.put("second")
+        self.assertIn("continues in %s.1" % s.path, s.type())
+        c.put("third")
+        s.kill()
+        self.assertEqual((s.recording(), self.puts(s.path + ".1")), (edited, ["first", "second", "third"]))
+        self.assertEqual(read(s.path + ".1.passwords"), read(s.path + ".passwords"))
+
+    def test_replaced_by_an_older_text_before_the_end(self):
+        s, c = self.begin()
+        older = s.recording()
+        c.put("second")
+        self.replace(older)
+        self.assertIn("continues in %s.1" % s.path, s.stop())
+        self.assertEqual((s.recording(), self.puts(s.path + ".1")), (older, ["first", "second"]))
+
+    def test_replaced_before_a_change_of_the_past(self):
+        s, c = self.begin()
+        c.put("second")
+        self.replace("# mine\n")
+        s.type("back", "put other 1", "put other 1")
+        s.stop()
+        self.assertEqual([s.recording(), self.puts(s.path + ".1"), self.puts(s.path + ".2")],
+                         ["# mine\n", ["first", "second"], ["first", "other"]])
+
+    def test_renamed_and_then_deleted(self):
+        s, c = self.begin()
+        os.rename(s.path, self.file("renamed"))
+        c.put("second")
+        self.assertEqual(self.puts(self.file("renamed")), ["first", "second"])
+        os.remove(self.file("renamed"))
+        c.put("third")
+        self.assertEqual(self.puts(s.path + ".1"), ["first", "second", "third"])
+        s.stop()
+
+    def test_no_request_is_acknowledged_without_a_file(self):
+        os.mkdir(self.file("gone"))
+        s, c = self.serve(name="gone/session.scope"), self.connect()
+        shutil.rmtree(self.file("gone"))
+        self.assertRaises(ConnectionError, c.put, "first")
+        self.assertEqual(self.connect().start("KV/Put", {1: "rejected"}).status()[0], 8)
+        s.path = self.file("other.scope")
+        self.assertIn("cannot be written", s.type("record other.scope"))
+        self.connect().put("second")
+        self.assertEqual(self.puts(s.path), ["first", "second"])
+
+    def test_edited_in_place(self):
+        s, c = self.begin()
+        edits = [lambda text: "# added\n" + text, lambda text: re.sub("(?m)^#.*\n", "", text), lambda text: text + "# no newline",
+                 lambda text: text.replace("first", "FIRST")]
+        for i, edit in enumerate(edits):
+            edited, written = edit(s.recording()), os.stat(s.path).st_mtime_ns
+            until(lambda: os.stat(self.file(s.path, edited)).st_mtime_ns > written)
+            c.put("k%d" % i)
+            self.assertEqual(s.type().count("was edited"), 1)
+            self.assertTrue(s.recording().startswith(edited))
+        self.assertEqual(self.puts(s.path), ["FIRST", "k0", "k1", "k2", "k3"])
+        self.file(s.path, "# added\n" + s.recording())
+        s.type("save copy.scope")
+        self.assertEqual(read(self.file("copy.scope")), s.recording())
+        s.stop()
+
+    def test_only_the_past_after_an_edit_can_be_changed(self):
+        s, c = self.begin()
+        self.file(s.path, "# added\n" + s.recording() + "# no newline")
+        self.assertIn("cannot be changed", s.type("back", "put other 1", "put other 1", "continue"))
+        c.put("second")
+        self.assertNotIn("was edited", s.type("record moved.scope", "back", "put other 1", "put other 1"))
+        s.path = self.file("moved.scope")
+        self.assertEqual((self.puts(s.path + ".1"), self.puts(s.path)), (["first", "second"], ["first", "other"]))
+        self.assertRegex(s.recording(), "(?s)^# added\n.*\n# no newline\n")
+        self.connect().put("third")
 
 
 if __name__ == "__main__":
