@@ -9,17 +9,42 @@ enum { PAUSE_MS = 5000 };
 
 static void sync_namespace(struct sync *s);
 
+/* How many deleted objects of a resource, or with a finalizer, still exist. */
+struct tally {
+	const char *name;
+	int count;
+};
+
+/* The topics of the notes that hold a namespace's tallies, as maps by name. */
+#define RESOURCES "remaining resources"
+#define FINALIZERS "remaining finalizers"
+
+static void count_remaining(struct sync *s, const char *topic, const char *name)
+{
+	const struct map *tallies = note_get(s->p, topic, s->key);
+	const struct tally *old = map_get(tallies, name);
+	struct tally tally = {name, old ? old->count + 1 : 1};
+
+	note_set(s->p, topic, s->key,
+		 map_put(heap_of(s->p), tallies, name, plane_keep(s->p, &tally, sizeof tally)));
+}
+
 static void deleted(struct sync *s, const struct step *step, const struct answer *a)
 {
-	(void)step;
-	if (a->object && !a->reply.gone)
-		note_set_number(s->p, "remaining", s->key,
-				note_number(s->p, "remaining", s->key) + 1);
+	const struct resource *r = step->request.resource;
+	struct bytes group = resource_group(r);
+
+	if (!a->object || a->reply.gone)
+		return;
+	count_remaining(s, RESOURCES,
+			plane_text(s->p, "%s.%.*s", r->plural, (int)group.n, group.p));
+	tree_each (finalizer, a->object->tree, "metadata.finalizers")
+		count_remaining(s, FINALIZERS, plane_text(s->p, "%s", tree_text(finalizer, "")));
 }
 
 static void listed(struct sync *s, const struct step *list, const struct answer *a)
 {
-	cache_each (o, a->objects, "") {
+	cache_each (o, a->objects, s->key) {
 		struct step *step = plan_request(s, KUBE_DELETE, NAMESPACES, o->ns, o->name);
 		step->request.resource = list->request.resource;
 		step->request.reason = "wants an empty namespace: delete";
@@ -28,52 +53,75 @@ static void listed(struct sync *s, const struct step *list, const struct answer 
 	}
 }
 
-static void set_conditions(const struct process *p, cJSON *ns)
+/* Returns "NAME VERB N resource instances, ..." in the heap, or NULL if the topic has no tally. */
+static const char *list_remaining(const struct sync *s, const char *topic, const char *verb)
 {
-	static const struct condition all_well[] = {
+	const struct map *tallies = note_get(s->p, topic, s->key);
+	struct buf text = {0};
+
+	for (const struct tally *t = map_after(tallies, ""); t; t = map_after(tallies, t->name))
+		buf_printf(&text, "%s%s %s %d resource instances", text.n ? ", " : "", t->name,
+			   verb, t->count);
+	const char *list = text.n ? plane_text(s->p, "%s", text.p) : NULL;
+
+	buf_free(&text);
+	return list;
+}
+
+/* Plans the namespace's conditions.  A list is NULL if nothing of its kind is reported. */
+static void report(struct sync *s, const struct object *ns, const char *resources,
+		   const char *finalizers)
+{
+	enum { CONTENT = 3, CONTENT_FINALIZERS };
+	struct condition conditions[] = {
 	    {"NamespaceDeletionDiscoveryFailure", "False", "ResourcesDiscovered",
 	     "All resources successfully discovered"},
 	    {"NamespaceDeletionGroupVersionParsingFailure", "False", "ParsedGroupVersions",
 	     "All legacy kube types successfully parsed"},
 	    {"NamespaceDeletionContentFailure", "False", "ContentDeleted",
 	     "All content successfully deleted, may be waiting on finalization"},
-	    {"NamespaceContentRemaining", "False", "ContentRemoved",
-	     "All content successfully removed"},
-	    {"NamespaceFinalizersRemaining", "False", "ContentHasNoFinalizers",
-	     "All content-preserving finalizers finished"},
+	    [CONTENT] = {"NamespaceContentRemaining", "False", "ContentRemoved",
+			 "All content successfully removed"},
+	    [CONTENT_FINALIZERS] = {"NamespaceFinalizersRemaining", "False",
+				    "ContentHasNoFinalizers",
+				    "All content-preserving finalizers finished"},
 	};
+	cJSON *body = meta_edit(ns);
 
-	for (size_t i = 0; i < sizeof all_well / sizeof *all_well; i++)
-		meta_set_condition(ns, all_well[i], now_us(p));
+	if (resources)
+		conditions[CONTENT] = (struct condition){
+		    conditions[CONTENT].type, "True", "SomeResourcesRemain",
+		    plane_text(s->p, "Some resources are remaining: %s", resources)};
+	if (finalizers)
+		conditions[CONTENT_FINALIZERS] = (struct condition){
+		    conditions[CONTENT_FINALIZERS].type, "True", "SomeFinalizersRemain",
+		    plane_text(s->p, "Some content in the namespace has finalizers remaining: %s",
+			       finalizers)};
+	for (size_t i = 0; i < sizeof conditions / sizeof *conditions; i++)
+		meta_set_condition(body, conditions[i], now_us(s->p));
+	plan_status(s, ns, body);
 }
 
 /* True: the round is over, and a later one goes on. */
-static bool must_wait(struct sync *s, const struct object *ns)
+static bool must_wait(struct sync *s)
 {
-	if (!ns || !ns->deleting)
-		return true;
-	if (!note_number(s->p, "remaining", s->key))
+	if (!note_get(s->p, RESOURCES, s->key))
 		return false;
 	queue_timer(s->p, sync_namespace, s->key, PAUSE_MS);
 	return true;
 }
 
-static void report(struct sync *s, const struct object *ns)
-{
-	cJSON *body = meta_edit(ns);
-
-	set_conditions(s->p, body);
-	plan_status(s, ns, body);
-}
-
 static void finalize(struct sync *s, const struct step *step, const struct answer *a)
 {
 	(void)step;
-	if (must_wait(s, a->object))
+	if (!a->object || !a->object->deleting)
+		return;
+	report(s, a->object, list_remaining(s, RESOURCES, "has"),
+	       list_remaining(s, FINALIZERS, "in"));
+	if (must_wait(s))
 		return;
 	cJSON *body = meta_edit(a->object);
 
-	report(s, a->object);
 	tree_remove(body, "metadata.resourceVersion");
 	meta_drop(body, "spec.finalizers", "", "kubernetes");
 	plan_update(s, a->object, KUBE_FINALIZE, body);
@@ -91,9 +139,10 @@ static void delete_all(struct sync *s, const struct resource *r)
 static void delete_the_rest(struct sync *s, const struct step *step, const struct answer *a)
 {
 	(void)step;
-	if (must_wait(s, a->object)) {
-		if (a->object && a->object->deleting)
-			report(s, a->object);
+	if (!a->object || !a->object->deleting)
+		return;
+	if (must_wait(s)) {
+		report(s, a->object, NULL, NULL); /* Kubernetes 1.34 does not report the Pods */
 		return;
 	}
 	for (size_t i = 0; resource_at(i); i++)
@@ -111,7 +160,8 @@ static void sync_namespace(struct sync *s)
 
 	if (!ns || !ns->deleting || !tree_find(ns->tree, "spec.finalizers", "", "kubernetes"))
 		return;
-	note_set_number(s->p, "remaining", s->key, 0);
+	note_set(s->p, RESOURCES, s->key, NULL);
+	note_set(s->p, FINALIZERS, s->key, NULL);
 	delete_all(s, kind_resource(PODS));
 	plan_get(s, ns)->then = delete_the_rest;
 }
