@@ -165,6 +165,20 @@ static void list_if_fresh(struct process *p, struct operation *op)
 		list_from_etcd(p, op);
 }
 
+/* The simulated wait is far longer than the real one, and spans the user's next command.  So the list
+ * leaves out the changes made during the wait, and a watch that follows it reports them. */
+static void list_after_wait(struct process *p, struct operation *op)
+{
+	int64_t revision = op->response->header.revision;
+	const struct map *snapshot;
+
+	if (cacher_snapshot(p, op->kind, revision, &snapshot) &&
+	    !cacher_of(p, op->kind)->unreadable)
+		respond_list(p, op, snapshot, revision, 0);
+	else
+		list_if_fresh(p, op);
+}
+
 static void await_cache(struct process *p, struct operation *op)
 {
 	const struct cacher *c = cacher_of(p, op->kind);
@@ -172,7 +186,7 @@ static void await_cache(struct process *p, struct operation *op)
 
 	if (behind)
 		sim_progress(p->plane->w, c->watcher);
-	etcd_wait(p, op, behind ? PROGRESS_MS : 0, list_if_fresh);
+	etcd_wait(p, op, behind ? PROGRESS_MS : 0, behind ? list_after_wait : list_if_fresh);
 }
 
 /* etcd 3.5 reports a watch's progress reliably.  So the server asks it only for its revision, by a key
