@@ -169,7 +169,8 @@ static bool can_be_merged(struct kubectl *k, const struct kube_request *r)
 	const char *name = tree_text(r->body, "metadata.name");
 	struct buf *err = kubectl_buf(k);
 
-	if (!patch_check(k->target->object, r->body, shape_of_object(k->target->object), err))
+	if (!r->is_json_merge &&
+	    !patch_check(k->target->object, r->body, shape_of_object(k->target->object), err))
 		return refuse(k, INTERNAL_ERROR, "", err->p);
 	return !*name || !r->name || strcmp(name, r->name) == 0 ||
 	       refuse(k, HTTP_BAD_REQUEST, "BadRequest",
@@ -197,7 +198,7 @@ static void pretend(struct kubectl *k, const struct kube_request *r)
 	    kubectl_own(k, tree_copy(r->verb == KUBE_PATCH ? k->target->object : r->body, ""));
 
 	if (r->verb == KUBE_PATCH)
-		strategy_patch(object, r->body);
+		(r->is_json_merge ? strategy_merge : strategy_patch)(object, r->body);
 	struct kube_reply reply = {.code = 200, .object = kubectl_keep_tree(k, object)};
 	k->reply = kubectl_keep(k, &reply, sizeof reply);
 }

@@ -31,8 +31,9 @@ struct operation {
 	bool unmanaged;		      /* a second try, without managedFields */
 	struct bytes value;	      /* to put */
 	enum lease_use lease_use;
-	int waited_ms;	     /* for the cache */
-	const char *address; /* allocated for a new Service */
+	int waited_ms;		 /* for the cache */
+	const char *address;	 /* allocated for a new Service */
+	const char *old_address; /* to release, because the Service becomes an ExternalName */
 	const struct page *page;
 	const struct object *definition; /* a CustomResourceDefinition that is being deleted */
 	const struct map *instances;	 /* its remaining objects */

@@ -32,14 +32,75 @@ static void respond_invalid(struct process *p, const struct operation *op, const
 		       plane_text(p, "Service \"%s\" is invalid: %s", op->name, cause));
 }
 
-static int64_t free_port(struct process *p, const struct operation *op)
+static bool uses_node_port(const cJSON *spec, int64_t number)
+{
+	tree_each (port, spec, "ports")
+		if (tree_int(port, "nodePort") == number)
+			return true;
+	return false;
+}
+
+static int64_t free_port(struct process *p, const struct operation *op, const cJSON *spec)
 {
 	int64_t number = 0;
 
-	for (int i = 0; i < DRAWS && (!number || is_port_taken(p, op, number)); i++)
+	for (int i = 0; i < DRAWS; i++) {
 		number = FIRST_NODE_PORT +
 			 (int64_t)prng_below(&p->plane->prng, LAST_NODE_PORT - FIRST_NODE_PORT + 1);
+		if (!is_port_taken(p, op, number) && !uses_node_port(spec, number))
+			break;
+	}
 	return number;
+}
+
+/* A port keeps the node port of the old one with its name, unless the request uses that number. */
+static void keep_node_ports(cJSON *spec, const cJSON *old)
+{
+	cJSON *requested = tree_copy(spec, "");
+
+	tree_each (port, spec, "ports")
+		tree_each (before, old, "ports") {
+			int64_t number = tree_int(before, "nodePort");
+
+			if (number && !tree_int(port, "nodePort") &&
+			    same(tree_text(port, "name"), tree_text(before, "name")) &&
+			    !uses_node_port(requested, number))
+				tree_set_int(port, "nodePort", number);
+		}
+	cJSON_Delete(requested);
+}
+
+/* TCP and UDP may share a node port. */
+static bool repeats_node_port(const cJSON *spec, const cJSON *port)
+{
+	for (const cJSON *other = tree_first(spec, "ports"); other != port; other = other->next)
+		if (tree_int(other, "nodePort") == tree_int(port, "nodePort") &&
+		    tree_is(other, "protocol", tree_text(port, "protocol")))
+			return true;
+	return false;
+}
+
+/* Responds with an error if port i of the Service cannot have its node port. */
+static bool accept_node_port(struct process *p, const struct operation *op, const cJSON *spec,
+			     int i)
+{
+	const cJSON *port = cJSON_GetArrayItem(tree_get(spec, "ports"), i);
+	int number = (int)tree_int(port, "nodePort");
+	bool repeats = repeats_node_port(spec, port);
+
+	if (repeats && op->current)
+		respond_status(p, op, 500, "",
+			       plane_text(p, "duplicate nodePort: {%s %d}",
+					  tree_text(port, "protocol"), number));
+	else if (repeats || is_port_taken(p, op, number))
+		respond_invalid(p, op,
+				plane_text(p,
+					   "spec.ports[%d].nodePort: Invalid value: %d: "
+					   "provided port is already allocated",
+					   i, number));
+	else
+		return true;
+	return false;
 }
 
 static bool set_node_ports(struct process *p, const struct operation *op, cJSON *spec,
@@ -47,23 +108,12 @@ static bool set_node_ports(struct process *p, const struct operation *op, cJSON 
 {
 	int i = 0;
 
+	keep_node_ports(spec, old);
 	tree_each (port, spec, "ports") {
-		int64_t number = tree_int(port, "nodePort");
-		if (!number)
-			number =
-			    tree_int(cJSON_GetArrayItem(tree_get(old, "ports"), i), "nodePort");
-		if (!number)
-			number = free_port(p, op);
-		if (is_port_taken(p, op, number)) {
-			respond_invalid(p, op,
-					plane_text(p,
-						   "spec.ports[%d].nodePort: Invalid value: %d: "
-						   "provided port is already allocated",
-						   i, (int)number));
+		if (!tree_int(port, "nodePort"))
+			tree_set_int(port, "nodePort", free_port(p, op, spec));
+		if (!accept_node_port(p, op, spec, i++))
 			return false;
-		}
-		tree_set_int(port, "nodePort", number);
-		i++;
 	}
 	return true;
 }
@@ -91,11 +141,30 @@ static bool has_node_ports(const cJSON *spec)
 	return tree_is(spec, "type", "NodePort") || tree_is(spec, "type", "LoadBalancer");
 }
 
+/* Removes the fields that only the old type of a Service can have. */
+static void drop_fields_of_old_type(cJSON *spec, const cJSON *old)
+{
+	static const char *const of_cluster_ip[] = {"clusterIP", "clusterIPs", "ipFamilies",
+						    "ipFamilyPolicy", "internalTrafficPolicy"};
+
+	if (tree_is(old, "type", "LoadBalancer") && !tree_is(spec, "type", "LoadBalancer"))
+		tree_remove(spec, "allocateLoadBalancerNodePorts");
+	if (has_node_ports(old) && !has_node_ports(spec)) {
+		tree_remove(spec, "externalTrafficPolicy");
+		tree_each (port, spec, "ports")
+			tree_remove(port, "nodePort");
+	}
+	if (*tree_text(old, "clusterIP") && tree_is(spec, "type", "ExternalName"))
+		for (size_t i = 0; i < sizeof of_cluster_ip / sizeof *of_cluster_ip; i++)
+			tree_remove(spec, of_cluster_ip[i]);
+}
+
 bool service_complete(struct process *p, const struct operation *op, cJSON *service)
 {
 	const cJSON *old = op->current ? tree_get(op->current->tree, "spec") : NULL;
 	cJSON *spec = tree_map(service, "spec");
 
+	drop_fields_of_old_type(spec, old);
 	if (tree_is(spec, "type", "ExternalName"))
 		return true;
 	if (!*tree_text(spec, "clusterIP"))
@@ -113,14 +182,7 @@ bool service_complete(struct process *p, const struct operation *op, cJSON *serv
 		tree_append(spec, "ipFamilies", cJSON_CreateString("IPv4"));
 	if (!tree_get(spec, "ipFamilyPolicy"))
 		tree_set_text(spec, "ipFamilyPolicy", "SingleStack");
-	if (has_node_ports(spec))
-		return set_node_ports(p, op, spec, old);
-	if (has_node_ports(old)) {
-		tree_remove(spec, "externalTrafficPolicy");
-		tree_each (port, spec, "ports")
-			tree_remove(port, "nodePort");
-	}
-	return true;
+	return !has_node_ports(spec) || set_node_ports(p, op, spec, old);
 }
 
 const char *service_address(const struct process *p, const cJSON *service)

@@ -41,7 +41,7 @@ static cJSON *asked_for(struct process *p, const struct operation *op)
 	cJSON *object = r->verb == KUBE_PATCH ? meta_edit(op->current) : tree_copy(r->body, "");
 
 	if (r->verb == KUBE_PATCH)
-		strategy_patch(object, r->body);
+		(r->is_json_merge ? strategy_merge : strategy_patch)(object, r->body);
 	for (size_t i = 0; i < sizeof servers_own / sizeof *servers_own; i++)
 		meta_take(object, old, servers_own[i]);
 	if (!custom_has_plain_status(p, r->resource))
@@ -106,11 +106,13 @@ static void attempt(struct process *p, struct operation *op);
 
 static void stored(struct process *p, struct operation *op)
 {
-	if (op->response->txn.succeeded)
-		respond_object(p, op, op->request->subresource == KUBE_BINDING ? 201 : 200,
-			       op->current);
-	else
+	if (!op->response->txn.succeeded) {
 		attempt(p, op);
+		return;
+	}
+	if (op->old_address)
+		service_release(p, op->old_address);
+	respond_object(p, op, op->request->subresource == KUBE_BINDING ? 201 : 200, op->current);
 }
 
 static void put(struct process *p, struct operation *op)
@@ -123,9 +125,13 @@ static void store(struct process *p, struct operation *op, const cJSON *object)
 	bool goes = op->current->deleting && rules_may_go(object);
 	bool unchanged = codec_is_stored(p, op);
 
-	op->address = op->kind == SERVICES && !service_address(p, op->current->tree)
-			  ? service_address(p, object)
-			  : NULL;
+	if (op->kind == SERVICES) {
+		const char *before = service_address(p, op->current->tree);
+		const char *after = service_address(p, object);
+
+		op->address = before ? NULL : after;
+		op->old_address = after ? NULL : before;
+	}
 	if ((goes || unchanged) && !op->confirmed)
 		etcd_get(p, op, attempt);
 	else if (op->request->dry_run)

@@ -33,6 +33,7 @@ struct kube_request {
 	/* Create and update: the object.  Patch: a strategic merge patch, also for KUBE_SCALE.  A
 	 * resourceVersion or uid in its metadata is a precondition, also of a delete. */
 	const cJSON *body;
+	bool is_json_merge;  /* the patch is a JSON merge patch, which replaces every list */
 	const char *writer;  /* who asks, for `show writes`; NULL: kubectl */
 	const char *manager; /* for managedFields: kubectl-create; NULL: the writer */
 	const char *reason; /* of a controller's write, for the screen: "wants 3, sees 2: create" */

@@ -168,6 +168,11 @@ void strategy_patch(cJSON *object, const cJSON *patch)
 	patch_map(object, patch, shape_of_object(object));
 }
 
+void strategy_merge(cJSON *object, const cJSON *patch)
+{
+	patch_map(object, patch, NULL);
+}
+
 void patch_put_missing_key(struct buf *err, const cJSON *element, const char *key)
 {
 	buf_puts(err, "map: ");

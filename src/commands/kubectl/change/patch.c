@@ -3,28 +3,12 @@
 #include "commands/kubectl/output.h"
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
-#include "kube/strategy/patch.h"
-
-/* A JSON merge patch is a strategic one that replaces every list. */
-static void replace_lists(cJSON *patch, const struct shape *message)
-{
-	if (!cJSON_IsObject(patch))
-		return;
-	tree_each (value, patch, "") {
-		const struct shape *field = shape_field(message, value->string);
-
-		if (cJSON_IsArray(value) && patch_merge_key(field))
-			tree_set_text(tree_append(value, "", cJSON_CreateObject()), "$patch",
-				      "replace");
-		replace_lists(value, shape_inside(field));
-	}
-}
 
 static void patched(struct kubectl *k)
 {
 	if (!kubectl_refused(k, ""))
 		output_object(k, k->reply->object,
-			      tree_equal(k->reply->object, k->target->object)
+			      !k->reply->gone && tree_equal(k->reply->object, k->target->object)
 				  ? "patched (no change)"
 				  : "patched");
 }
@@ -33,11 +17,9 @@ static void patch_target(struct kubectl *k)
 {
 	struct buf *err = kubectl_buf(k);
 	cJSON *patch = manifest_parse(k, bytes_of(kubectl_flag(k, "patch")), err);
+	bool is_json_merge = strcmp(kubectl_flag(k, "type"), "merge") == 0;
 
-	if (strcmp(kubectl_flag(k, "type"), "merge") == 0)
-		replace_lists(patch, shape_of_object(k->target->object));
-	if (resource_is_custom(k->target->resource) &&
-	    strcmp(kubectl_flag(k, "type"), "merge") != 0)
+	if (resource_is_custom(k->target->resource) && !is_json_merge)
 		kubectl_fail(k,
 			     "application/strategic-merge-patch+json is not supported by %s, "
 			     "Kind=%s: the body of the request was in an unknown format - accepted "
@@ -50,7 +32,8 @@ static void patch_target(struct kubectl *k)
 						  .subresource = kubectl_has(k, "subresource")
 								     ? KUBE_STATUS
 								     : KUBE_WHOLE,
-						  .body = patch},
+						  .body = patch,
+						  .is_json_merge = is_json_merge},
 			    patched);
 	else
 		kubectl_fail(k, "unable to parse %s: %s",

@@ -7,6 +7,7 @@
 #include "commands/kubectl/output.h"
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
+#include "kube/strategy/names.h"
 
 #define REVISION "metadata.annotations[deployment.kubernetes.io/revision]"
 
@@ -133,6 +134,15 @@ static void print_history(struct kubectl *k)
 	buf_putc(k->out, '\n');
 }
 
+/* Makes the patch set the annotations that belong to the revision of `from`, or remove them. */
+static void patch_annotations(cJSON *patch, const cJSON *from, bool removes)
+{
+	tree_each (note, from, "metadata.annotations")
+		if (name_is_revision_annotation(note->string))
+			tree_set_entry(tree_map(patch, "metadata.annotations"), note->string,
+				       removes ? cJSON_CreateNull() : tree_copy(note, ""));
+}
+
 static void go_back_to(struct kubectl *k, const cJSON *set)
 {
 	cJSON *patch = kubectl_own(k, cJSON_CreateObject());
@@ -149,8 +159,8 @@ static void go_back_to(struct kubectl *k, const cJSON *set)
 		return;
 	}
 	tree_set_text(template, "$patch", "replace");
-	tree_set(patch, CHANGE_CAUSE,
-		 tree_get(set, CHANGE_CAUSE) ? tree_copy(set, CHANGE_CAUSE) : cJSON_CreateNull());
+	patch_annotations(patch, k->target->object, true);
+	patch_annotations(patch, set, false);
 	kubectl_patch(k, patch, output_reply);
 }
 

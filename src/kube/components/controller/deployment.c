@@ -5,6 +5,7 @@
 
 #include "kube/components/controller/rollout.h"
 #include "kube/machinery/owner.h"
+#include "kube/strategy/names.h"
 #include "kube/strategy/strategy.h"
 
 #define TEMPLATE_HASH "metadata.labels.pod-template-hash"
@@ -159,9 +160,7 @@ static void annotate(const struct rollout *r, cJSON *rs)
 	if (own <= highest)
 		tree_set_textf(rs, REVISION, "%" PRId64, highest + 1);
 	tree_each (note, r->body, "metadata.annotations")
-		if (note->string &&
-		    !bytes_starts(bytes_of(note->string), BYTES("deployment.kubernetes.io/")) &&
-		    !same(note->string, "kubectl.kubernetes.io/last-applied-configuration"))
+		if (name_is_revision_annotation(note->string))
 			tree_set_entry(tree_map(rs, "metadata.annotations"), note->string,
 				       tree_copy(note, ""));
 	meta_take(rs, r->body, "spec.minReadySeconds");
