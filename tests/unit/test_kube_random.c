@@ -454,7 +454,7 @@ static bool holds(uint64_t seed, bool verbose, int64_t *revisions)
 	config_init(&cfg);
 	cfg.members = 3;
 	cfg.seed = seed;
-	cfg.etcd_version = 34 + draw(&r, 2);
+	cfg.etcd_version = draw(&r, 2) ? 36 : 34;
 	r.w = world_new(&cfg, NULL, actor_kinds);
 	r.checker = check_new(r.w);
 	kube_turn_on(r.w, &(struct kube_options){.nodes = NODES_USED,

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """compare.py PROGRAM FILE...: types the commands of files of recorded/ into etcdscope, and compares
-its writes with the real ones.
+its writes with the real ones.  ETCD_VERSION (default 3.4) selects the simulated etcd.
 
 Each object must have the history of a real one: the same writers, kinds of change, transactions and
 changed fields, in the same order.  The Events of one writer about one object count as a history too.
@@ -10,6 +10,7 @@ more than SLACK writes more or fewer than the real one.
 """
 import collections
 import json
+import os
 import re
 import subprocess
 import sys
@@ -55,7 +56,8 @@ def transaction(line, last):
 
 def simulate(program, scenarios):
     """The writes of each scenario."""
-    script = ["set patience 1000"] + [c for s in scenarios for c in s.commands + ["show counters"]]
+    script = ["set etcd " + os.environ.get("ETCD_VERSION", "3.4"), "set patience 1000"]
+    script += [c for s in scenarios for c in s.commands + ["show counters"]]
     output = subprocess.run([program, "run", "-"], input="\n".join(script + ["show writes -w json\n"]),
                             stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
     ends = [int(n) for n in re.findall(r"^t [\d.]+ term .* revision (\d+)", output, re.M)]

@@ -41,6 +41,10 @@ tr '\n' '\r' <tests/conformance/kubectl/files/web.yaml >"$dir/course/cr.yaml"
 create '-f cr.yaml' - | grep 'end with CR alone'
 
 command -v python3 >/dev/null || { echo 'python3 is not installed' && exit 77; }
-for cases in tests/conformance/kubectl/*.txt; do
-	tests/conformance/kubectl/replay.py "$ETCDSCOPE" "$cases"
+# From etcd 3.5 on, the API server answers lists from its watch cache.
+for version in 3.4 3.6; do
+	echo "etcd $version"
+	for cases in tests/conformance/kubectl/*.txt; do
+		ETCD_VERSION=$version tests/conformance/kubectl/replay.py "$ETCDSCOPE" "$cases"
+	done
 done

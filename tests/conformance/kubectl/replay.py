@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Types what was typed to a real kubectl 1.34.3, and compares the answers but for time and chance.
 
-usage: replay.py ETCDSCOPE FILE [-v]    -v shows the known differences, too
+usage: replay.py ETCDSCOPE FILE [-v]    -v shows the known differences, too; ETCD_VERSION (default 3.4) selects the simulated etcd
        replay.py --record FILE          asks the kubectl of PATH and writes its answers into FILE.  record.sh
                                         calls it with a kube-apiserver that is there for this alone.
 
@@ -93,6 +93,7 @@ class Simulator:
     def __init__(self, program):
         self.process = subprocess.Popen([program, "run", "--members=1", "-"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.late, self.pods = {}, {}
+        assert not self.type("set etcd " + os.environ.get("ETCD_VERSION", "3.4"))
 
     def type(self, command):
         self.process.stdin.write(command + "\nshow exit\n")
@@ -185,12 +186,27 @@ def verdict(case, have):
     return result
 
 
+def ask_real(command):
+    """Runs a command.  Returns a function that gives its answer, and that first ends a command with &."""
+    real = subprocess.Popen(["sh", "-c", "exec " + command[:-1] if command.endswith("&") else command],
+                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+    def answer():
+        return real.communicate()[0].splitlines() + [f"exit {real.returncode}"] * (real.returncode > 0)
+
+    if command.endswith("&"):
+        time.sleep(2)  # for its first list
+        return lambda: real.terminate() or answer()
+    lines = answer()
+    return lambda: lines
+
+
 def record(path):
-    lines = [path.read_text().split("=== ")[0][:-1]]
+    answers = []
     for case in read_cases(path):
         time.sleep(sum(int(step[5:]) for step in case["before"] if step.startswith("wait ")))
-        real = subprocess.run(["sh", "-c", case["command"]], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        lines += case["head"] + real.stdout.splitlines() + [f"exit {real.returncode}"] * bool(real.returncode)
+        answers.append((case["head"], ask_real(case["command"])))
+    lines = [path.read_text().split("=== ")[0][:-1]] + [line for head, answer in answers for line in head + answer()]
     path.write_text("\n".join(lines) + "\n")
 
 
