@@ -1,10 +1,12 @@
 /* Why kubectl has failed: what the API server's answer means in terms of etcd. */
+#include "commands/why/vacancy.h"
 #include "commands/why/why.h"
 #include "sim/endpoints/events/events.h"
 
 #define OUTCOME "A write may still succeed. "
 
 static const char *const meanings[CAUSE_KIND_COUNT] = {
+    [CAUSE_INTERRUPTED] = "The command was still waiting when it was interrupted. ",
     [CAUSE_NO_API_SERVER] =
 	"No API server is running, so nothing reached etcd. `show kube` lists the components. ",
     [CAUSE_API_SERVER_EXITED] = "The API server exited during the request. " OUTCOME,
@@ -68,12 +70,27 @@ static bool put_awaited_store(struct buf *out, const struct shell *s)
 	return true;
 }
 
+/* A command that was still waiting for a change of an object, with no request held up in etcd. */
+static bool put_awaited_controller(struct buf *out, const struct world *w, enum cause_kind kind)
+{
+	struct buf vacancy = {0};
+	bool is_vacant = (kind == CAUSE_INTERRUPTED || kind == CAUSE_CONDITION_TIMEOUT) &&
+			 why_put_vacancy(&vacancy, w);
+
+	if (is_vacant)
+		buf_printf(out, "%s%s", meanings[kind], vacancy.p);
+	buf_free(&vacancy);
+	return is_vacant;
+}
+
 bool why_kubectl(struct buf *out, const struct shell *s, const struct error_cause *cause)
 {
 	const struct member *events = events_etcd_member(s->w);
 
 	if (put_awaited_store(out, s))
 		return true;
+	if (put_awaited_controller(out, s->w, cause->kind))
+		return false;
 	if (cause->storage == KUBE_STORAGE_NO_SPACE && events &&
 	    alarms_have(&events->alarms, ALARM_NO_SPACE))
 		why_put_full_events_etcd(out);

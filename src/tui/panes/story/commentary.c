@@ -5,9 +5,9 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "commands/why/last_error.h"
+#include "commands/why/vacancy.h"
 #include "commands/why/why.h"
 #include "kube/components/api.h"
-#include "kube/components/view.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/observation.h"
@@ -35,35 +35,11 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 
 /* ---- what the user can do next ---- */
 
-/* Names the work that stops while no running scheduler, or else no controller manager, leads.
- * Returns false if one leads. */
-static bool put_vacancy(const struct world *w, struct buf *b, bool of_scheduler)
-{
-	const char *program = of_scheduler ? "scheduler" : "controller-manager";
-	const char *effect =
-	    of_scheduler ? "new Pods stay Pending" : "nobody creates or replaces Pods";
-	struct kube_actor_view a;
-	bool waits = false;
-
-	for (size_t i = 0; kube_actor_at(w, i, &a); i++) {
-		if (!a.elects || a.is_scheduler != of_scheduler || a.condition != KUBE_RUNS)
-			continue;
-		if (a.leads)
-			return false;
-		waits = true;
-	}
-	buf_printf(b, "No %s leads, so %s. %s", program, effect,
-		   waits ? "Another takes over after the Lease is unchanged for 15 s: `wait 20`."
-			 : "None is running: see `show kube`.");
-	return true;
-}
-
 static bool put_kube_hint(const struct scene *s, struct buf *out)
 {
 	const struct world *w = s->w;
 
-	if (!kube_has_only_kubelets(w) && sim_has_leader(w) &&
-	    (put_vacancy(w, out, false) || put_vacancy(w, out, true)))
+	if (why_put_vacancy(out, w))
 		return true;
 	if (!sim_quiet(w))
 		buf_printf(out, "Kubernetes has pending work, but the clock is paused. %s.",
