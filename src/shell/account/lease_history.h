@@ -45,6 +45,13 @@ struct lease_change {
 	struct leader_pause pause; /* expiry: the member's latest pause */
 };
 
+/* Whether a change concerns only one of Kubernetes' own leases, and deletes no key.  A healthy API server
+ * leaves a lease to expire every few seconds. */
+static inline bool lease_change_is_noise(const struct lease_change *c)
+{
+	return c->is_routine && !c->revision;
+}
+
 enum { LEASE_HISTORY_KEPT = 4096 }; /* At least this many of the newest changes are kept. */
 
 /* A zeroed history is empty.  It owns nothing, so assignment copies it. */

@@ -49,7 +49,7 @@ static void list_leases(selection_list *list, const struct scene *s, const struc
 	size_t first = list->n, kept = first;
 
 	for (; change && scene_is_new(s, change->event); change = change->previous)
-		if (change->kind == LEASE_CHANGE_REVOKE)
+		if (change->kind == LEASE_CHANGE_REVOKE && !lease_change_is_noise(change))
 			add_ended_lease(list, s, change->lease);
 	add_ended_lease(list, s, s->selection.kind ? s->touch.lease : 0);
 	for (size_t i = 0; i < locks->locks.n; i++)

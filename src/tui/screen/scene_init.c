@@ -102,6 +102,14 @@ static const struct call *call_of_step(const struct scene *s)
 	return checks_queue && s->is_free_play && is_whole ? NULL : call;
 }
 
+/* Whether one of Kubernetes' own leases had a key is known only from its revoke. */
+static bool is_notable_expiry(const struct lease_change *c)
+{
+	if (c->is_routine)
+		return !c->client && !lease_change_is_noise(c);
+	return c->kind == LEASE_CHANGE_EXPIRY;
+}
+
 /* What time has brought comes before the subject of the newest command that has one. */
 static enum subject subject_of_free_play(const struct scene *s)
 {
@@ -109,7 +117,7 @@ static enum subject subject_of_free_play(const struct scene *s)
 	const struct lease_change *change = a->leases.newest;
 
 	for (; !s->call && change && scene_is_new(s, change->event); change = change->previous)
-		if (change->kind == LEASE_CHANGE_EXPIRY)
+		if (is_notable_expiry(change))
 			return SUBJECT_LEASE;
 	if (!s->call && a->command.step_event >= s->mark.events &&
 	    account_effect(a, EFFECT_ELECTION))

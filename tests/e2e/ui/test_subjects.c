@@ -203,6 +203,32 @@ static void set_keys_chooses_the_objects(void **state)
 	rig_close(&r);
 }
 
+static bool shows_expiry_after(const char *command, const char *wait)
+{
+	struct rig r;
+
+	rig_open_bare(&r, 3);
+	rig_type(&r, "new --etcd=3.6");
+	rig_type(&r, "kube on --nodes=1");
+	rig_type(&r, command);
+	rig_type(&r, wait);
+	rig_draw(&r, 120, 40);
+	bool shows = rig_shows(&r, "EXPIRED");
+
+	rig_close(&r);
+	return shows;
+}
+
+/* The API server moves its key to a new lease every 10 s, and lets the old one expire. */
+static void a_healthy_control_plane_shows_no_expiry(void **state)
+{
+	(void)state;
+	assert_false(shows_expiry_after("kubectl get nodes", "wait 20"));
+	assert_false(shows_expiry_after("lease grant 600", "wait 20"));
+	assert_true(shows_expiry_after("kill apiserver-1", "wait 20"));
+	assert_true(shows_expiry_after("lease grant 3", "wait 30"));
+}
+
 /* A backup that is taken after a restore holds everything again. */
 static void the_newest_backup_is_shown(void **state)
 {
@@ -332,6 +358,7 @@ int main(void)
 	    cmocka_unit_test(a_joined_reply_leaves_its_rows_to_the_command),
 	    cmocka_unit_test(an_unused_informer_has_no_row),
 	    cmocka_unit_test(set_keys_chooses_the_objects),
+	    cmocka_unit_test(a_healthy_control_plane_shows_no_expiry),
 	    cmocka_unit_test(the_newest_backup_is_shown),
 	    cmocka_unit_test(every_listed_view_prints),
 	    cmocka_unit_test(every_demo_has_a_topic),
