@@ -16,6 +16,7 @@
 #include "session/run/run.h"
 #include "modes/repl/prompt_loop.h"
 #include "modes/repl/plain_advice.h"
+#include "modes/repl/plain_undone.h"
 
 struct conversation {
 	struct plain t;
@@ -49,6 +50,20 @@ static void tell_answer(struct plain *t)
 	t->asked = false;
 }
 
+static void skip_events(struct plain *t)
+{
+	const struct trace *trace = player_trace(t->p);
+
+	t->told = trace ? trace->end : 0;
+}
+
+/* A screen reader speaks only the rows that stay visible, so events are told only on request. */
+static void tell_step(struct plain *t)
+{
+	plain_step(t, player_world(t->p)->cfg.stepping);
+	skip_events(t);
+}
+
 static bool next_step(struct plain *t)
 {
 	if (t->asked)
@@ -67,29 +82,49 @@ static bool next_step(struct plain *t)
 		plain_say(t, end[0] ? end : "This is the end. Type a command, demo N, or quit.");
 		return false;
 	}
-	plain_step(t, true);
+	tell_step(t);
 	plain_notes(t);
 	return true;
 }
 
 /* ---- lines ---- */
 
-static void tell_changes(struct plain *t, struct player_position before)
-{
-	const struct trace *trace = player_trace(t->p);
+/* Where the player was before a line. */
+struct departure {
+	struct player_position at;
+	size_t inputs_begun;
+	struct buf branch; /* its name */
+};
 
-	if (same_position(before, player_at(t->p)))
+static bool has_gone_back(const struct player *p, const struct departure *before)
+{
+	struct player_position at = player_at(p);
+	bool is_earlier = at.input != before->at.input ? at.input < before->at.input
+						       : at.event < before->at.event;
+
+	return is_earlier && before->inputs_begun <= player_end(p).input &&
+	       strcmp(player_branch_name(p), before->branch.p) == 0;
+}
+
+static void tell_changes(struct plain *t, const struct departure *before)
+{
+	if (same_position(before->at, player_at(t->p)))
 		return;
 	if (player_steps(t->p) && player_step_number(t->p) != t->step) {
-		plain_step(t, true);
+		tell_step(t);
 		return;
 	}
-	if (player_world(t->p)->cfg.stepping)
-		plain_events(t);
-	plain_error(t);
-	plain_members(t, false);
-	plain_narrative(t);
-	t->told = trace ? trace->end : 0;
+	if (t->prompts && has_gone_back(t->p, before)) {
+		plain_tell_undone(t, before->inputs_begun);
+		plain_members(t, true);
+	} else {
+		if (player_world(t->p)->cfg.stepping)
+			plain_events(t);
+		plain_error(t);
+		plain_members(t, false);
+		plain_narrative(t);
+	}
+	skip_events(t);
 	t->step = player_step_number(t->p);
 }
 
@@ -105,17 +140,19 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 {
 	struct plain *t = &c->t;
 	struct buf out = {0}, err = {0};
-	struct player_position before = player_at(t->p);
+	struct departure before = {player_at(t->p), player_inputs_begun(t->p), {0}};
 	unsigned loads = session_loads(t->session);
+
+	buf_puts(&before.branch, player_branch_name(t->p));
 	enum session_result r = line.p ? session_exec(t->session, line, &out, &err)
 				       : session_end_block(t->session, &out, &err);
 
 	t->p = session_player(t->session);
-	bool has_moved = !same_position(before, player_at(t->p));
+	bool has_moved = !same_position(before.at, player_at(t->p));
 	bool is_rejected =
 	    r == SESSION_ERROR || (!has_moved && has_error(session_output(t->session, &out)));
 	c->is_stuck =
-	    is_rejected || (player_at(t->p).input < before.input && player_left_lesson(t->p));
+	    is_rejected || (player_at(t->p).input < before.at.input && player_left_lesson(t->p));
 	t->asked = t->asked && !has_moved;
 	bool has_loaded = session_loads(t->session) != loads;
 	if (r != SESSION_ERROR)
@@ -126,13 +163,14 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	if (has_loaded)
 		plain_start(t);
 	else
-		tell_changes(t, before);
+		tell_changes(t, &before);
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
 		plain_prose(t, "Error: ", buf_str(&err));
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
+	buf_free(&before.branch);
 	buf_free(&out);
 	buf_free(&err);
 	return r;

@@ -1,10 +1,14 @@
 """At a terminal, --plain names the command that continues a lesson, and that command works."""
+import fcntl
+import math
 import os
 import pathlib
 import pty
 import re
+import struct
 import subprocess
 import tempfile
+import termios
 import unittest
 
 DEMOS = pathlib.Path('demos').resolve()
@@ -181,6 +185,60 @@ class Steps(Terminal):
         self.assertEqual(len(re.findall('Step 1 of 2.\n' + step, said)), 2, said)
         self.assertIn('Step 2 of 2.\nCommand: get z\n', said)
         self.assertEqual(len(re.findall(step, self.piped(*['demo own.scope', 'next'] * 2))), 2)
+
+    def test_single_events_are_told_only_under_stepping(self):
+        (self.home / 'own.scope').write_text('#? One\nput a 1\n#? Two\nstepping on\nput b 2\nstep command\n')
+        first, second = self.piped('demo own.scope', '', '').split('Step 2 of')
+        self.assertNotIn('S2 appends entry', first)
+        self.assertEqual(re.findall('S2 appends entry .', second), ['S2 appends entry 3'])
+        for demo in '1', '8', '19':
+            self.assertRegex(self.piped('demo ' + demo, *[''] * 11), r'\nS\d sends S\d ')
+
+
+class Back(Terminal):
+    def undone(self, line):
+        return re.findall('(?m)^Undone.*', self.type(line))
+
+    def test_it_names_the_command_and_retells_no_older_one(self):
+        self.start('demo', 'e2')
+        self.type('compact 6', 'get /password --rev=2', 'get /motd')
+        for command in 'get /motd', 'get /password --rev=2', 'compact 6':
+            self.assertEqual(self.undone('back'), ['Undone: ' + command])
+            self.assertIn('S1: leader', self.said)
+            self.assertNotRegex(self.said, 'Why:|Entry ')
+
+    def test_several_commands_and_a_part_of_one(self):
+        self.start()
+        self.type(*[f'put k {i}' for i in range(15)])
+        self.assertEqual(self.undone('back 2'), ['Undone: put k 14', 'Undone: put k 13'])
+        self.assertEqual(self.undone('back event'), ['Undone in part: put k 12'])
+        self.assertEqual(self.undone('goto start')[-2:], ['Undone: put k 3', 'Undone: 3 more.'])
+
+    def test_it_repeats_no_password(self):
+        self.start()
+        self.type('put a 1', 'user add kim:hunter2', 'get a --user=kim:hunter2', 'as A get a --user kim --password hunter2',
+                  'whatif get a --user=kim:hunter2', 'user passwd kim\nhunter2\nhunter2')
+        undone = self.undone('goto start')
+        self.assertNotIn('hunter2', self.said)
+        self.assertEqual((undone[0], *undone[-2:]), ('Undone: user passwd', 'Undone: user add', 'Undone: put a 1'))
+
+    def test_another_branch_undoes_nothing(self):
+        self.start()
+        self.type('put a 1', 'put a 2', 'back 2', 'put b 1', 'branch main', 'goto end')
+        self.assertEqual(self.undone('branch b'), [])
+
+
+class Rows(Terminal):
+    def test_every_step_fits_the_terminal_that_the_manual_names(self):
+        limit = int(re.search(r'80 columns and (\d+) rows', pathlib.Path('man/etcdscope.1').read_text())[1])
+        self.start()
+        fcntl.ioctl(self.keyboard, termios.TIOCSWINSZ, struct.pack('4H', limit, 80, 0, 0))
+        self.type('help back')  # the width is read at a prompt
+        for path in sorted([*DEMOS.glob('*.scope'), *DEMOS.glob('incidents/*.scope')]):
+            self.type(f'demo {path}')
+            while not re.search(r'Step\s+(\d+)\s+of\s+\1\.', self.said):
+                rows = sum(max(1, math.ceil(len(line) / 80)) for line in self.type('').split('\n'))
+                self.assertLess(rows, limit, self.said)  # the prompt takes a row too
 
 
 class Course(Terminal):

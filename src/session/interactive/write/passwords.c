@@ -19,7 +19,7 @@ static bool omits_password(const struct command_line *l)
 	return has_flag;
 }
 
-static bool has_password(struct bytes command)
+bool command_has_password(struct bytes command)
 {
 	struct command_line l = {0};
 	bool known = command_line_peek(&l, command);
@@ -37,7 +37,7 @@ static bool has_password(struct bytes command)
 bool branch_has_password(const struct player *p, size_t first)
 {
 	for (size_t i = first; i < player_end(p).input; i++)
-		if (has_password(player_input_text(p, i)))
+		if (command_has_password(player_input_text(p, i)))
 			return true;
 	return false;
 }
@@ -50,7 +50,7 @@ bool any_branch_has_password(const struct player *p)
 	for (size_t i = 0; i < player_branches(p); i++)
 		player_write_own(p, i, &script);
 	for (struct bytes rest = buf_bytes(&script), line; !found && scope_next_line(&rest, &line);)
-		found = has_password(line);
+		found = command_has_password(line);
 	buf_free(&script);
 	return found;
 }
