@@ -3,6 +3,14 @@
 #include "kube/components/view.h"
 #include "sim/cluster/sim.h"
 
+/* Without one, nobody can take a Lease. */
+static bool has_api_server(const struct world *w)
+{
+	struct kube_cache_view cache;
+
+	return kube_cache_at(w, 0, &cache);
+}
+
 static bool put_vacancy(struct buf *out, const struct world *w, bool of_scheduler)
 {
 	struct kube_actor_view actor, first = {0};
@@ -21,7 +29,9 @@ static bool put_vacancy(struct buf *out, const struct world *w, bool of_schedule
 	buf_puts(out, of_scheduler
 			  ? "No scheduler leads, so new Pods stay Pending. "
 			  : "No controller-manager leads, so nobody creates or replaces Pods. ");
-	if (has_standby)
+	if (!has_api_server(w))
+		buf_puts(out, "No API server is ready either: see `show kube`.");
+	else if (has_standby)
 		buf_puts(out,
 			 "Another takes over after the Lease is unchanged for 15 s: `wait 20`.");
 	else
