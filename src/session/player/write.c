@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "session/script/escape.h"
-#include "session/player/branch_rest.h"
 #include "session/player/exercises.h"
 #include "session/player/state.h"
 #include "session/script/rows.h"
@@ -227,35 +226,12 @@ void player_write_so_far(const struct player *p, struct buf *out, bool with_outp
 	write_until(p, p->at.input, out, with_output);
 }
 
-static void write_from(const struct player *p, const struct branch *b, size_t first,
-		       struct buf *out)
-{
-	for (size_t i = first; i < b->inputs.n; i++) {
-		write_input(p, b->inputs.v[i], out, true);
-		write_annotations(b->inputs.v[i], out);
-	}
-}
-
 void player_write_from(const struct player *p, size_t first, struct buf *out)
 {
-	write_from(p, p->b, first, out);
-}
-
-struct branch_rest player_write_rest_of_parent(const struct player *p, const char *parent,
-					       struct buf *out)
-{
-	struct branch_rest rest = {.first = p->b->from_input};
-	size_t i = p->branches.n - 1;
-
-	if (strcmp(p->b->parent, parent) != 0 || p->b->submission)
-		return (struct branch_rest){0};
-	while (strcmp(p->branches.v[i]->name, parent) != 0)
-		i--;
-	const struct branch *b = p->branches.v[i];
-	for (size_t k = rest.first; k < b->inputs.n; k++)
-		rest.commands += b->inputs.v[k]->kind == ITEM_COMMAND;
-	write_from(p, b, rest.first, out);
-	return rest;
+	for (size_t i = first; i < p->b->inputs.n; i++) {
+		write_input(p, p->b->inputs.v[i], out, true);
+		write_annotations(p->b->inputs.v[i], out);
+	}
 }
 
 uint64_t player_rewrites(const struct player *p)

@@ -1,8 +1,6 @@
 #include "session/interactive/write/backup.h"
 
-#include <fcntl.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/os/replace.h"
 #include "session/interactive/write/inclusion.h"
@@ -12,16 +10,6 @@ bool backup_read(struct buf *text, const char *path)
 	struct stat st;
 
 	return stat(path, &st) == 0 && S_ISREG(st.st_mode) && buf_read_file(text, path) == 0;
-}
-
-bool backup_read_from(struct buf *text, const char *path, size_t offset)
-{
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	bool ok = fd >= 0 && lseek(fd, (off_t)offset, SEEK_SET) >= 0 && buf_read_fd(text, fd) == 0;
-
-	if (fd >= 0)
-		close(fd);
-	return ok;
 }
 
 static bool has_same_script(const char *path, struct bytes text)
@@ -90,22 +78,6 @@ static bool is_replaceable(const struct backup *b)
 	return b->path.n && files_unchanged(b->path.p, b->stamp);
 }
 
-bool backup_catch_up(struct backup *b, const char *path)
-{
-	struct buf rest = {0}, ignored = {0};
-
-	if (!b->shared || !is_replaceable(b))
-		return false;
-	bool ok = backup_read_from(&rest, path, b->shared) &&
-		  truncate(b->path.p, (off_t)b->shared) == 0 &&
-		  append_file(b->path.p, buf_bytes(&rest), &ignored);
-	b->shared = ok ? b->shared + rest.n : 0;
-	b->stamp = files_stamp(b->path.p);
-	buf_free(&rest);
-	buf_free(&ignored);
-	return ok;
-}
-
 enum backup_result backup_write(struct backup *b, const char *path, struct bytes text,
 				struct buf *err)
 {
@@ -118,6 +90,5 @@ enum backup_result backup_write(struct backup *b, const char *path, struct bytes
 	bool ok = write_copy(b->path.p, path, text, err);
 
 	b->stamp = files_stamp(b->path.p);
-	b->shared = 0;
 	return ok ? BACKUP_WRITTEN : BACKUP_FAILED;
 }

@@ -9,7 +9,6 @@
 struct backup {
 	struct buf path;
 	struct file_stamp stamp;
-	size_t shared; /* the length in bytes of the prefix that it shares with the recording */
 };
 
 enum backup_result { BACKUP_WRITTEN, BACKUP_SKIPPED, BACKUP_FAILED };
@@ -18,16 +17,9 @@ enum backup_result { BACKUP_WRITTEN, BACKUP_SKIPPED, BACKUP_FAILED };
 bool backup_is_possible(const char *path);
 /* Appends a file's content.  Returns false if it is unreadable or not a regular file. */
 bool backup_read(struct buf *text, const char *path);
-/* Appends a file's content from an offset on.  Returns false if it cannot be read. */
-bool backup_read_from(struct buf *text, const char *path, size_t offset);
-/* Makes the backup equal to the file at path, by copying what follows the b->shared bytes.  The
- * caller sets b->shared after backup_write, and lowers it when it changes the file before that
- * offset.  Returns false if it is 0, the backup has been changed, or the copy fails; use
- * backup_write then. */
-bool backup_catch_up(struct backup *b, const char *path);
-/* Writes text to the backup of the file at path, and sets b->shared to 0.  It replaces the previous
- * text, unless someone has changed that copy.  The call is skipped if no backup is possible, or another
- * copy has the same script.  A failure leaves a message in err. */
+/* Writes text to the backup of the file at path.  It replaces the previous text, unless someone has
+ * changed that copy.  The call is skipped if no backup is possible, or another copy has the same
+ * script.  A failure leaves a message in err. */
 enum backup_result backup_write(struct backup *b, const char *path, struct bytes text,
 				struct buf *err);
 /* Frees and zeroes b.  Its file stays, and the next backup_write takes a new number. */

@@ -1,7 +1,6 @@
 #include "session/interactive/write/recording.h"
 
 #include <stdio.h>
-#include <unistd.h>
 
 #include "base/os/replace.h"
 #include "session/interactive/course.h"
@@ -11,7 +10,6 @@
 #include "session/interactive/write/inclusion.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
-#include "session/player/branch_rest.h"
 #include "session/script/release.h"
 
 const char *session_recording(const struct session *s)
@@ -26,19 +24,14 @@ void recording_free(struct session_recording *r)
 }
 
 /* An interrupt rewrites the input that it stops. */
-static bool has_same_inputs(const struct session *s)
+static bool is_same_history(const struct session *s)
 {
 	const struct session_recording *r = &s->recording;
 
 	return r->loads == s->loads && r->chosen_version == s->chosen_version &&
 	       r->interrupts == player_interrupts(s->player) &&
-	       r->rewrites == player_rewrites(s->player);
-}
-
-static bool is_same_history(const struct session *s)
-{
-	return has_same_inputs(s) &&
-	       strcmp(s->recording.branch, player_branch_name(s->player)) == 0;
+	       r->rewrites == player_rewrites(s->player) &&
+	       strcmp(r->branch, player_branch_name(s->player)) == 0;
 }
 
 bool session_unsaved(const struct session *s)
@@ -54,21 +47,14 @@ static void warn_once_of_password(struct session *s)
 	s->recording.has_password = true;
 }
 
-static void note_branch(struct session *s)
-{
-	struct session_recording *r = &s->recording;
-
-	snprintf(r->branch, sizeof r->branch, "%s", player_branch_name(s->player));
-	r->branches = player_branches(s->player);
-}
-
 static bool write_whole(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
 
 	if (!session_write_branch(s, r->path.p, err))
 		return false;
-	note_branch(s);
+	snprintf(r->branch, sizeof r->branch, "%s", player_branch_name(s->player));
+	r->branches = player_branches(s->player);
 	r->loads = s->loads;
 	r->chosen_version = s->chosen_version;
 	r->interrupts = player_interrupts(s->player);
@@ -77,7 +63,6 @@ static bool write_whole(struct session *s, struct buf *err)
 	r->commands = player_commands(s->player);
 	r->stamp = files_stamp(r->path.p);
 	r->appended = r->failed = false;
-	r->backup.shared = 0;
 	session_wrote_file(s, r->path.p);
 	if (branch_has_password(s->player, 0))
 		warn_once_of_password(s);
@@ -96,14 +81,6 @@ static bool file_has_more(const struct session *s, struct buf *file)
 	return has_more;
 }
 
-static const char new_branch[] = "now follows this branch";
-
-static void tell_of_backup(struct session *s, const char *reason)
-{
-	buf_printf(session_warning(s), "%s %s; the recording so far is in %s", s->recording.path.p,
-		   reason, s->recording.backup.path.p);
-}
-
 static enum backup_result back_up(struct session *s, struct bytes text, const char *reason,
 				  struct buf *err)
 {
@@ -111,7 +88,8 @@ static enum backup_result back_up(struct session *s, struct bytes text, const ch
 	enum backup_result result = backup_write(&r->backup, r->path.p, text, err);
 
 	if (result == BACKUP_WRITTEN)
-		tell_of_backup(s, reason);
+		buf_printf(session_warning(s), "%s %s; the recording so far is in %s", r->path.p,
+			   reason, r->backup.path.p);
 	return result;
 }
 
@@ -147,12 +125,13 @@ static enum backup_result back_up_part(struct session *s, struct bytes text, con
 
 static bool back_up_typed(struct session *s, struct buf *err)
 {
+	const char *reason = "now follows this branch";
 	enum backup_result result = BACKUP_SKIPPED;
 	struct buf file = {0};
 
 	if (file_has_more(s, &file))
-		result = has_new_branch(s) ? back_up(s, buf_bytes(&file), new_branch, err)
-					   : back_up_part(s, buf_bytes(&file), new_branch, err);
+		result = has_new_branch(s) ? back_up(s, buf_bytes(&file), reason, err)
+					   : back_up_part(s, buf_bytes(&file), reason, err);
 	buf_free(&file);
 	return result != BACKUP_FAILED;
 }
@@ -202,88 +181,6 @@ static bool append(struct session *s, struct buf *err)
 	return ok;
 }
 
-/* --- a new branch */
-
-/* The offset from which the file has these lines and nothing else, apart from the release line; 0 if it
- * ends otherwise.  *is_stamped: that line is among them. */
-static size_t find_end(const struct session_recording *r, struct bytes lines, bool *is_stamped)
-{
-	const struct bytes stamp = BYTES(RELEASE_LINE "\n");
-	size_t size = (size_t)r->stamp.size, most = lines.n + stamp.n;
-	struct buf end = {0};
-
-	if (size <= lines.n || !backup_read_from(&end, r->path.p, size > most ? size - most : 0))
-		return 0;
-	const char *at = bytes_find(buf_bytes(&end), stamp);
-	if (at) {
-		end.n -= stamp.n;
-		memmove(end.p + (at - end.p), at + stamp.n, (size_t)(end.p + end.n - at));
-	}
-	bool ends =
-	    end.n >= lines.n && bytes_eq((struct bytes){end.p + end.n - lines.n, lines.n}, lines);
-	*is_stamped = at && at >= end.p + end.n - lines.n;
-	buf_free(&end);
-	return ends ? size - lines.n - (*is_stamped ? stamp.n : 0) : 0;
-}
-
-static bool back_up_parent(struct session *s)
-{
-	struct session_recording *r = &s->recording;
-	struct buf file = {0}, ignored = {0};
-
-	if (backup_catch_up(&r->backup, r->path.p)) {
-		tell_of_backup(s, new_branch);
-		return true;
-	}
-	enum backup_result result = backup_read(&file, r->path.p)
-					? back_up(s, buf_bytes(&file), new_branch, &ignored)
-					: BACKUP_FAILED;
-	r->backup.shared = result == BACKUP_WRITTEN ? file.n : 0;
-	buf_free(&file);
-	buf_free(&ignored);
-	return result != BACKUP_FAILED;
-}
-
-static bool loses_commands(const struct session *s, struct bytes lines, size_t first)
-{
-	struct buf own = {0};
-
-	player_write_from(s->player, first, &own);
-	bool loses = !script_includes(buf_bytes(&own), lines) && left_typed_branch(s);
-	buf_free(&own);
-	return loses;
-}
-
-static bool can_cut(const struct session *s)
-{
-	const struct session_recording *r = &s->recording;
-
-	return r->branch[0] && has_same_inputs(s) && has_new_branch(s) &&
-	       files_unchanged(r->path.p, r->stamp) && !session_is_authored(s, r->path.p);
-}
-
-/* Cuts the file back to where the present branch has left the recorded one, in time that does not depend
- * on what they share.  If that is not possible, the file is left to `rewrite`. */
-static void cut_to_branch(struct session *s)
-{
-	struct session_recording *r = &s->recording;
-	struct buf lines = {0}, ignored = {0};
-	struct branch_rest rest = player_write_rest_of_parent(s->player, r->branch, &lines);
-	bool is_stamped = false;
-	size_t offset = rest.first && lines.n ? find_end(r, buf_bytes(&lines), &is_stamped) : 0;
-
-	if (offset && (!loses_commands(s, buf_bytes(&lines), rest.first) || back_up_parent(s)) &&
-	    truncate(r->path.p, (off_t)offset) == 0) {
-		r->backup.shared = offset < r->backup.shared ? offset : r->backup.shared;
-		if (append_text(s, is_stamped ? BYTES(RELEASE_LINE "\n") : BYTES(""), &ignored))
-			note_branch(s);
-		r->inputs = rest.first;
-		r->commands -= rest.commands;
-	}
-	buf_free(&lines);
-	buf_free(&ignored);
-}
-
 /* --- following the session */
 
 void session_record_annotation(struct session *s, struct bytes line)
@@ -324,8 +221,6 @@ void session_update_recording(struct session *s)
 	if (!s->keeps_work || r->failed || !session_unsaved(s))
 		return;
 	bool at_end = player_at(s->player).input == player_end(s->player).input;
-	if (at_end && can_cut(s))
-		cut_to_branch(s);
 	bool only_grew = is_same_history(s) && at_end && files_unchanged(r->path.p, r->stamp);
 	r->failed = !(only_grew ? append(s, &err) : rewrite(s, &err));
 	if (r->failed) {

@@ -1,10 +1,10 @@
 /* `record FILE`: a script that follows the present branch.
  *
- * New commands are appended as they end, so a killed session leaves a complete file.  A new branch
- * replaces the end of the file.  Any other change (an older branch, another script, a command
- * inserted before the end) replaces all of it.  Both come after a backup if they would lose
- * something.  Steps back share one backup, but a load or a switch to an older branch gets a new
- * one.  Lines that the user has written get a copy of their own (session_replace_file).
+ * New commands are appended as they end, so a killed session leaves a complete file.  Any other
+ * change (another branch, another script, a command inserted before the end) replaces the file,
+ * after a backup if it would lose something.  Steps back share one backup, but a load or a switch
+ * to an older branch gets a new one.  Lines that the user has written get a copy of their own
+ * (session_replace_file).
  */
 #ifndef SESSION_INTERACTIVE_WRITE_RECORDING_H
 #define SESSION_INTERACTIVE_WRITE_RECORDING_H
