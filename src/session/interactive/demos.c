@@ -93,6 +93,15 @@ void demos_describe(struct demo *d, struct bytes text)
 
 /* --- finding */
 
+/* The file's name without ".scope", which every demo has. */
+static struct bytes stem_of(const struct demo *d)
+{
+	const char *name = base_name(d->path);
+
+	return (struct bytes){name, strlen(name) - strlen(".scope")};
+}
+
+/* talk.scope precedes its copy talk-1.scope. */
 static int by_number(const void *a, const void *b)
 {
 	const struct demo *x = a, *y = b;
@@ -101,7 +110,7 @@ static int by_number(const void *a, const void *b)
 		return x->incident - y->incident;
 	if (x->number != y->number) /* those without one come last */
 		return !y->number || (x->number && x->number < y->number) ? -1 : 1;
-	return x->own != y->own ? x->own - y->own : strcmp(x->path, y->path);
+	return x->own != y->own ? x->own - y->own : bytes_cmp(stem_of(x), stem_of(y));
 }
 
 /* Has the program got it from elsewhere already?  The user's own hide none. */
@@ -285,6 +294,16 @@ static bool is_named(const struct demo *d, const char *title, const char *which)
 	       (strstr(file, which) && strspn(which, "0123456789") < n);
 }
 
+/* Among the user's demos, a file's whole name wins over `match`, which may be an older copy of it. */
+static const struct demo *prefer_whole_name(const struct demo_list *list, const struct demo *match,
+					    const char *which)
+{
+	for (size_t i = 0; match->own && i < list->v.n; i++)
+		if (list->v.v[i].own && bytes_is(stem_of(&list->v.v[i]), which))
+			return &list->v.v[i];
+	return match;
+}
+
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err)
 {
 	char *end;
@@ -297,7 +316,8 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 	for (size_t i = 0; i < list->v.n; i++)
 		if (is_number ? list->v.v[i].number == number && !list->v.v[i].incident
 			      : is_named(&list->v.v[i], original_title(&list->v.v[i]), which))
-			return &list->v.v[i];
+			return is_number ? &list->v.v[i]
+					 : prefer_whole_name(list, &list->v.v[i], which);
 	for (size_t i = 0; i < list->v.n && !is_number; i++)
 		if (is_named(&list->v.v[i], list->v.v[i].name, which))
 			return &list->v.v[i];

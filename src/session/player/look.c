@@ -314,13 +314,26 @@ size_t player_branch_typed(const struct player *p, size_t i)
 	return n;
 }
 
-bool player_branch_has_typed(const struct player *p, size_t i)
+size_t player_typed_with_shared(const struct player *p)
+{
+	size_t n = 0;
+
+	for (size_t k = 0; k < p->b->inputs.n; k++)
+		n += p->b->inputs.v[k]->typed;
+	return n;
+}
+
+bool player_lacks_typed_of(const struct player *p, size_t i)
 {
 	const struct branch *b = p->branches.v[i];
 
-	for (size_t k = 0; k < b->inputs.n; k++)
-		if (b->inputs.v[k]->typed)
+	for (size_t k = 0; k < b->inputs.n; k++) {
+		const struct input *in = b->inputs.v[k];
+		bool is_shared = k < p->b->inputs.n && p->b->inputs.v[k] == in;
+
+		if (!is_shared && (in->typed || in->annotations))
 			return true;
+	}
 	return false;
 }
 

@@ -170,7 +170,9 @@ size_t player_commands(const struct player *p);
 size_t player_branch_typed(const struct player *p, size_t i);
 /* The same of all branches. */
 size_t player_typed(const struct player *p);
-/* Returns true if branch i has a typed command, also among those that it shares with its parent. */
-bool player_branch_has_typed(const struct player *p, size_t i);
+/* The typed commands of the present branch, including those that it shares with its parent. */
+size_t player_typed_with_shared(const struct player *p);
+/* Returns true if branch i has a typed command or narration that it does not share with the present one. */
+bool player_lacks_typed_of(const struct player *p, size_t i);
 
 #endif

@@ -1,4 +1,7 @@
-"""Without --force, no command destroys a line that a user has written.  SESSIONS sets the number of random sessions."""
+"""Without --force, no command destroys a line that a user has written, and every script that the program writes is whole.
+
+SESSIONS sets the number of random sessions.
+"""
 import os
 import pathlib
 import random
@@ -57,6 +60,10 @@ class Case(unittest.TestCase):
         session = Session(self.directory, *arguments)
         return session.type(*lines) + session.quit()
 
+    def assert_verified(self, paths, context=''):
+        done = subprocess.run([os.environ['ETCDSCOPE'], 'run', '--verify', *paths], cwd=self.directory, capture_output=True, encoding='utf-8')
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr + context)
+
 
 class OpenedScripts(Case):
     def assert_copied(self, content, *lines, name='talk.scope', copy='talk-1.scope'):
@@ -106,6 +113,28 @@ class OpenedScripts(Case):
                 self.assertIn('mine-1.scope', self.run_lines(opening, 'new', f'save {path}.scope{force}'))
                 self.assertEqual(self.read(path + '-1.scope'), text)
 
+    def test_a_name_opens_the_saved_demo_and_not_its_copy(self):
+        path = '.home/etcdscope/demos/talk.scope'
+        (self.directory / path).parent.mkdir(parents=True)
+        self.write(path, TALK.replace('One', 'Demo 71: Zebra'))
+        self.run_lines('demo talk', 'goto 1', 'put saved 2', 'save ' + path)
+        self.assertIn('The only copy', self.read(path.replace('talk', 'talk-1')))
+        for name in 'talk', 'Zebra', '71':
+            self.assertIn('put saved 2', self.run_lines('demo ' + name, 'share'))
+        self.write(path.replace('talk', 'talk-1'), '# Demo 70: Numbered\n' + TALK)  # it is now listed first
+        self.assertIn('put saved 2', self.run_lines('demo talk', 'share'))
+        self.assertIn('The only copy', self.run_lines('demo talk-1', 'share'))
+
+    def test_a_copy_is_as_private_as_its_original(self):
+        self.addCleanup(os.umask, os.umask(0o022))
+        for mode in 0o600, 0o640:
+            self.setUp()
+            self.write('talk.scope', TALK)
+            (self.directory / 'talk.scope').chmod(mode)
+            self.run_lines('demo talk.scope', 'new', 'record talk.scope', 'put a 1', 'back', 'put a 2')
+            self.assertEqual({name: (self.directory / name).stat().st_mode & 0o777 for name in self.files()},
+                             {'talk.scope': mode, 'talk-1.scope': mode, 'talk-2.scope': mode})
+
     def test_a_write_without_a_copy_does_not_end_the_protection(self):
         for command in 'save', 'record':
             self.write(f'{command}.scope', TALK)
@@ -152,6 +181,29 @@ class Recordings(Case):
         printed = self.run_lines('record class.scope', 'goto 1', 'put first 1', 'branch main', 'goto 1', 'put second 2', 'branch main',
                                  'goto 1', 'put third 3', 'whatif --open=1,1 get a', 'branch main', arguments=('demo', 'talk.scope'))
         self.assert_parts(printed, 'put first 1', 'put second 2', 'put third 3')
+
+    def test_a_save_between_steps_back_leaves_whole_files(self):
+        self.run_lines('record c.scope', 'put a 1', 'put b 2', 'back', 'put c 3', 'save c.scope', 'back', 'put d 4')
+        self.assertIn('put c 3', self.read('c-1.scope'))
+        self.assert_verified(['c.scope', 'c-1.scope'])
+
+    def test_a_run_of_whatif_is_copied_only_if_something_was_typed_in_it(self):
+        start = 'record class.scope', 'put a 1', 'put a 2'
+        for version in '3.4', '3.6':
+            self.setUp()
+            self.run_lines('set etcd ' + version, *start, 'whatif --open=1,1', 'next', 'branch main', 'whatif --open=2,1', 'branch main')
+            self.assertEqual(self.files(), ['class.scope'])
+        for line in 'put mine 3', '# My words':
+            self.setUp()
+            self.assert_parts(self.run_lines(*start, 'whatif --open=1,1', 'next', line, 'branch main'), line)
+
+    def test_a_step_back_replaces_no_copy_from_before_a_load(self):
+        session = Session(self.directory, 'repl')
+        session.type('record class.scope', 'put first 1', 'back', 'put second 2')
+        os.utime(self.directory / 'class.scope', (0, 0))  # it counts as edited, so the load makes no part
+        session.type('put second 3', 'demo 3', 'goto end', 'put third 4', 'back', 'put third 5')
+        session.quit()
+        self.assertIn('put first 1', self.read('class-1.scope'))
 
     def test_narration_alone_is_a_part(self):
         printed = self.run_lines('record class.scope', '# My words', 'demo 3', 'demo 4', 'say Hello', 'demo 5', arguments=('repl',))
@@ -222,6 +274,7 @@ class RandomSessions(Case):
         else:
             self.write('.new', self.read(name) + self.new_line() + '\n')
             os.replace(self.directory / '.new', self.directory / name)
+        self.edited.add(self.read(name))
         return '(edit of ' + name + ')'
 
     def command(self, number):
@@ -232,27 +285,40 @@ class RandomSessions(Case):
         writes = ['save ' + name, f'save {name} --all', 'export ' + name, 'record ' + name, 'record ' + name, 'record off']
         return self.random.choice(self.random.choice([moves, moves, typed, typed, loads, writes, writes]))
 
+    def correction(self, number):
+        """A command of a user who records, and often steps back."""
+        return self.random.choice(['back', 'back', *[f'put typed {number}'] * 3, 'save class.scope', self.command(number)])
+
+    def assert_written_scripts_verify(self, history):
+        scripts = [*self.files(), *self.directory.glob('.home/etcdscope/work-*')]
+        if written := [name for name in scripts if self.read(name) not in self.edited]:
+            self.assert_verified(written, '\n'.join(history))
+
     def play(self, seed):
         self.random, self.authored, history = random.Random(seed), [], []
         for name in 'talk.scope', 'notes.scope':
             self.write(name, ''.join(self.new_line() + '\n' for _ in range(8)))
+        self.edited = {self.read(name) for name in self.files()}
         session = Session(self.directory, self.random.choice(['repl', '--plain']))
-        session.type('demo talk.scope')
+        opening, command = ('record class.scope', self.correction) if seed % 3 == 2 else ('demo talk.scope', self.command)
+        session.type(opening)
         for number in range(40):
             if self.random.random() < 0.1:
                 history.append(self.edit())
-            history.append(self.command(number))
-            session.type(history[-1])
+            history.append(command(number))
+            if 'the recording so far' in session.type(history[-1]):  # the next step back may replace that copy
+                self.assert_written_scripts_verify(history)
         session.quit()
         return history
 
-    def test_every_authored_line_is_in_some_file(self):
-        for seed in range(int(os.environ.get('SESSIONS', 12))):
+    def test_every_authored_line_is_kept_and_every_written_script_verifies(self):
+        for seed in range(int(os.environ.get('SESSIONS', 15))):
             with self.subTest(seed=seed):
                 self.setUp()
                 history = self.play(seed)
                 kept = {line for name in self.files() for line in self.read(name).splitlines()}
                 self.assertEqual([line for line in self.authored if line not in kept], [], '\n'.join(history))
+                self.assert_written_scripts_verify(history)
 
 
 if __name__ == '__main__':

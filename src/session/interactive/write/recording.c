@@ -97,11 +97,11 @@ static bool left_typed_branch(const struct session *s)
 {
 	const struct session_recording *r = &s->recording;
 
-	if (r->loads != s->loads || strcmp(r->branch, player_branch_name(s->player)) == 0)
+	if (r->loads != s->loads)
 		return false;
 	for (size_t i = 0; i < player_branches(s->player); i++)
 		if (strcmp(r->branch, player_branch_at(s->player, i)) == 0)
-			return player_branch_has_typed(s->player, i);
+			return player_lacks_typed_of(s->player, i);
 	return false;
 }
 
