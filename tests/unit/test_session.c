@@ -489,29 +489,6 @@ static void heard(void (*fn)(struct session *s), struct session *s, struct buf *
 	assert_int_equal(buf_read_file(text, "stderr.txt"), 0);
 }
 
-/* Neither the recording nor the journal would be left. */
-static void what_cannot_be_kept_stays_in_the_journal(void **state)
-{
-	struct session *s = begin_quietly();
-	struct buf err = {0}, text = {0};
-
-	(void)state;
-	assert_int_equal(system("rm -f .local/state/etcdscope/work-*"), 0);
-	assert_exec(s, "put a 1", "OK\n");
-	assert_int_equal(rename(".local/state/etcdscope", "moved"), 0);
-	heard(session_tell_kept, s, &text);
-	assert_int_equal(rename("moved", ".local/state/etcdscope"), 0);
-	assert_non_null(strstr(buf_str(&text), "Your 1 command is not written: "));
-	assert_non_null(strstr(buf_str(&text), "; `etcdscope --restore` recovers it\n"));
-	session_free(s);
-	s = begin(true, &err);
-	assert_exec(s, "get a", "a\n1\n");
-	session_free(s);
-	assert_int_equal(journals(), 0);
-	buf_free(&err);
-	buf_free(&text);
-}
-
 static void a_recording_that_cannot_be_written_leaves_the_journal(void **state)
 {
 	struct session *s = begin_quietly();
@@ -1039,18 +1016,19 @@ static void what_was_typed_survives_a_demo(void **state)
 	assert_int_equal(exec(s, "demo 2", &out), SESSION_OK);
 	assert_non_null(
 	    strstr(buf_str(&out),
-		   "Your 3 commands are kept: to return to them, type `new`, then `source "));
-	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1.scope"), 0);
+		   "Your 2 commands are kept: to return to them, type `new`, then `source "));
+	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1-main.scope"), 0);
 	assert_string_equal(buf_str(&file),
 			    "put keep 1\n| OK\nput keep 2\n| OK\n" RELEASE_LINE "\n");
 	buf_clear(&file);
-	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1-b.scope"), 0);
+	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1.scope"), 0);
 	assert_string_equal(buf_str(&file),
 			    "put keep 1\n| OK\nput other 3\n| OK\n" RELEASE_LINE "\n");
 	assert_int_equal(exec(s, "demo 3", &out), SESSION_OK); /* nothing was typed since */
 	assert_string_equal(buf_str(&out), "");
 	assert_exec(s, "new", "");
-	assert_int_equal(exec(s, "source .local/state/etcdscope/work-1.scope", &out), SESSION_OK);
+	assert_int_equal(exec(s, "source .local/state/etcdscope/work-1-main.scope", &out),
+			 SESSION_OK);
 	assert_exec(s, "get keep", "keep\n2\n");
 	session_abandon(s);
 	struct session *again = begin(true, &err); /* what is restored was kept then */
@@ -1396,7 +1374,6 @@ int main(void)
 	    cmocka_unit_test(files_of_others_are_not_written_over),
 	    cmocka_unit_test(a_recording_is_written_as_it_goes),
 	    cmocka_unit_test(a_script_can_be_sourced_and_loaded),
-	    cmocka_unit_test(what_cannot_be_kept_stays_in_the_journal),
 	    cmocka_unit_test(a_recording_that_cannot_be_written_leaves_the_journal),
 	    cmocka_unit_test(files_are_found_from_another_folder),
 	    cmocka_unit_test(a_file_that_was_sourced_is_not_needed_again),

@@ -10,6 +10,18 @@
 
 #include "base/os/write_all.h"
 
+/* Closes fd after writing to it; NFS may report a full disk only then.  Returns false if the writing
+ * or the close has failed, with the first failure in errno. */
+static bool close_written(int fd, bool is_written)
+{
+	int why = errno;
+	bool is_closed = close(fd) == 0;
+
+	if (!is_written)
+		errno = why;
+	return is_written && is_closed;
+}
+
 /* Writes and closes fd, which is -1 after a failed open.  like: a file whose mode it gets, whatever
  * the umask is; it need not be there. */
 static bool write_file(int fd, const char *like, struct bytes text)
@@ -20,11 +32,7 @@ static bool write_file(int fd, const char *like, struct bytes text)
 		return false;
 	if (stat(like, &st) == 0)
 		fchmod(fd, st.st_mode & 07777); /* some file systems know no modes */
-	bool ok = write_all_bytes(fd, text) && fsync(fd) == 0;
-	int saved = errno;
-	ok = close(fd) == 0 && ok;
-	errno = ok ? 0 : saved;
-	return ok;
+	return close_written(fd, write_all_bytes(fd, text) && fsync(fd) == 0);
 }
 
 static bool overwrite(const char *path, struct bytes text)
@@ -104,13 +112,11 @@ bool append_file(const char *path, struct bytes text, struct buf *err)
 {
 	int fd = open(path, O_WRONLY | O_APPEND | O_CLOEXEC);
 	off_t length = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
-	bool ok = length >= 0 && write_all_bytes(fd, text);
+	bool ok = fd >= 0 && close_written(fd, length >= 0 && write_all_bytes(fd, text));
 
 	if (!ok)
 		buf_printf(err, "%s cannot be written: %s", path, strerror(errno));
-	if (!ok && length >= 0 && ftruncate(fd, length) != 0)
+	if (!ok && length >= 0 && truncate(path, length) != 0)
 		buf_puts(err, ", and its last line may be incomplete");
-	if (fd >= 0)
-		close(fd);
 	return ok;
 }

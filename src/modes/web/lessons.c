@@ -14,7 +14,7 @@
 #include "session/player/exercises.h"
 
 /* Replaces journal/keep.c. */
-void session_keep_typed(struct session *s, struct buf *told)
+bool session_keep_typed(struct session *s, struct buf *told)
 {
 	struct buf lesson = {0};
 
@@ -22,6 +22,7 @@ void session_keep_typed(struct session *s, struct buf *told)
 	lesson_write(s->player, LESSON_ALL_BRANCHES, &lesson);
 	outbox_add(OUTBOX_LEFT, player_typed(s->player) ? "typed" : "", buf_bytes(&lesson));
 	buf_free(&lesson);
+	return true;
 }
 
 /* A lesson is opened within one call, so the player must not rest. */

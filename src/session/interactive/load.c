@@ -119,7 +119,8 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	ok = ok && player_loader_read(&loader, SIZE_MAX, err) && session_copy_recording(s, err);
 	scope_free(&scope);
 	if (ok) {
-		session_keep_typed(s, &kept);
+		if (!session_keep_typed(s, &kept))
+			tells_of_kept = true;
 		run_set_up(s, &loader.resolver.script);
 		warn_of_host_snapshot(s, &loader.resolver.script);
 		resolver_put_note(&s->warning, &loader.resolver);

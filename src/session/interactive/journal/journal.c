@@ -26,6 +26,7 @@ struct journal {
 	bool used;	/* it holds something to bring back */
 	time_t durable; /* when the disk was asked for last */
 	size_t commands;
+	size_t synced_commands; /* as of the last successful fsync */
 	struct buf path, line;
 	struct buf hidden_path; /* where it is during a restore; else empty */
 };
@@ -38,15 +39,32 @@ static void cannot(struct buf *err, const char *path, int why)
 
 /* --- writing */
 
+/* NFS can accept a write, and report a full disk only here.  False: errno says why. */
+static bool sync_commands(struct journal *j)
+{
+	if (fsync(j->fd) != 0 && errno != EINVAL) { /* EINVAL: the file system has no fsync */
+		j->commands = j->synced_commands;
+		return false;
+	}
+	j->synced_commands = j->commands;
+	return true;
+}
+
+static void give_up(struct journal *j, int why, struct buf *err)
+{
+	j->broken = true;
+	cannot(err, buf_str(&j->path), why);
+	buf_printf(err, " after its first %zu commands", j->commands);
+}
+
 static void put(struct journal *j, struct buf *err)
 {
-	if (!j || j->broken)
+	if (!journal_works(j) || write_all_bytes(j->fd, buf_bytes(&j->line)))
 		return;
-	j->broken = !write_all_bytes(j->fd, buf_bytes(&j->line));
-	if (!j->broken)
-		return;
-	cannot(err, buf_str(&j->path), errno);
-	buf_printf(err, " after its first %zu commands", j->commands);
+	int why = errno;
+
+	sync_commands(j); /* earlier writes may be lost too */
+	give_up(j, why, err);
 }
 
 /* Writes to a deleted file still succeed. */
@@ -65,14 +83,23 @@ static void check_not_deleted(struct journal *j, struct buf *err)
 	    err->n ? "; " : "", buf_str(&j->path));
 }
 
-static void ask_for_the_disk(struct journal *j)
+static void sync_once_a_second(struct journal *j, struct buf *err)
 {
 	struct timespec now;
 
-	if (!j || clock_gettime(CLOCK_MONOTONIC, &now) != 0 || now.tv_sec == j->durable)
+	if (!journal_works(j) || clock_gettime(CLOCK_MONOTONIC, &now) != 0 ||
+	    now.tv_sec == j->durable)
 		return;
 	j->durable = now.tv_sec;
-	fsync(j->fd);
+	if (!sync_commands(j))
+		give_up(j, errno, err);
+}
+
+bool journal_sync(struct journal *j)
+{
+	if (journal_works(j))
+		j->broken = !sync_commands(j);
+	return journal_works(j);
 }
 
 static struct buf *fresh_line(struct journal *j)
@@ -206,7 +233,7 @@ void journal_end(struct journal *j, bool refused, struct buf *err)
 	if (journal_works(j) && !refused)
 		j->commands++;
 	check_not_deleted(j, err);
-	ask_for_the_disk(j);
+	sync_once_a_second(j, err);
 }
 
 /* --- beginning and ending */
@@ -305,12 +332,14 @@ void journal_publish(struct journal *j, const char *replaced_path, struct buf *e
 	if (!j || !j->hidden_path.n)
 		return;
 	const char *from = j->hidden_path.p;
+	if (!j->broken && !journal_sync(j))
+		cannot(err, j->path.p, errno);
 	if (j->broken) { /* it would hide the complete one, which is older */
 		unlink(from);
 		j->commands = 0;
 		return;
 	}
-	if (replaced_path && fsync(j->fd) == 0 && rename(from, replaced_path) == 0)
+	if (replaced_path && rename(from, replaced_path) == 0)
 		from = replaced_path;
 	j->broken = rename(from, j->path.p) != 0;
 	if (j->broken)

@@ -50,6 +50,8 @@ struct journal *journal_open(struct buf *err);
 const char *journal_path(const struct journal *j);
 /* False: there is none, or it could not be written once; a crash would lose something. */
 bool journal_works(const struct journal *j);
+/* Waits until all records are on disk.  Returns journal_works, which is false if that has failed. */
+bool journal_sync(struct journal *j);
 /* The number of commands that it holds completely. */
 size_t journal_commands(const struct journal *j);
 /* While the journal at old_path is being restored this one has only a part of it, so it takes a name

@@ -1,8 +1,8 @@
 /* Nothing that a person typed is thrown away: not by loading a script or demo, not by leaving.
  *
- * A script takes the place of all that the player holds.  Whatever was typed before goes into files
- * beside the journal first: work-1.scope, or the first such number that is free, with a file for
- * each branch in which something was typed (work-1-b.scope).
+ * A script replaces all that the player holds.  Whatever was typed before goes into files in the
+ * state directory first.  The latest work is in work-1.scope, or the first such number that is free.
+ * Each other branch in which something was typed is beside it, as in work-1-main.scope.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -12,11 +12,63 @@
 #include <unistd.h>
 
 #include "base/os/message.h"
+#include "base/path.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
 #include "session/script/release.h"
 
-enum { KEPT_MAX = 10000 };
+/* --- the files */
+
+struct kept {
+	struct buf stem; /* DIRECTORY/work-N */
+	struct buf path; /* of the latest work */
+	size_t latest;	 /* its branch */
+	size_t commands; /* the number of typed commands in that file */
+};
+
+static void kept_free(struct kept *k)
+{
+	buf_free(&k->stem);
+	buf_free(&k->path);
+}
+
+/* The present branch, or its nearest ancestor in which something was typed, or else the newest such
+ * branch.  There must be one. */
+static size_t latest_branch(const struct player *p)
+{
+	size_t i = 0;
+
+	while (strcmp(player_branch_at(p, i), player_branch_name(p)) != 0)
+		i++;
+	for (; i != SIZE_MAX; i = player_branch_line(p, i).parent)
+		if (player_branch_typed(p, i))
+			return i;
+	for (i = player_branches(p) - 1; !player_branch_typed(p, i);)
+		i--;
+	return i;
+}
+
+/* If branch i needs a file beside that of the latest work, sets its path and returns true. */
+static bool other_path(struct buf *path, const struct kept *k, const struct player *p, size_t i)
+{
+	if (i == k->latest || !player_branch_typed(p, i))
+		return false;
+	buf_clear(path);
+	buf_printf(path, "%s-%s.scope", k->stem.p, player_branch_at(p, i));
+	return true;
+}
+
+/* The other branches of an earlier session stay if the user moves its work-N.scope away. */
+static bool is_other_path_taken(const struct kept *k, const struct player *p)
+{
+	struct buf path = {0};
+	bool is_taken = false;
+
+	for (size_t i = 0; !is_taken && i < player_branches(p); i++)
+		is_taken = other_path(&path, k, p, i) && access(path.p, F_OK) == 0;
+	buf_free(&path);
+	return is_taken;
+}
 
 /* Creates the file, so that a session that ends at the same instant takes another name. */
 static bool is_taken(const char *path)
@@ -29,103 +81,143 @@ static bool is_taken(const char *path)
 	return false;
 }
 
-/* "FOLDER/work-2": no session has kept anything there. */
-static void free_name(struct buf *out, const char *folder)
+static void choose_names(struct kept *k, const struct player *p, const char *directory)
+{
+	for (unsigned number = 1;; number++) {
+		buf_clear(&k->stem);
+		buf_printf(&k->stem, "%s/work-%u", directory, number);
+		buf_clear(&k->path);
+		buf_printf(&k->path, "%s.scope", k->stem.p);
+		if (!is_other_path_taken(k, p) && !is_taken(k->path.p))
+			return;
+	}
+}
+
+static bool write_branch(struct session *s, size_t i, const char *path, struct buf *err)
+{
+	player_switch(s->player, player_branch_at(s->player, i));
+	return session_write_branch(s, path, err);
+}
+
+static bool write_in(struct session *s, const char *directory, struct kept *k, struct buf *err)
 {
 	struct buf path = {0};
 
-	for (int i = 1; i <= KEPT_MAX; i++) {
-		buf_clear(&path);
-		buf_printf(&path, "%s/work-%d.scope", folder, i);
-		buf_clear(out);
-		buf_printf(out, "%s/work-%d", folder, i);
-		if (!is_taken(path.p))
-			break;
-	}
-	buf_free(&path);
-}
-
-/* The branches in which something was typed; the first takes the plain name, *first. */
-static bool write_branches(struct session *s, const char *stem, struct buf *first, struct buf *err)
-{
-	struct buf here = {0}, path = {0};
-	bool ok = true;
-
-	buf_puts(&here, player_branch_name(s->player));
-	for (size_t i = 0; ok && i < player_branches(s->player); i++) {
-		if (!player_branch_typed(s->player, i))
-			continue;
-		const char *name = player_branch_at(s->player, i);
-		buf_clear(&path);
-		if (first->n)
-			buf_printf(&path, "%s-%s.scope", stem, name);
-		else
-			buf_printf(&path, "%s.scope", stem);
-		if (!first->n)
-			buf_put_bytes(first, buf_bytes(&path));
-		player_switch(s->player, name);
-		ok = session_write_branch(s, buf_str(&path), err);
-	}
-	player_switch(s->player, buf_str(&here));
-	buf_free(&here);
+	choose_names(k, s->player, directory);
+	bool ok = write_branch(s, k->latest, k->path.p, err);
+	if (files_stamp(k->path.p).size == 0) /* only its name was reserved */
+		unlink(k->path.p);
+	k->commands = player_typed_with_shared(s->player);
+	for (size_t i = 0; ok && i < player_branches(s->player); i++)
+		if (other_path(&path, k, s->player, i))
+			ok = write_branch(s, i, path.p, err);
 	buf_free(&path);
 	return ok;
 }
 
-/* Where the journal cannot be written (a home that is read-only or full), a new folder among the temporary files takes the work.  If that cannot be made either, the present folder does. */
-static void choose_folder(const struct session *s, struct buf *folder)
+static bool write_in_state(struct session *s, struct kept *k, struct buf *err)
+{
+	struct buf directory = {0};
+	bool ok = files_state(&directory);
+
+	if (ok) {
+		files_make_folder(directory.p); /* a failure shows when the file is written */
+		ok = write_in(s, directory.p, k, err);
+	}
+	buf_free(&directory);
+	return ok;
+}
+
+/* Uses a new directory in $TMPDIR, or the working directory if none can be made there. */
+static bool write_in_temporary(struct session *s, struct kept *k, struct buf *err)
 {
 	const char *tmp = getenv("TMPDIR");
+	struct buf directory = {0};
 
-	if (s->journal && journal_works(s->journal) && files_state(folder))
-		return;
-	buf_clear(folder);
-	buf_printf(folder, "%s/etcdscope-XXXXXX", tmp && *tmp ? tmp : "/tmp");
-	if (!mkdtemp(folder->p)) {
-		buf_clear(folder);
-		buf_puts(folder, ".");
-	}
+	buf_printf(&directory, "%s/etcdscope-XXXXXX", tmp && *tmp ? tmp : "/tmp");
+	bool is_made = mkdtemp(directory.p) != NULL;
+	if (err->n)
+		buf_puts(err, "; ");
+	bool ok = write_in(s, is_made ? directory.p : ".", k, err);
+	if (!ok && is_made)
+		rmdir(directory.p);
+	buf_free(&directory);
+	return ok;
 }
 
-/* Writes what was typed; *what gets "Your 2 commands are ", *first the file.  False: there is
- * nothing to keep, or *what says why it could not be written. */
-static bool keep(struct session *s, struct buf *what, struct buf *first)
-{
-	struct buf folder = {0}, stem = {0}, err = {0};
-	size_t n = player_typed(s->player);
-	bool kept = false;
+/* --- the messages */
 
-	if (n && !s->restoring && s->keeps_work) {
-		choose_folder(s, &folder);
-		free_name(&stem, buf_str(&folder));
-		buf_printf(what, "Your %zu %s ", n, n == 1 ? "command is" : "commands are");
-		mode_t was = umask(077); /* there may be passwords among them */
-		kept = write_branches(s, buf_str(&stem), first, &err);
-		umask(was);
-		if (!kept)
-			buf_printf(what, "not written: %s", buf_str(&err));
-		if (files_stamp(buf_str(first)).size == 0) /* only its name was reserved */
-			unlink(buf_str(first));
-	}
-	buf_free(&folder);
-	buf_free(&stem);
+static void put_subject(struct buf *out, size_t commands)
+{
+	buf_printf(out, "Your %zu %s ", commands, commands == 1 ? "command is" : "commands are");
+}
+
+static const char *pronoun(size_t commands)
+{
+	return commands == 1 ? "it" : "them";
+}
+
+static void put_other_branches(struct buf *out, const struct kept *k, const struct player *p)
+{
+	struct buf path = {0};
+	size_t n = 0;
+
+	for (size_t i = 0; i < player_branches(p); i++)
+		n += other_path(&path, k, p, i);
+	if (n == 1)
+		buf_printf(out, "; 1 other branch is in %s in the same directory",
+			   base_name(path.p));
+	else if (n)
+		buf_printf(out, "; %zu other branches are in %s-*.scope in the same directory", n,
+			   base_name(k->stem.p));
+	buf_free(&path);
+}
+
+static bool has_work(const struct session *s)
+{
+	return s->keeps_work && !s->restoring && player_typed(s->player);
+}
+
+/* Writes the files, and appends "Your 2 commands are kept: ".  On failure returns false, and appends
+ * the reason instead. */
+static bool keep(struct session *s, struct kept *k, struct buf *told)
+{
+	struct buf here = {0}, err = {0};
+	mode_t mask = umask(077); /* there may be passwords among them */
+
+	buf_puts(&here, player_branch_name(s->player));
+	k->latest = latest_branch(s->player);
+	bool ok = write_in_state(s, k, &err) || write_in_temporary(s, k, &err);
+	player_switch(s->player, here.p);
+	umask(mask);
+	put_subject(told, ok ? k->commands : player_typed(s->player));
+	if (ok)
+		buf_puts(told, "kept: ");
+	else
+		buf_printf(told, "not written: %s", err.p);
+	buf_free(&here);
 	buf_free(&err);
-	return kept;
+	return ok;
 }
 
-static const char *pronoun(const struct session *s)
+bool session_keep_typed(struct session *s, struct buf *told)
 {
-	return player_typed(s->player) == 1 ? "it" : "them";
-}
+	struct kept k = {0};
 
-void session_keep_typed(struct session *s, struct buf *told)
-{
-	struct buf first = {0};
-
-	if (keep(s, told, &first))
-		buf_printf(told, "kept: to return to %s, type `new`, then `source %s`", pronoun(s),
-			   buf_str(&first));
-	buf_free(&first);
+	if (!has_work(s))
+		return true;
+	bool ok = keep(s, &k, told);
+	if (ok) {
+		buf_printf(told, "to return to %s, type `new`, then `source %s`",
+			   pronoun(k.commands), k.path.p);
+		put_other_branches(told, &k, s->player);
+	} else if (journal_sync(s->journal)) { /* --restore would repeat the load as well */
+		s->journal_stays = true;
+		buf_printf(told, "; copy %s from the journal %s", pronoun(player_typed(s->player)),
+			   journal_path(s->journal));
+	}
+	kept_free(&k);
+	return ok;
 }
 
 /* Returns true if each branch with typed commands is in a file, as `save` would write it now. */
@@ -152,21 +244,20 @@ static bool is_all_saved(struct session *s)
 
 void session_tell_kept(struct session *s)
 {
-	struct buf first = {0}, told = {0};
+	struct kept k = {0};
+	struct buf told = {0};
 
 	if (session_recording(s) && !session_unsaved(s) && player_branches(s->player) == 1)
 		return;
-	if (is_all_saved(s))
+	if (!has_work(s) || is_all_saved(s))
 		return;
-	if (keep(s, &told, &first)) {
-		buf_printf(&told, "kept: `etcdscope %s` opens %s again", buf_str(&first),
-			   pronoun(s));
-	} else if (told.n && journal_works(s->journal)) {
-		s->journal_stays = true;
-		buf_printf(&told, "; `etcdscope --restore` recovers %s", pronoun(s));
+	if (keep(s, &k, &told)) {
+		buf_printf(&told, "`etcdscope %s` opens %s again", k.path.p, pronoun(k.commands));
+		put_other_branches(&told, &k, s->player);
+	} else {
+		session_leave_journal(s, &told);
 	}
-	if (told.n)
-		message_put(buf_bytes(&told));
-	buf_free(&first);
+	message_put(buf_bytes(&told));
+	kept_free(&k);
 	buf_free(&told);
 }

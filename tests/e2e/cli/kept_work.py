@@ -1,0 +1,138 @@
+"""A message about kept commands names a file that has them, and counts no more than that file has."""
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+HERE = pathlib.Path(__file__).resolve().parent
+KEPT = re.compile(r'Your (\d+) commands? (?:is|are) kept: .*?`(?:source|etcdscope) ([^`]+)`(.*)')
+CORRECTED = 'put a 1', 'put a 2', 'back', 'put b 3', 'put b 4'
+
+
+def puts(path):
+    return re.findall(r'^(?:> )?(put .*)', pathlib.Path(path).read_text(), re.MULTILINE)
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.directory = pathlib.Path(directory.name).resolve()
+        self.home, self.tmp = self.directory / 'home', self.directory / 'temporary'
+        self.state = self.home / 'etcdscope'
+        self.tmp.mkdir()
+        self.home.mkdir()
+        self.environment = dict(os.environ, TMPDIR=str(self.tmp), HOME=str(self.home), XDG_STATE_HOME=str(self.home),
+                                XDG_DATA_HOME=str(self.home), XDG_CONFIG_HOME=str(self.home))
+
+    def at_terminal(self, *lines, arguments=('repl',), preload=None):
+        program = ['env', f'LD_PRELOAD={preload}'] if preload else []
+        done = subprocess.run([sys.executable, HERE / 'on-terminal', *program, os.environ['ETCDSCOPE'], *arguments],
+                              input='\n'.join([*lines, 'quit\n']), cwd=self.directory, env=self.environment,
+                              stdout=subprocess.PIPE, encoding='utf-8', check=True)
+        return done.stdout
+
+    def assert_kept(self, printed, directory, *commands):
+        """Returns what the message says after the file's name."""
+        self.assertRegex(printed, KEPT)
+        count, path, rest = KEPT.findall(printed)[-1]
+        self.assertEqual((int(count), puts(path)), (len(commands), list(commands)))
+        self.assertIn(directory, pathlib.Path(path).parents)
+        return rest
+
+
+class Branches(Case):
+    def test_the_named_file_has_the_correction(self):
+        for ending in [], ['demo 1'], ['whatif --open=1,1']:
+            with self.subTest(ending=ending):
+                self.setUp()
+                rest = self.assert_kept(self.at_terminal(*CORRECTED, *ending), self.state, 'put a 1', 'put b 3', 'put b 4')
+                self.assertIn('1 other branch is in work-1-main.scope', rest)
+                self.assertEqual(puts(self.state / 'work-1-main.scope'), ['put a 1', 'put a 2'])
+
+    def test_work_after_a_return_to_an_older_branch(self):
+        printed = self.at_terminal(*CORRECTED, 'back', 'put c 5', 'branch main', 'goto end', 'put a 6', 'whatif --open=1,1')
+        rest = self.assert_kept(printed, self.state, 'put a 1', 'put a 2', 'put a 6')
+        self.assertIn('2 other branches are in work-1-*.scope', rest)
+        self.assertEqual(sorted(path.name for path in self.state.glob('work-1-*.scope')), ['work-1-b.scope', 'work-1-c.scope'])
+
+    def test_a_demo_without_typed_commands_is_not_the_latest_work(self):
+        (self.directory / 'talk.scope').write_text('#? A?\nget a\n#? B?\nget b\n')
+        printed = self.at_terminal('demo talk.scope', 'goto 1', 'put a 1', 'back', 'put a 2', 'branch main', arguments=['--plain'])
+        self.assert_kept(printed, self.state, 'put a 2')
+
+    def test_one_branch_mentions_no_other(self):
+        self.assertNotIn('branch', self.assert_kept(self.at_terminal('put a 1'), self.state, 'put a 1'))
+
+    def test_the_other_branches_of_an_earlier_session_stay(self):
+        self.at_terminal(*CORRECTED)
+        (self.state / 'work-1.scope').unlink()
+        self.assert_kept(self.at_terminal('put x 1', 'back', 'put x 2'), self.state, 'put x 2')
+        self.assertEqual(puts(self.state / 'work-1-main.scope'), ['put a 1', 'put a 2'])
+
+
+@unittest.skipUnless(sys.platform == 'linux', 'over_quota.c needs Linux')
+class OverQuota(Case):
+    REACH_QUOTA = 'export mark.txt'
+
+    @classmethod
+    def setUpClass(cls):
+        directory = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(directory.cleanup)
+        cls.library = directory.name + '/over_quota.so'
+        subprocess.run(['cc', '-shared', '-fPIC', '-o', cls.library, HERE / 'over_quota.c'], check=True)
+
+    def over_quota(self, files, *lines):
+        self.environment.update(QUOTA_FILES=files, QUOTA_MARK=str(self.directory / 'mark.txt'))
+        return self.at_terminal(*lines, preload=self.library)
+
+    def journal(self):
+        [path] = self.state.glob('journal-*')
+        return path
+
+    def test_a_recording_and_the_journal_claim_only_what_they_have(self):
+        printed = self.over_quota(f'{self.home}/*', 'record home/class.scope', 'put a 1', self.REACH_QUOTA, 'put b 2', 'put c 3')
+        self.assert_kept(printed, self.tmp, 'put a 1', 'put b 2', 'put c 3')
+        self.assertIn('class.scope cannot be written: Disk quota exceeded; it holds 1 of 2 commands', printed)
+        self.assertIn('it holds 1 of 3 commands', printed)
+        self.assertEqual(puts(self.home / 'class.scope'), ['put a 1'])
+        self.assertNotIn('the session is kept', printed)
+        self.assertIn(re.findall(r'holds only the first (\d+)', printed), [['1'], ['2']])  # `record` counts
+        self.assertEqual(puts(self.journal()), ['put a 1'])
+
+    def test_a_failed_fsync_of_the_journal_gives_a_warning(self):
+        printed = self.over_quota('*/journal-*', self.REACH_QUOTA, 'put a 1', 'put b 2')
+        self.assertIn('(Disk quota exceeded): a crash would lose this session after its first 0 commands', printed)
+        self.assert_kept(printed, self.state, 'put a 1', 'put b 2')
+
+    def test_a_journal_that_works_does_not_prevent_a_temporary_file(self):
+        printed = self.over_quota(f'{self.state}/work-*', *CORRECTED, self.REACH_QUOTA, 'demo 2')
+        self.assert_kept(printed, self.tmp, 'put a 1', 'put b 3', 'put b 4')
+        self.assertEqual(list(self.state.glob('work-*')), [])
+
+    def test_the_journal_stays_if_both_directories_fail_at_quit(self):
+        printed = self.over_quota('*/work-*', 'put a 1', self.REACH_QUOTA)
+        self.assertRegex(printed, 'Your 1 command is not written: .*home.*quota.*temporary.*quota.*--restore` recovers it')
+        self.assertEqual([*self.tmp.iterdir(), *self.state.glob('work-*')], [])
+        self.assert_kept(self.at_terminal(arguments=('repl', '--restore')), self.state, 'put a 1')
+
+    def test_the_journal_stays_if_both_directories_fail_at_a_load(self):
+        # Wrong answers are otherwise kept without a message.
+        for lines in ['put a 1'], ['exercise revisions', 'submit 99']:
+            with self.subTest(lines=lines):
+                self.setUp()
+                printed = self.over_quota('*/work-*', *lines, self.REACH_QUOTA, 'demo 2')
+                self.assertRegex(printed, f'Your 1 command is not written: .*copy it from the journal {re.escape(str(self.journal()))}')
+                self.assertIn(lines[-1], self.journal().read_text())
+
+    def test_no_recovery_is_promised_if_every_file_fails(self):
+        printed = self.over_quota(f'{self.directory}/*', 'put a 1', self.REACH_QUOTA, 'put b 2')
+        self.assertRegex(printed, 'Your 2 commands are not written: .*holds only the first 1 ')
+        self.assertEqual(puts(self.journal()), ['put a 1'])
+
+
+if __name__ == '__main__':
+    unittest.main()
