@@ -174,6 +174,32 @@ static void the_report_leaves_the_prompt_free(void **state)
 	stop(s);
 }
 
+static void the_report_quotes_no_password(void **state)
+{
+	struct seen *s = enter(80, 24);
+
+	(void)state;
+	press(s, PASTE("user add eve --interactive=false --endpoints=S9\nswordfish\nput a 1\n"));
+	assert_shows(s, "`user add eve");
+	assert_false(shows(s, "swordfish"));
+	stop(s);
+}
+
+static void a_key_ends_the_report(void **state)
+{
+	struct seen *s = enter(80, 24);
+
+	(void)state;
+	press(s, "kill 1; whatif put a 1\r");
+	assert_shows(s, UNKNOWN_MEMBER);
+	press(s, "\033OB"); /* DOWN */
+	assert_false(shows(s, UNKNOWN_MEMBER));
+	press(s, "\033[<0;5;12M\033[<0;30;13m"); /* a drag, which gives a notice */
+	assert_shows(s, "Hold SHIFT");
+	assert_false(shows(s, UNKNOWN_MEMBER));
+	stop(s);
+}
+
 static void the_report_is_printed_after_quit(void **state)
 {
 	struct seen *s = enter(80, 24);
@@ -254,6 +280,8 @@ int main(void)
 	    cmocka_unit_test(errors_of_screen_commands_stay),
 	    cmocka_unit_test(the_report_lasts_through_a_question),
 	    cmocka_unit_test(the_report_leaves_the_prompt_free),
+	    cmocka_unit_test(the_report_quotes_no_password),
+	    cmocka_unit_test(a_key_ends_the_report),
 	    cmocka_unit_test(the_report_is_printed_after_quit),
 	    cmocka_unit_test(an_export_omits_a_rejected_line),
 	    cmocka_unit_test(the_first_command_ends_the_start_screen),
