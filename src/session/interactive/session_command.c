@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/path.h"
 #include "base/text.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
@@ -63,11 +64,13 @@ static bool run_demo(struct session *s, const struct typed *t)
 			buf_putc(&which, ' ');
 		buf_put_bytes(&which, t->l->args[i]);
 	}
+	char *name = path_expand_home(buf_str(&which));
 	bool ok = true;
-	if (session_means_lesson_list(s, buf_str(&which)))
+	if (session_means_lesson_list(s, name))
 		session_put_lessons(s, t->out);
 	else
-		ok = session_load_demo(s, buf_str(&which), t->err);
+		ok = session_load_demo(s, name, t->err);
+	free(name);
 	buf_free(&which);
 	return ok;
 }

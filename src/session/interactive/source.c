@@ -282,7 +282,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	if (t->l->nargs != 1)
 		return typed_wrong(t);
 	s->sourced = xcalloc(1, sizeof *s->sourced);
-	s->sourced->path = typed_word(t, 0);
+	s->sourced->path = typed_path(t, 0);
 	if (read_script(s->sourced, t->err)) {
 		use_version_of_scripts(s, t);
 		return resume(s, t->out, t->err);

@@ -13,5 +13,7 @@ struct typed {
 bool typed_wrong(const struct typed *t);
 /* Returns a copy of argument i as a string, which the caller frees. */
 char *typed_word(const struct typed *t, size_t i);
+/* The same for the name of a file, in which a leading ~/ is the home directory. */
+char *typed_path(const struct typed *t, size_t i);
 
 #endif

@@ -7,6 +7,7 @@
  * the restoring: whatever followed would run in another world.  Only a recording whose file cannot
  * be written is passed over, since it changes nothing.
  */
+#include "base/path.h"
 #include "etcd/api/version.h"
 #include "session/exercise/edit.h"
 #include "session/interactive/files.h"
@@ -228,10 +229,11 @@ static void compare_script(struct restoring *g, const struct record *r)
 	struct buf now = {0}, ignored = {0};
 	const struct demo *list, *d = NULL;
 	const char *name = buf_str(&r->text);
+	char *which = NULL;
 
 	if (r->kind == RECORD_COMMAND) {
 		session_demos(g->s, &list);
-		const char *which = name + strcspn(name, " ") + (strchr(name, ' ') != NULL);
+		which = path_expand_home(name + strcspn(name, " ") + (strchr(name, ' ') != NULL));
 		if (demos_means_file(&g->s->demos, which))
 			name = which;
 		else
@@ -241,6 +243,7 @@ static void compare_script(struct restoring *g, const struct record *r)
 		tell_change(&g->changed, name, buf_bytes(&r->script), buf_bytes(&now));
 	else
 		buf_printf(&g->changed, "; %s is missing, so the journal's copy is used", name);
+	free(which);
 	buf_free(&now);
 	buf_free(&ignored);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/go/quote.h"
+#include "base/path.h"
 #include "session/interactive/files.h"
 #include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
@@ -31,6 +32,14 @@ char *typed_word(const struct typed *t, size_t i)
 		memcpy(p, t->l->args[i].p, t->l->args[i].n);
 	p[t->l->args[i].n] = 0;
 	return p;
+}
+
+char *typed_path(const struct typed *t, size_t i)
+{
+	char *word = typed_word(t, i), *path = path_expand_home(word);
+
+	free(word);
+	return path;
 }
 
 /* What `export FILE.html` writes instead of the complete page. */
@@ -80,7 +89,7 @@ static struct to_write what_to_write(const struct typed *t)
 		else if (handout_of(a) && !w.handout && t->l->row == &cmd_export)
 			w.handout = handout_of(a);
 		else if (!w.path && a.n && a.p[0] != '-')
-			w.path = typed_word(t, i);
+			w.path = typed_path(t, i);
 		else
 			wrong = true;
 	}
