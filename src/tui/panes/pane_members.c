@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "commands/why/story/narrative.h"
 #include "sim/cluster/sim.h"
 #include "tui/diagrams/motion.h"
 #include "tui/diagrams/sheet.h"
@@ -57,7 +58,9 @@ static void draw_members_title(const struct scene *s, struct canvas *c, struct r
 		buf_printf(&left, " term %" PRIu64 " ", common_term(s->w));
 	buf_printf(&left, " quorum %u of %u", quorum, voters);
 	if (up < voters)
-		buf_printf(&left, ", up %u%s", up, up < quorum ? ": NO QUORUM" : "");
+		buf_printf(&left, ", up %u", up);
+	if (narrative_lacks_quorum(s->w))
+		buf_puts(&left, ": NO QUORUM");
 	put_configuration(&left, s->w);
 	put_links(&left, s->w);
 	int room = title_room(c, &members_pane, buf_str(&left));
