@@ -139,27 +139,14 @@ bool session_restore_failed(const struct session *s)
 	return s->restore_failed;
 }
 
-void session_leave_journal(struct session *s, struct buf *message)
-{
-	s->journal_stays = true;
-	if (journal_sync(s->journal))
-		buf_printf(message,
-			   "; the session is kept in %s: `etcdscope --restore` recovers it",
-			   journal_path(s->journal));
-	else if (journal_commands(s->journal))
-		buf_printf(message,
-			   "; %s holds only the first %zu commands: `etcdscope --restore` "
-			   "recovers those",
-			   journal_path(s->journal), journal_commands(s->journal));
-}
-
 static void end(struct session *s, bool keep_journal)
 {
 	struct buf err = {0};
 
 	buf_clear(&s->warning);
 	if (!session_end_recording(s, &err)) {
-		session_leave_journal(s, &err);
+		keep_journal = true;
+		journal_put_recovery(s->journal, &err);
 		message_printf("%s", buf_str(&err));
 	}
 	if (s->warning.n) /* it names a copy of the recording */

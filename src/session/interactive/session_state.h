@@ -93,8 +93,6 @@ bool session_take_settings(struct session_options *o, const struct left_journal 
 /* Writes the typed commands to files, before another script replaces them.  `told` says how to return
  * to them.  Returns false if they could not be written; `told` then says why. */
 bool session_keep_typed(struct session *s, struct buf *told);
-/* Keeps the journal beyond the session's end, and appends to a message what --restore would recover. */
-void session_leave_journal(struct session *s, struct buf *message);
 /* Puts a script in the place of what the player shows; name is its title if the text says none. */
 bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err);
 /* The present branch with its outputs, as a script. */

@@ -310,9 +310,17 @@ const char *journal_path(const struct journal *j)
 	return buf_str(&j->path);
 }
 
-size_t journal_commands(const struct journal *j)
+void journal_put_recovery(struct journal *j, struct buf *message)
 {
-	return j ? j->commands : 0;
+	if (journal_sync(j))
+		buf_printf(message,
+			   "; the session is kept in %s: `etcdscope --restore` recovers it",
+			   j->path.p);
+	else if (j && j->commands)
+		buf_printf(message,
+			   "; %s holds only the first %zu commands: `etcdscope --restore` "
+			   "recovers those",
+			   j->path.p, j->commands);
 }
 
 /* The name depends only on old_path, so it replaces what an interrupted restore has left. */

@@ -52,8 +52,8 @@ const char *journal_path(const struct journal *j);
 bool journal_works(const struct journal *j);
 /* Waits until all records are on disk.  Returns journal_works, which is false if that has failed. */
 bool journal_sync(struct journal *j);
-/* The number of commands that it holds completely. */
-size_t journal_commands(const struct journal *j);
+/* Syncs the journal, and appends to a message what --restore would recover from it, if anything. */
+void journal_put_recovery(struct journal *j, struct buf *message);
 /* While the journal at old_path is being restored this one has only a part of it, so it takes a name
  * that --restore does not consider. */
 void journal_hide(struct journal *j, const char *old_path);

@@ -255,7 +255,8 @@ void session_tell_kept(struct session *s)
 		buf_printf(&told, "`etcdscope %s` opens %s again", k.path.p, pronoun(k.commands));
 		put_other_branches(&told, &k, s->player);
 	} else {
-		session_leave_journal(s, &told);
+		s->journal_stays = true;
+		journal_put_recovery(s->journal, &told);
 	}
 	message_put(buf_bytes(&told));
 	kept_free(&k);
