@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/os/message.h"
+#include "base/path.h"
 #include "modes/serve/serving.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/write/backup.h"
@@ -214,7 +215,9 @@ bool save_command(struct serving *sv, const struct command_line *l, struct buf *
 		    err,
 		    "a served session has one branch and is always recorded: %s FILE [--force]",
 		    l->row->name);
-	ok = ok && write_named(sv, l->row, path.p, l->nargs > names, err);
+	char *expanded = path_expand_home(buf_str(&path));
+	ok = ok && write_named(sv, l->row, expanded, l->nargs > names, err);
+	free(expanded);
 	buf_free(&path);
 	return ok;
 }

@@ -5,6 +5,7 @@ import re
 import resource
 import shutil
 import signal
+import tempfile
 
 from served import ETCDSCOPE, Case, main, needs_linux, read, run, until
 
@@ -237,6 +238,17 @@ class Files(Case):
         self.assertIn("exists", s.type("save other.scope"))
         s.type("save other.scope --force")
         self.assertEqual((read(other), os.stat(other).st_mode & 0o777), (s.recording(), 0o600))
+
+    def test_a_tilde_names_the_home_directory(self):
+        with tempfile.TemporaryDirectory() as home:
+            s = self.serve(env=dict(os.environ, HOME=home))
+            s.type("put a 1", "save ~/saved.scope", "export ~/exported.scope", "record ~/recorded.scope")
+            for name in "saved.scope", "exported.scope", "recorded.scope":
+                self.assertIn("put a 1\n", read(os.path.join(home, name)))
+            mine = self.file(os.path.join(home, "mine"), "mine\n")
+            self.assertIn("a script may not replace", s.type("source " + self.file("script", "save ~/mine --force\n")))
+            self.assertEqual(read(mine), "mine\n")
+            s.stop()
 
     def test_save_keeps_an_edited_file(self):
         s = self.serve()
