@@ -267,13 +267,13 @@ static void a_file(void **state)
 	other[6].conf.nvoters = 1;
 	other[7].file_size = 1;
 	other[8].damaged = true;
-	sim_write_file(k.w, BYTES("s.db"), &image);
+	sim_write_file(k.w, BYTES("s.db"), &image, 0);
 	struct origin origin = {.cluster_id = 1}, renamed = origin;
 	renamed.membership.version = 35;
 	sim_make_dir(k.w,
 		     &(struct data_dir){.name = "d", .id = 1, .origin = &origin, .image = &image});
 	for (int i = 0; i < 9; i++) {
-		TELLS(&k, sim_write_file(w, BYTES("s.db"), &other[i]));
+		TELLS(&k, sim_write_file(w, BYTES("s.db"), &other[i], 0));
 		TELLS(&k, w->dirs.v[0].image = &other[i]);
 	}
 	TELLS(&k, w->dirs.v[0].origin = &renamed);

@@ -91,6 +91,19 @@ static bool may_start(struct shell *s, struct job *j, unsigned m)
 	return member->condition == MEMBER_UNSTARTED || command_reject_member_state(s, j, m);
 }
 
+static void start_added(struct shell *s, struct job *j, unsigned m)
+{
+	sim_admit_successor(s->w, m); /* the old process may have ended later than its `kill` */
+	if (!may_start(s, j, m) || sim_start(s->w, m))
+		return;
+	bool was_removed = world_member(s->w, m)->disk.left_over == LEFT_BY_REMOVAL;
+
+	j->acted = true;
+	command_fail(s, j, STATUS_BAD_ARGS,
+		     "S%u still has the %s data: type `disk S%u --wipe` first", m,
+		     was_removed ? "removed member's" : "old cluster's", m);
+}
+
 /* A member of the cluster, or one for which a snapshot was restored.  0: the job has failed. */
 static unsigned read_member(struct shell *s, struct job *j, struct bytes name)
 {
@@ -121,14 +134,10 @@ static void start_run(struct shell *s, struct job *j, const struct parsed *p)
 	d = name.n ? named_dir(s, j, m, name) : newest_dir(s->w, m);
 	if (j->failed)
 		return;
-	if (d) {
+	if (d)
 		sim_start_from(s->w, m, d);
-	} else if (may_start(s, j, m) && !sim_start(s->w, m)) {
-		j->acted = true;
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "S%u still has the removed member's data: type `disk S%u --wipe` first", m, m);
-	}
+	else
+		start_added(s, j, m);
 	command_end(j);
 }
 

@@ -17,6 +17,9 @@ enum lose_unsynced {
 	LOSE_PART /* so many bytes of them as are drawn: the last record may be torn */
 };
 
+/* Whose data directory an added member finds on its machine. */
+enum left_over { LEFT_NOTHING, LEFT_BY_REMOVAL, LEFT_BY_RESTORE };
+
 struct disk {
 	uint32_t delay_ms, delay_most_ms; /* an fsync takes a time from here to there */
 	bool full;			  /* no file can grow */
@@ -24,9 +27,9 @@ struct disk {
 	/* Its data directory was emptied, so often; and has not been started from since. */
 	uint32_t wiped;
 	bool empty;
-	/* A member that was removed has left its data directory where another one was added: the
-	 * new one stops at once if it is started on it. */
-	bool left_over;
+	/* An earlier member has left its data directory where this one was added.  The new one cannot
+	 * start on it. */
+	enum left_over left_over;
 	/* Damage that no cluster promises to survive: a value of the store was changed; synced
 	 * records of the log are gone. */
 	bool store_damaged, log_damaged;

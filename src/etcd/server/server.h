@@ -97,7 +97,17 @@ struct peer {
 	const char *name, *peer_url, *client_url; /* constant or in the heap */
 	bool started;				  /* it has run at least once */
 	bool publishes; /* its name goes through the log; else it is known once it has started */
+	/* A restored cluster has added a member at this peer URL, which gets the place when this
+	 * process has ended.  The request is in the heap; NULL: there is none. */
+	const struct request *successor;
+	uint32_t successor_cluster;
 };
+
+/* Whether the member that this cluster has at the peer's place has run at least once. */
+static inline bool peer_has_started(const struct peer *p, uint32_t cluster)
+{
+	return p->started && !(p->successor && p->successor_cluster == cluster);
+}
 
 /* How long a member tries to answer a request (etcd: ServerConfig.ReqTimeout). */
 static inline int64_t server_request_timeout_ms(int64_t election_ms)
@@ -277,7 +287,8 @@ struct member {
 
 	/* in memory */
 	/* After --force-new-cluster the store still has entries that the log lost (ahead).  Members
-	 * that join replay the log only, so their stores lack them (behind). */
+	 * that join replay the log only, so their stores lack them (behind).  store_behind is also
+	 * set if the store comes from another backup than the one with which its cluster began. */
 	bool store_ahead, store_behind;
 	/* The NOSPACE alarm was raised while this process ran: as in etcd, permissions are not
 	 * checked until it restarts (apply.c). */

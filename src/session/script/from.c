@@ -79,7 +79,7 @@ bool from_fill(struct shell *sh, struct bytes path, struct buf *notes, struct bu
 			 "authentication is turned off, since the file has only hashes of "
 			 "the passwords: `auth enable` before you save a snapshot for real use\n");
 	image->auth.enabled = false;
-	sim_write_file(w, BYTES(FROM_NAME), image);
+	sim_write_file(w, BYTES(FROM_NAME), image, w->cluster);
 	sim_begin_with(w, image);
 	return true;
 }

@@ -414,7 +414,8 @@ static bool is_listed(const struct world *w, unsigned m)
 {
 	const struct member *asked = world_member(w, world_default_endpoint(w));
 
-	return w->peers[m - 1].started && membership_find(&asked->membership, w->peers[m - 1].id);
+	return peer_has_started(&w->peers[m - 1], asked->cluster) &&
+	       membership_find(&asked->membership, w->peers[m - 1].id);
 }
 
 static void each_real_endpoint(const struct world *w, struct job *j, bool all_members)

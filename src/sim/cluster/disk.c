@@ -218,7 +218,7 @@ bool sim_disk(struct world *w, unsigned member, const struct disk_change *c, con
 	set(&m->disk, c);
 	m->touched++;
 	if (m->disk.left_over) {
-		m->disk.left_over = false;
+		m->disk.left_over = LEFT_NOTHING;
 	} else if (c->wipe) {
 		m->disk.wiped++;
 		m->disk.empty = true;

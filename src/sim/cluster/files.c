@@ -21,13 +21,14 @@ const struct data_dir *world_dir(const struct world *w, struct bytes name)
 	return NULL;
 }
 
-void sim_write_file(struct world *w, struct bytes name, const struct store_image *image)
+void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,
+		    uint32_t cluster)
 {
 	struct world_file file = {.name = heap_dup(w->heap, name.p, name.n),
 				  .image = image,
 				  .written = image,
 				  .event = w->events,
-				  .cluster = w->cluster};
+				  .cluster = cluster};
 
 	for (size_t i = 0; i < w->files.n; i++)
 		if (bytes_is(name, w->files.v[i].name)) {

@@ -11,8 +11,9 @@
 const struct world_file *world_file(const struct world *w, struct bytes name);
 const struct data_dir *world_dir(const struct world *w, struct bytes name);
 
-/* Puts a snapshot under a name; what was there is replaced. */
-void sim_write_file(struct world *w, struct bytes name, const struct store_image *image);
+/* Puts a snapshot under a name; what was there is replaced.  It was taken from `cluster`. */
+void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,
+		    uint32_t cluster);
 /* Changes a byte of it; its digest stays.  False: there is no value in it. */
 bool sim_damage_file(struct world *w, struct bytes name);
 /* Takes the free pages out of the database in a directory: one that was restored, or a member's

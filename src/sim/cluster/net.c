@@ -25,8 +25,7 @@ void net_report_snapshot(struct world *w, struct member *sender, uint64_t to, bo
  * (etcd: rafthttp, 410 Gone). */
 static bool turns_away(struct world *w, struct member *m, const struct member *peer)
 {
-	if (!member_up(peer) || !peer->membership.nremoved ||
-	    !membership_is_removed(&peer->membership, m->id) ||
+	if (!member_up(peer) || !roster_has_removed(w, peer, m) ||
 	    !net_connected(w, m->number, peer->number))
 		return false;
 	if (!server_is_removed(m))
@@ -217,7 +216,7 @@ static bool rejects_acknowledged_entry(const struct member *leader, const struct
 
 static void send(struct world *w, struct member *m, const struct message *msg)
 {
-	unsigned to = world_member_with_id(w, msg->to);
+	unsigned to = world_member_in_cluster(w, m->cluster, msg->to);
 
 	if (!to)
 		return;
@@ -345,6 +344,8 @@ static void deliver(struct world *w, const struct flight *f)
 	observe_message(w, TRACE_RECV, f->to, f->from, &f->m);
 	if (f->m.type == MSG_APP && f->m.nentries)
 		observe_truncate(w, m, &f->m);
+	if (f->m.type == MSG_SNAP) /* it carries its sender's store */
+		m->store_behind |= world_member(w, f->from)->store_behind;
 	if (f->m.type == MSG_SNAP && m->disk.full) {
 		observe_log(w, m,
 			    "failed to save KV snapshot (write S%u.etcd/member/snap: no space left "

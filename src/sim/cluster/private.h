@@ -190,6 +190,8 @@ void actors_copy(struct world *dst, const struct world *src);
 void actors_free(struct world *w);
 
 /* roster.c */
+/* Has `peer` applied the removal of m? */
+bool roster_has_removed(const struct world *w, const struct member *peer, const struct member *m);
 /* Has anybody applied its removal? */
 bool roster_is_removed(const struct world *w, const struct member *m);
 /* Since when members that began together are connected. */

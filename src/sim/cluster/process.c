@@ -31,7 +31,8 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 	if (!m->silent) {
 		for (unsigned i = 0; i < w->nmembers; i++) {
 			struct member *peer = w->members[i];
-			if (!member_up(peer))
+			if (!member_up(peer) ||
+			    world_restored_between(w, peer->cluster, m->cluster))
 				continue;
 			struct server_env env = sim_env(w);
 			raft_report_unreachable(peer->raft, m->id);
@@ -68,7 +69,7 @@ static struct member *successor(struct world *w, const struct member *m)
 	int64_t oldest = NOT_CONNECTED;
 
 	for (size_t i = 0; i < conf->nvoters; i++) {
-		unsigned n = world_member_with_id(w, conf->voters[i]);
+		unsigned n = world_member_in_cluster(w, m->cluster, conf->voters[i]);
 		int64_t since =
 		    n && n != m->number ? roster_active_since(w, m->number, n) : NOT_CONNECTED;
 		if (since < oldest) {
@@ -122,6 +123,7 @@ void sim_kill(struct world *w, unsigned member, enum kill_how how, enum kill_poi
 	} else {
 		process_die(w, m, how);
 	}
+	sim_admit_successor(w, member);
 }
 
 void process_run_stop(struct world *w)
@@ -191,11 +193,13 @@ bool sim_start(struct world *w, unsigned member)
 
 	if (!m || m->condition != MEMBER_UNSTARTED)
 		return false;
-	if (m->disk.left_over) { /* it is who it was, and the others turn it away */
+	if (m->disk.left_over ==
+	    LEFT_BY_REMOVAL) { /* it is who it was, and the others turn it away */
 		observe_log(w, m, "the member has been permanently removed from the cluster");
 		observe_log(w, m, "the data-dir used by this member must be removed.");
-		return false;
 	}
+	if (m->disk.left_over)
+		return false;
 	w->peers[member - 1].started = true;
 	process_start(w, member, false);
 	return true;

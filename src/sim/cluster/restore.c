@@ -5,6 +5,8 @@
 
 #include <inttypes.h>
 
+#include "etcd/server/database.h"
+
 static int64_t newest_revision(const struct world *w)
 {
 	int64_t newest = 0;
@@ -37,11 +39,25 @@ static uint32_t begun(const struct world *w, const struct data_dir *d)
 	return 0;
 }
 
+static bool have_same_database(const struct world *w, const struct data_dir *a,
+			       const struct data_dir *b)
+{
+	unsigned char digest_a[SNAPSHOT_DIGEST], digest_b[SNAPSHOT_DIGEST];
+
+	if (a->image == b->image)
+		return true;
+	database_digest(a->image, w->cfg.etcd_version, digest_a);
+	database_digest(b->image, w->cfg.etcd_version, digest_b);
+	return a->image->store.current_rev == b->image->store.current_rev &&
+	       memcmp(digest_a, digest_b, SNAPSHOT_DIGEST) == 0;
+}
+
 static void put_in_place(struct world *w, unsigned number, const struct data_dir *d)
 {
 	struct member *m = server_new_restored(number, d->id, w->heap, d->origin, d->image);
 
 	m->cluster = d->cluster;
+	m->store_behind = d->differs;
 	m->condition = MEMBER_DOWN;
 	roster_replace(w, m, OTHER_MEMBER);
 	w->peers[number - 1] = (struct peer){.id = d->id,
@@ -58,8 +74,10 @@ void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir
 	uint32_t cluster = begun(w, d);
 	int64_t rev = d->image->store.current_rev, lost = forgotten(w, rev);
 
-	for (unsigned i = 0; !cluster && i < w->nmembers; i++)
-		roster_remember_store(w, w->members[i]);
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (i + 1 == member || (!cluster && w->members[i]->cluster == w->cluster))
+			roster_remember_store(w, w->members[i]);
+	d->differs = cluster && !have_same_database(w, d, world_restored_from(w, cluster));
 	d->cluster = cluster ? cluster : ++w->nclusters;
 	if (!cluster) {
 		w->cluster = d->cluster;

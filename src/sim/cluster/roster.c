@@ -2,7 +2,8 @@
  * and those that stop because they have been removed; and since when they are connected.
  *
  * A number (S1, S2, ...) is a place on the screen and keeps its lane.  A member that is added takes
- * the number of its peer URL or of its name if that is free, else the next one.
+ * the number of its peer URL or of its name if that is free, else the next one.  If a restore has left
+ * a member behind at that peer URL, the new one takes its number as soon as the old process has ended.
  */
 #include "sim/cluster/private.h"
 
@@ -19,6 +20,8 @@ int64_t roster_active_since(const struct world *w, unsigned from, unsigned to)
 
 	if (from == to)
 		return LONG_AGO;
+	if (world_restored_between(w, world_member(w, from)->cluster, peer->cluster))
+		return NOT_CONNECTED;
 	if (!member_up(peer))
 		lost = peer->silent || member_alive(peer) ? peer->still_ms : LONG_AGO;
 	else if (!net_connected(w, from, to))
@@ -157,11 +160,20 @@ struct beginning roster_beginning(struct world *w)
 
 /* ---- members that are added ---- */
 
-/* Has its removal been applied by anybody? */
+/* Beyond a restore, the same ID is another member's.  But a member that was forced to go on alone after
+ * the restore still shares its cluster ID with those that it has removed. */
+bool roster_has_removed(const struct world *w, const struct member *peer, const struct member *m)
+{
+	if (!membership_is_removed(&peer->membership, m->id))
+		return false;
+	return !world_restored_between(w, peer->cluster, m->cluster) ||
+	       (peer->cluster_id == m->cluster_id && !world_restored_from(w, peer->cluster));
+}
+
 bool roster_is_removed(const struct world *w, const struct member *m)
 {
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (membership_is_removed(&w->members[i]->membership, m->id))
+		if (roster_has_removed(w, w->members[i], m))
 			return true;
 	return false;
 }
@@ -197,13 +209,23 @@ static bool has_run(const struct member *m)
 	return m->condition != MEMBER_ABSENT && m->condition != MEMBER_UNSTARTED;
 }
 
+/* What an added member finds on the disk of `old`, which may be NULL. */
+static enum left_over left_by(const struct world *w, const struct member *old)
+{
+	if (!old || !has_run(old))
+		return old ? old->disk.left_over : LEFT_NOTHING;
+	if (old->disk.empty)
+		return LEFT_NOTHING;
+	return is_free(w, old->number) ? LEFT_BY_REMOVAL : LEFT_BY_RESTORE;
+}
+
 /* Nobody has been there yet, or somebody else was. */
 static void place(struct world *w, unsigned number, uint64_t id, uint32_t cluster,
 		  enum member_condition condition)
 {
 	const struct member *old = number <= w->nmembers ? world_member(w, number) : NULL;
 	struct member *m = server_new_added(number, id, w->heap, &w->origin);
-	bool left = old && (old->disk.left_over || (!old->disk.empty && has_run(old)));
+	enum left_over left = left_by(w, old);
 
 	m->cluster = cluster;
 	for (unsigned i = 0; i < w->nmembers; i++)
@@ -215,24 +237,46 @@ static void place(struct world *w, unsigned number, uint64_t id, uint32_t cluste
 
 /* ---- members that have lost everything ---- */
 
+/* Members that were wiped and have booted again keep nothing of an earlier restore. */
+static bool descends_from_restore(const struct world *w, uint32_t cluster)
+{
+	return cluster != w->booted && world_restored_between(w, 0, cluster);
+}
+
 bool roster_is_first(const struct world *w, unsigned member)
 {
 	return member <= roster_initial_size(w) &&
-	       w->peers[member - 1].id == member_ids[member - 1];
+	       w->peers[member - 1].id == member_ids[member - 1] &&
+	       !descends_from_restore(w, world_member(w, member)->cluster);
+}
+
+/* Returns the list without the cluster's store, which must be in it.  Copies of the world share the list, so it is not changed. */
+static const struct former_store *without_cluster(struct heap *heap,
+						  const struct former_store *list, uint32_t cluster)
+{
+	if (list->cluster == cluster)
+		return list->earlier;
+	struct former_store *copy = heap_alloc(heap, sizeof *copy);
+
+	*copy = *list;
+	copy->earlier = without_cluster(heap, list->earlier, cluster);
+	return copy;
 }
 
 void roster_remember_store(struct world *w, const struct member *m)
 {
-	const struct former_store *last = w->former_stores;
-	bool same_cluster = last && last->cluster == m->cluster;
+	const struct former_store *known = w->former_stores;
 
-	if (!w->files.n || m->cluster != w->cluster ||
-	    (same_cluster && last->store.current_rev >= m->store.current_rev))
+	while (known && known->cluster != m->cluster)
+		known = known->earlier;
+	if (!w->files.n || (known && known->store.current_rev >= m->store.current_rev))
 		return;
+	const struct former_store *others =
+	    known ? without_cluster(w->heap, w->former_stores, m->cluster) : w->former_stores;
 	struct former_store *former = heap_alloc(w->heap, sizeof *former);
 
 	heap_freeze(w->heap);
-	*former = (struct former_store){m->cluster, m->store, same_cluster ? last->earlier : last};
+	*former = (struct former_store){m->cluster, m->store, others};
 	w->former_stores = former;
 }
 
@@ -281,25 +325,81 @@ void roster_reach(struct world *w, unsigned number)
 		place(w, w->nmembers + 1, 0, w->cluster, MEMBER_ABSENT);
 }
 
-void roster_learn(struct world *w, const struct member *m, const struct entry *e)
+static void admit(struct world *w, unsigned number, const struct request *add, uint32_t cluster)
 {
-	const struct request *add = e->payload ? e->payload->req : NULL;
-
-	if (!add || add->kind != REQ_MEMBER_ADD ||
-	    !membership_find(&m->membership, add->member.id) ||
-	    world_member_with_id(w, add->member.id))
-		return;
-	unsigned number = number_for(w, add);
-	if (!number)
-		return; /* there is no room for it on the screen: it can never be started */
 	roster_reach(w, number);
-	place(w, number, add->member.id, m->cluster, MEMBER_UNSTARTED);
+	place(w, number, add->member.id, cluster, MEMBER_UNSTARTED);
 	w->peers[number - 1] = (struct peer){
 	    .id = add->member.id,
 	    .name = add->member.name && *add->member.name ? add->member.name : member_name(number),
 	    .peer_url = add->member.peer_url,
 	    .client_url = member_client_url(number),
 	    .publishes = w->publish};
+}
+
+static bool is_successor_removed(const struct world *w, const struct peer *p)
+{
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->cluster == p->successor_cluster &&
+		    membership_is_removed(&w->members[i]->membership, p->successor->member.id))
+			return true;
+	return false;
+}
+
+void sim_admit_successor(struct world *w, unsigned member)
+{
+	struct peer *p = &w->peers[member - 1];
+
+	if (!p->successor || member_alive(world_member(w, member)))
+		return;
+	if (is_successor_removed(w, p)) {
+		p->successor = NULL;
+		return;
+	}
+	roster_remember_store(w, world_member(w, member));
+	admit(w, member, p->successor, p->successor_cluster);
+}
+
+/* Whether `old` belongs to what the restore of this cluster has replaced.  That is still so after it
+ * has been wiped and has booted again. */
+static bool is_replaced_by(const struct world *w, const struct member *old, uint32_t cluster)
+{
+	if (old->cluster == w->booted)
+		return descends_from_restore(w, cluster);
+	return old->cluster < cluster && world_restored_between(w, old->cluster, cluster);
+}
+
+/* A member that joins applies old entries again, also those that added members which are long gone. */
+static bool is_first_to_apply(const struct world *w, const struct member *m, const struct entry *e)
+{
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct member *other = w->members[i];
+
+		if (other != m && other->cluster == m->cluster && other->applied >= e->index)
+			return false;
+	}
+	return true;
+}
+
+void roster_learn(struct world *w, const struct member *m, const struct entry *e)
+{
+	const struct request *add = e->payload ? e->payload->req : NULL;
+
+	if (!add || add->kind != REQ_MEMBER_ADD || !is_first_to_apply(w, m, e) ||
+	    !membership_find(&m->membership, add->member.id))
+		return;
+	unsigned number = member_with_peer_url(add->member.peer_url);
+
+	if (number && number <= w->nmembers &&
+	    is_replaced_by(w, world_member(w, number), m->cluster)) {
+		w->peers[number - 1].successor = add;
+		w->peers[number - 1].successor_cluster = m->cluster;
+		sim_admit_successor(w, number);
+		return;
+	}
+	number = world_member_with_id(w, add->member.id) ? 0 : number_for(w, add);
+	if (number) /* otherwise it has one, or there is no room and it can never be started */
+		admit(w, number, add, m->cluster);
 }
 
 /* ---- processes that stop by themselves ---- */

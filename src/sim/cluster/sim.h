@@ -143,6 +143,9 @@ struct disk_change {
 const char *sim_disk_why_not(const struct world *w, unsigned member, const struct disk_change *c);
 /* Does it; false: it cannot be done, and *why says why.  One damage at a time. */
 bool sim_disk(struct world *w, unsigned member, const struct disk_change *c, const char **why);
+/* If a restored cluster has added a member at this one's peer URL and this one's process has ended,
+ * gives the number to the new member.  Pointers to the old member then become invalid. */
+void sim_admit_successor(struct world *w, unsigned member);
 /* Starts a member that was added; false: it has been started before, or there is none of that
  * number. */
 bool sim_start(struct world *w, unsigned member);

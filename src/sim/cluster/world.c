@@ -249,12 +249,40 @@ uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
 	return (uint8_t)world_default_address(w);
 }
 
+unsigned world_member_in_cluster(const struct world *w, uint32_t cluster, uint64_t id)
+{
+	unsigned other = 0;
+
+	for (unsigned i = 0; i < w->nmembers && id; i++) {
+		const struct peer *p = &w->peers[i];
+
+		if (p->id == id && w->members[i]->cluster == cluster)
+			return i + 1;
+		if (!other && (p->id == id || (p->successor && p->successor->member.id == id)))
+			other = i + 1;
+	}
+	return other;
+}
+
 unsigned world_member_with_id(const struct world *w, uint64_t id)
 {
-	for (unsigned i = 0; i < w->nmembers && id; i++)
-		if (w->peers[i].id == id)
-			return i + 1;
-	return 0;
+	return world_member_in_cluster(w, w->cluster, id);
+}
+
+const struct data_dir *world_restored_from(const struct world *w, uint32_t cluster)
+{
+	for (size_t i = 0; cluster && i < w->dirs.n; i++)
+		if (w->dirs.v[i].cluster == cluster && !w->dirs.v[i].differs)
+			return &w->dirs.v[i];
+	return NULL;
+}
+
+bool world_restored_between(const struct world *w, uint32_t a, uint32_t b)
+{
+	for (size_t i = 0; a != b && i < w->dirs.n; i++)
+		if ((w->dirs.v[i].cluster > a) != (w->dirs.v[i].cluster > b))
+			return true;
+	return false;
 }
 
 static bool is_named(const struct world *w, unsigned number, struct bytes name)

@@ -322,9 +322,11 @@ struct data_dir {
 	const char *member_name, *peer_url;
 	const struct origin *origin; /* the cluster that it belongs to; in the heap */
 	const struct store_image *image;
-	uint32_t batch;	  /* directories that were made together */
-	uint32_t cluster; /* of the member that has started from it; 0: none has */
-	bool unfinished;  /* restoring has failed when the database was there, and no log */
+	int64_t backup_revision; /* the store's revision before --bump-revision */
+	uint32_t batch;		 /* directories that were made together */
+	uint32_t cluster;	 /* of the member that has started from it; 0: none has */
+	bool unfinished;	 /* restoring has failed when the database was there, and no log */
+	bool differs;		 /* its database is not the one with which its cluster began */
 };
 
 /* Finds the calls and watchers that an event concerns, so that the others cost nothing.  All of it
@@ -437,7 +439,21 @@ static inline unsigned world_default_address(const struct world *w)
 /* 1..9 for "S1".."S9", a member's name, its id in hexadecimal, or its client URL; 0: no such
  * member. */
 unsigned world_member_named(const struct world *w, struct bytes name);
+/* Returns the number of the member with that ID; 0 if there is none.  Restores can give members of
+ * several clusters the same ID, and then the one in `cluster` is preferred. */
+unsigned world_member_in_cluster(const struct world *w, uint32_t cluster, uint64_t id);
+/* The same, for the newest cluster. */
 unsigned world_member_with_id(const struct world *w, uint64_t id);
+/* Returns a directory with the database from which the cluster began; NULL if no restore began it. */
+const struct data_dir *world_restored_from(const struct world *w, uint32_t cluster);
+/* Whether a restore began a cluster after the older of these two, and not after the newer.  Their
+ * members then share no log, which is not so after --force-new-cluster. */
+bool world_restored_between(const struct world *w, uint32_t a, uint32_t b);
+/* Whether a restore has replaced the member's cluster. */
+static inline bool world_is_left_behind(const struct world *w, const struct member *m)
+{
+	return world_restored_between(w, m->cluster, w->cluster);
+}
 const struct call *world_call(const struct world *w, uint64_t id);
 /* The same, or else the call in w->past_writes; NULL if neither has it. */
 const struct call *world_recall(const struct world *w, uint64_t id);

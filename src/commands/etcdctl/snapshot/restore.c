@@ -184,6 +184,7 @@ static void make(struct shell *s, struct job *j, const struct parsed *p, const s
 			       .peer_url = command_keep(s, self->url).p,
 			       .origin = origin_of(s, founders),
 			       .image = bumped(s->w->heap, f->image, flag_int(p, RESTORE_BUMP)),
+			       .backup_revision = f->image->store.current_rev,
 			       .unfinished = !good});
 }
 

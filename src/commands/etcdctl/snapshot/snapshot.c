@@ -39,7 +39,10 @@ static void saved(struct shell *s, struct job *j)
 	}
 	if (command_failed(s, j, r, STATUS_INTERRUPTED))
 		return;
-	sim_write_file(s->w, j->kept, r->snapshot.image);
+	unsigned member = world_call(s->w, j->calls[0])->at;
+
+	sim_write_file(s->w, j->kept, r->snapshot.image,
+		       member ? world_member(s->w, member)->cluster : s->w->cluster);
 	buf_printf(command_out(s), "Snapshot saved at %.*s\n", (int)j->kept.n, j->kept.p);
 	const char *version = database_storage_version(r->snapshot.image, s->w->cfg.etcd_version);
 	if (*version)

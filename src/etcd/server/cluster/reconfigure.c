@@ -27,12 +27,13 @@ static const struct peer *peer_of(const struct server_env *env, uint64_t id)
 
 /* Unless the world was booted as etcd does it (new --boot=etcd), a member does not publish its name
  * through the log: the list knows it once the member has started. */
-static struct member_info as_listed(const struct server_env *env, const struct member_info *m)
+static struct member_info as_listed(const struct member *asker, const struct server_env *env,
+				    const struct member_info *m)
 {
 	const struct peer *p = *m->name ? NULL : peer_of(env, m->id);
 	struct member_info info = *m;
 
-	if (p && p->started && !p->publishes) {
+	if (p && peer_has_started(p, asker->cluster) && !p->publishes) {
 		info.name = p->name;
 		info.client_url = p->client_url;
 	}
@@ -46,7 +47,7 @@ struct response *server_member_list(struct member *m, const struct server_env *e
 	struct member_info *v = heap_alloc(m->heap, (m->membership.n + 1) * sizeof *v);
 
 	for (size_t i = 0; i < m->membership.n; i++)
-		v[i] = as_listed(env, &m->membership.members[i]);
+		v[i] = as_listed(m, env, &m->membership.members[i]);
 	r->member_list.members = v;
 	r->member_list.n = m->membership.n;
 	r->header.revision = 0; /* the cluster's API does not look at the store */
@@ -112,7 +113,7 @@ static bool enough_started(const struct member *m, const struct server_env *env,
 	uint16_t missing = 0;
 
 	for (size_t i = 0; i < m->membership.n; i++) {
-		struct member_info info = as_listed(env, &m->membership.members[i]);
+		struct member_info info = as_listed(m, env, &m->membership.members[i]);
 		if (info.is_learner || info.id == without)
 			continue;
 		members++;

@@ -253,7 +253,8 @@ static void files(struct digest *d, const struct world *w)
 		digest_image(d, dir->image);
 		digest_add(d, dir->batch);
 		digest_add(d, dir->cluster);
-		digest_add(d, dir->unfinished);
+		digest_int(d, dir->backup_revision);
+		digest_add(d, dir->unfinished | 2u * dir->differs);
 	}
 }
 
@@ -280,6 +281,10 @@ static void roster(struct digest *d, const struct world *w)
 		digest_text(d, p->peer_url);
 		digest_text(d, p->client_url);
 		digest_add(d, p->started | 2u * p->publishes);
+		if (p->successor) {
+			digest_add(d, p->successor->member.id);
+			digest_add(d, p->successor_cluster);
+		}
 		digest_member(d, w->members[i]);
 	}
 	digest_origin(d, &w->origin);

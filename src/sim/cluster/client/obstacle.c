@@ -82,7 +82,7 @@ static bool loses_all(const struct world *w, unsigned a, unsigned b)
  * that was not restored has only the voter's peer URL. */
 static unsigned process_of_voter(const struct world *w, const struct member *m, uint64_t id)
 {
-	unsigned member = world_member_with_id(w, id);
+	unsigned member = world_member_in_cluster(w, m->cluster, id);
 	const struct member_info *info = member ? NULL : membership_find(&m->membership, id);
 
 	for (unsigned i = 0; info && info->peer_url && i < w->nmembers; i++)
@@ -169,7 +169,7 @@ struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t 
 
 	if (!member_up(m))
 		return of_process(m);
-	unsigned lead = raft_lead(m->raft) ? world_member_with_id(w, raft_lead(m->raft)) : 0;
+	unsigned lead = world_member_in_cluster(w, m->cluster, raft_lead(m->raft));
 	const struct member *leader = lead ? world_member(w, lead) : NULL;
 	int64_t election_ms = waited_ms > w->cfg.election_ms ? waited_ms : w->cfg.election_ms;
 

@@ -31,6 +31,7 @@ struct call_progress {
 	uint64_t
 	    events[CALL_STAGE_COUNT]; /* the world's event that passed the stage; 0: none has */
 	uint64_t index, term;	      /* the position of its log entry; 0: it has none */
+	uint32_t cluster;	      /* in whose log that is */
 	uint64_t read_index;	      /* of a linearizable read; 0: it has none */
 	/* The member's response to a read, which the client may never get; NULL: it has none. */
 	const struct response *result;

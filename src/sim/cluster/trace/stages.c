@@ -100,7 +100,8 @@ static bool is_newer(const struct entry *e, const struct call_progress *p)
 	return e->term != p->term ? e->term > p->term : e->index > p->index;
 }
 
-static void follow(const struct world *w, struct call_progress *p, const struct entry *e)
+static void follow(const struct world *w, const struct member *m, struct call_progress *p,
+		   const struct entry *e)
 {
 	if (p->index)
 		*p = (struct call_progress){.events[STAGE_ARRIVAL] = p->events[STAGE_ARRIVAL],
@@ -108,38 +109,42 @@ static void follow(const struct world *w, struct call_progress *p, const struct 
 					    .at_follower = p->at_follower};
 	p->index = e->index;
 	p->term = e->term;
+	p->cluster = m->cluster;
 	pass(w, p, STAGE_APPEND);
 }
 
 /* Any stage may be the first to name an entry, because a leader may send or commit it before it writes it
  * to its WAL. */
-static struct call_progress *find_progress(struct world *w, const struct entry *e)
+static struct call_progress *find_progress(struct world *w, const struct member *m,
+					   const struct entry *e)
 {
 	struct call_progress *p = proposer_of(w, e);
 
 	if (p && !stage_is_passed(p, STAGE_COMMIT) && is_newer(e, p))
-		follow(w, p, e);
+		follow(w, m, p, e);
 	return follows(p, e) ? p : NULL;
 }
 
 /* The record that follows an entry; NULL if none does.  It is usually that of the newest call. */
-static inline struct call_progress *progress_of(struct world *w, const struct entry *e)
+static inline struct call_progress *progress_of(struct world *w, const struct member *m,
+						const struct entry *e)
 {
 	const struct proposal *proposal = e ? e->payload : NULL;
 
 	if (!proposal || !w->calls.n)
-		return find_progress(w, e);
+		return find_progress(w, m, e);
 	struct call *newest = &w->calls.v[w->calls.n - 1];
 
-	return newest->id == proposal->call && follows(&newest->progress, e) ? &newest->progress
-									     : find_progress(w, e);
+	return newest->id == proposal->call && follows(&newest->progress, e)
+		   ? &newest->progress
+		   : find_progress(w, m, e);
 }
 
-static void pass_entries(struct world *w, const struct entry *const *entries, size_t n,
-			 enum call_stage stage)
+static void pass_entries(struct world *w, const struct member *m,
+			 const struct entry *const *entries, size_t n, enum call_stage stage)
 {
 	for (size_t i = 0; i < n; i++) {
-		struct call_progress *p = progress_of(w, entries[i]);
+		struct call_progress *p = progress_of(w, m, entries[i]);
 
 		if (p)
 			pass(w, p, stage);
@@ -156,7 +161,7 @@ static bool was_never_sent(const struct world *w, const struct call_progress *p)
 void stages_note_append(struct world *w, const struct member *m, bool leads)
 {
 	for (size_t i = 0; i < m->cycle.entries.n; i++) {
-		struct call_progress *p = progress_of(w, m->cycle.entries.v[i]);
+		struct call_progress *p = progress_of(w, m, m->cycle.entries.v[i]);
 
 		if (p && (leads ? p->term == raft_term(m->raft) : was_never_sent(w, p)))
 			p->author = (uint8_t)m->number;
@@ -167,7 +172,7 @@ void stages_note_append(struct world *w, const struct member *m, bool leads)
 void stages_note_fsync(struct world *w, const struct member *m)
 {
 	for (size_t i = 0; i < m->cycle.entries.n; i++) {
-		struct call_progress *p = progress_of(w, m->cycle.entries.v[i]);
+		struct call_progress *p = progress_of(w, m, m->cycle.entries.v[i]);
 
 		if (p && p->author == m->number) {
 			pass(w, p, STAGE_FSYNC);
@@ -180,7 +185,7 @@ void stages_note_commit(struct world *w, const struct member *leader, uint64_t b
 			uint16_t voters)
 {
 	for (uint64_t i = before + 1; i <= raft_commit(leader->raft); i++) {
-		struct call_progress *p = progress_of(w, server_entry(leader, i));
+		struct call_progress *p = progress_of(w, leader, server_entry(leader, i));
 
 		if (p && !stage_is_passed(p, STAGE_COMMIT)) {
 			pass(w, p, STAGE_COMMIT);
@@ -224,7 +229,7 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 	apply->command = c ? c->command : 0;
 	if (replaces_result(p, apply)) {
 		if (!follows(p, e))
-			follow(w, p, e);
+			follow(w, m, p, e);
 		pass(w, p, STAGE_COMMIT);
 		pass(w, p, STAGE_APPLY);
 		p->applied_ms = w->now_ms;
@@ -308,7 +313,7 @@ static void forward_reads(struct world *w, const struct member *m)
 static void confirm_read(struct world *w, const struct read_view *read, const struct member *voter,
 			 enum call_stage stage)
 {
-	unsigned asker = world_member_with_id(w, read->from);
+	unsigned asker = world_member_in_cluster(w, voter->cluster, read->from);
 	const struct member *m = asker ? world_member(w, asker) : NULL;
 
 	if (!m || !server_awaits_read_index(m, read->context))
@@ -358,7 +363,7 @@ static void pass_acknowledged(struct world *w, const struct member *m, const str
 
 	while (n && m->cycle.entries.v[n - 1]->index > msg->index)
 		n--;
-	pass_entries(w, m->cycle.entries.v, n, STAGE_ACK);
+	pass_entries(w, m, m->cycle.entries.v, n, STAGE_ACK);
 }
 
 /* An ack covers all earlier entries too. */
@@ -371,7 +376,7 @@ static void count_ack(struct world *w, const struct member *leader, const struct
 	    server_is_learner(follower))
 		return;
 	for (uint64_t index = ack->index; index > committed; index--) {
-		struct call_progress *p = progress_of(w, server_entry(leader, index));
+		struct call_progress *p = progress_of(w, leader, server_entry(leader, index));
 
 		if (p && p->acks >> follower->number & 1)
 			return;
@@ -383,7 +388,7 @@ static void count_ack(struct world *w, const struct member *leader, const struct
 void stages_note_send(struct world *w, const struct member *sender, const struct message *msg)
 {
 	if (msg->type == MSG_APP && msg->nentries)
-		pass_entries(w, msg->entries, msg->nentries, STAGE_SEND);
+		pass_entries(w, sender, msg->entries, msg->nentries, STAGE_SEND);
 	else if (msg->type == MSG_APP_RESP && !msg->reject)
 		pass_acknowledged(w, sender, msg);
 	else if (msg->type == MSG_PROP)
@@ -398,7 +403,7 @@ void stages_note_receipt(struct world *w, const struct member *receiver, unsigne
 			 const struct message *msg)
 {
 	if (msg->type == MSG_APP && msg->nentries)
-		pass_entries(w, msg->entries, msg->nentries, STAGE_DELIVERY);
+		pass_entries(w, receiver, msg->entries, msg->nentries, STAGE_DELIVERY);
 	else if (msg->type == MSG_APP_RESP && !msg->reject)
 		count_ack(w, receiver, world_member(w, from), msg);
 	else if (msg->type == MSG_HEARTBEAT_RESP && msg->has_context)
