@@ -21,24 +21,52 @@ static uint64_t term_in_log(const struct member *m, uint64_t index)
 	return storage_term(&m->storage, index, &term) == STORAGE_OK ? term : 0;
 }
 
-/* Term of the entry that is committed at an index, as far as logs still hold it; 0: none. */
-static uint64_t committed_term(const struct world *w, uint64_t index)
+/* A restore begins another log, whose indexes and terms say nothing about the call's entry. */
+static bool shares_log(const struct world *w, const struct call *c, unsigned member)
 {
+	return !world_restored_between(w, c->progress.cluster, world_member(w, member)->cluster);
+}
+
+static bool has_entry(const struct world *w, const struct call *c, unsigned member)
+{
+	return shares_log(w, c, member) &&
+	       term_in_log(world_member(w, member), c->progress.index) == c->progress.term;
+}
+
+/* The member with the highest applied index in the entry's log; NULL if restores have replaced all. */
+static const struct member *newest_in_log(const struct world *w, const struct call *c)
+{
+	const struct member *newest = NULL;
+
+	if (shares_log(w, c, most_applied_member(w)->number))
+		return most_applied_member(w);
+	for (unsigned m = 1; m <= w->nmembers; m++)
+		if (shares_log(w, c, m) &&
+		    (!newest || world_member(w, m)->applied > newest->applied))
+			newest = world_member(w, m);
+	return newest;
+}
+
+/* Term of the entry that is committed at the call's index, as far as logs still hold it; 0: none. */
+static uint64_t committed_term(const struct world *w, const struct call *c)
+{
+	uint64_t index = c->progress.index;
+
 	for (unsigned m = 1; m <= w->nmembers; m++) {
 		const struct member *k = world_member(w, m);
 		uint64_t known = k->raft ? raft_commit(k->raft) : k->applied;
-		uint64_t term = index <= known ? term_in_log(k, index) : 0;
+		uint64_t term = index <= known && shares_log(w, c, m) ? term_in_log(k, index) : 0;
 		if (term)
 			return term;
 	}
 	return 0;
 }
 
-/* Has a member applied the index?  Its log may have been compacted since. */
-static bool is_passed(const struct world *w, uint64_t index)
+/* Has a member applied the call's index?  Its log may have been compacted since. */
+static bool is_passed(const struct world *w, const struct call *c)
 {
 	for (unsigned m = 1; m <= w->nmembers; m++)
-		if (index <= world_member(w, m)->applied)
+		if (shares_log(w, c, m) && c->progress.index <= world_member(w, m)->applied)
 			return true;
 	return false;
 }
@@ -46,7 +74,7 @@ static bool is_passed(const struct world *w, uint64_t index)
 static bool is_in_a_log(const struct world *w, const struct call *c)
 {
 	for (unsigned m = 1; m <= w->nmembers; m++)
-		if (term_in_log(world_member(w, m), c->progress.index) == c->progress.term)
+		if (has_entry(w, c, m))
 			return true;
 	return false;
 }
@@ -56,6 +84,8 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 {
 	for (size_t i = w->net_head; i < w->net.n; i++) {
 		const struct message *m = &w->net.v[i].m;
+		if (!shares_log(w, c, w->net.v[i].to))
+			continue;
 		if (m->type == MSG_PROP)
 			return true;
 		for (size_t k = 0; k < m->nentries; k++)
@@ -68,9 +98,9 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 
 bool why_entry_is_done(const struct world *w, const struct call *c)
 {
-	uint64_t term = committed_term(w, c->progress.index);
+	uint64_t term = committed_term(w, c);
 
-	return term ? term == c->progress.term : is_passed(w, c->progress.index);
+	return term ? term == c->progress.term : is_passed(w, c);
 }
 
 /* Whether a member that has the entry in its log would keep it through a power failure. */
@@ -85,7 +115,7 @@ static bool is_synced(const struct member *m, const struct call *c)
 static bool is_on_a_disk(const struct world *w, const struct call *c)
 {
 	for (unsigned m = 1; m <= w->nmembers; m++)
-		if (is_synced(world_member(w, m), c))
+		if (shares_log(w, c, m) && is_synced(world_member(w, m), c))
 			return true;
 	return false;
 }
@@ -97,10 +127,7 @@ static unsigned put_holders(struct buf *out, const struct world *w, const struct
 	unsigned n = 0;
 
 	for (unsigned i = 1; i <= w->nmembers; i++) {
-		const struct member *m = world_member(w, i);
-
-		if (term_in_log(m, c->progress.index) == c->progress.term &&
-		    is_synced(m, c) == on_disk) {
+		if (has_entry(w, c, i) && is_synced(world_member(w, i), c) == on_disk) {
 			buf_printf(out, "%sS%u", n ? ", " : before, i);
 			n++;
 		}
@@ -111,10 +138,11 @@ static unsigned put_holders(struct buf *out, const struct world *w, const struct
 static void put_open_entry(struct buf *out, const struct world *w, const struct call *c)
 {
 	unsigned stored = put_holders(out, w, c, true, "is stored on ");
+	unsigned voters = server_conf(newest_in_log(w, c))->nvoters;
 
 	if (stored)
-		buf_printf(out, " (%u of %u members, quorum %u) and", stored,
-			   (unsigned)world_conf(w)->nvoters, world_quorum(w));
+		buf_printf(out, " (%u of %u members, quorum %u) and", stored, voters,
+			   voters / 2 + 1);
 	else
 		buf_puts(out, "is not on any disk yet, but");
 	buf_puts(out, " may still be committed.");
@@ -124,22 +152,23 @@ static void put_open_entry(struct buf *out, const struct world *w, const struct 
 
 bool why_entry_is_lost(const struct world *w, const struct call *c)
 {
-	uint64_t term = committed_term(w, c->progress.index);
+	uint64_t term = committed_term(w, c);
 
 	return term && term != c->progress.term;
 }
 
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 {
-	const struct member *newest = most_applied_member(w);
+	const struct member *newest = newest_in_log(w, c);
 
 	buf_printf(out, "Entry %" PRIu64 " ", c->progress.index);
 	if (why_entry_is_lost(w, c)) {
 		buf_printf(out,
 			   "of term %" PRIu64 " will never be committed: one of term %" PRIu64
 			   " was committed at that index.",
-			   c->progress.term, committed_term(w, c->progress.index));
-	} else if (newest->applied < c->progress.index && newest->applied_term > c->progress.term) {
+			   c->progress.term, committed_term(w, c));
+	} else if (newest && newest->applied < c->progress.index &&
+		   newest->applied_term > c->progress.term) {
 		buf_printf(out,
 			   "of term %" PRIu64
 			   " will never be committed: the committed entry %" PRIu64
@@ -156,8 +185,7 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 static bool is_committed(const struct world *w, const struct call *c)
 {
 	if (why_entry_is_done(w, c))
-		return committed_term(w, c->progress.index) ||
-		       stage_is_passed(&c->progress, STAGE_COMMIT);
+		return committed_term(w, c) || stage_is_passed(&c->progress, STAGE_COMMIT);
 	return stage_is_passed(&c->progress, STAGE_COMMIT) && !why_entry_is_lost(w, c) &&
 	       is_on_a_disk(w, c);
 }

@@ -295,6 +295,8 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))
 		buf_puts(out, kube_last_advice(s->w));
 	kube_put_stale_cache_note(out, s->w);
+	if (narrative_put_separate_clusters(out, s->w))
+		why_end_line(out);
 }
 
 const struct command_row cmd_why = {

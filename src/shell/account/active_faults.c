@@ -3,9 +3,15 @@
 #include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/client/obstacle.h"
 
+/* A wiped member panics at each start, while its leader takes it to have the lost entries. */
+static bool has_failed_after_wipe(const struct member *m)
+{
+	return m->disk.wiped && m->failure && !server_last_index(m);
+}
+
 static bool is_damaged(const struct member *m)
 {
-	return m->disk.empty || m->disk.log_damaged || m->wal.ndamages;
+	return m->disk.empty || m->disk.log_damaged || m->wal.ndamages || has_failed_after_wipe(m);
 }
 
 /* 0: the member does not have that fault. */
@@ -112,11 +118,22 @@ void active_faults_add_client(struct active_faults *faults, struct ended_client 
 	faults->clients[0] = client;
 }
 
+/* Whether a restore has replaced the member's cluster, and nothing of that cluster runs. */
+static bool is_abandoned(const struct world *w, const struct member *m)
+{
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->raft && w->members[i]->cluster == m->cluster)
+			return false;
+	return world_is_left_behind(w, m);
+}
+
 static bool can_restart(const struct world *w, unsigned address)
 {
-	return address_is_endpoint(address) ||
-	       (world_member(w, address)->condition == MEMBER_DOWN &&
-		!is_damaged(world_member(w, address)));
+	if (address_is_endpoint(address))
+		return true;
+	const struct member *m = world_member(w, address);
+
+	return m->condition == MEMBER_DOWN && !is_damaged(m) && !is_abandoned(w, m);
 }
 
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w)

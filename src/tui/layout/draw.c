@@ -347,13 +347,15 @@ uint64_t members_oldest_index(const struct world *w)
 unsigned members_quorum(const struct world *w, unsigned *voters, unsigned *up)
 {
 	const struct conf_state *conf = world_conf(w);
+	uint32_t cluster = world_member(w, world_counters_member(w))->cluster;
 
 	*voters = (unsigned)conf->nvoters;
 	*up = 0;
 	for (int i = 0; i < conf->nvoters; i++) {
-		unsigned number = world_member_with_id(w, conf->voters[i]);
+		unsigned number = world_member_in_cluster(w, cluster, conf->voters[i]);
 		const struct member *m = number ? world_member(w, number) : NULL;
-		*up += m && member_role(m) != ROLE_DOWN && m->condition != MEMBER_PAUSED;
+		*up += m && member_role(m) != ROLE_DOWN && m->condition != MEMBER_PAUSED &&
+		       !world_restored_between(w, m->cluster, cluster);
 	}
 	return world_quorum(w);
 }

@@ -205,6 +205,7 @@ void plain_narrative(struct plain *t)
 	else
 		narrative_put_rest(&b, sh);
 	narrative_put_outlook(&b, sh, false);
+	narrative_put_separate_clusters(&b, sh->w);
 	while (b.n && b.p[b.n - 1] == ' ')
 		b.p[--b.n] = 0;
 	plain_prose(t, "", buf_str(&b));

@@ -24,6 +24,9 @@ bool narrative_put_rest(struct buf *out, const struct shell *sh);
 /* Appends what the cluster can do now, and what lets it proceed: SPACE if offers_space, else a command.
  * Returns false, and appends nothing, if the cluster is healthy and idle. */
 bool narrative_put_outlook(struct buf *out, const struct shell *sh, bool offers_space);
+/* If members run on both sides of a restore, appends a sentence that names one of each, after a space if
+ * one is needed.  Returns whether it has. */
+bool narrative_put_separate_clusters(struct buf *out, const struct world *w);
 /* Whether no member can reach a quorum, so that waiting cannot help. */
 bool narrative_lacks_quorum(const struct world *w);
 

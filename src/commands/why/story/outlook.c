@@ -18,9 +18,17 @@ static unsigned reached_voters(struct obstacle o)
 	return o.voters - (unsigned)__builtin_popcount(o.down | o.paused | o.cut_off);
 }
 
+/* The outlook is that of the cluster that the panes show. */
+static bool is_beyond_restore(const struct world *w, unsigned member)
+{
+	return world_restored_between(w, world_member(w, member)->cluster,
+				      most_applied_member(w)->cluster);
+}
+
 static bool is_voter(const struct world *w, unsigned member)
 {
-	return conf_is_voter(server_conf(most_applied_member(w)), world_member(w, member)->id);
+	return !is_beyond_restore(w, member) &&
+	       conf_is_voter(server_conf(most_applied_member(w)), world_member(w, member)->id);
 }
 
 static unsigned running_voters(const struct world *w)
@@ -36,7 +44,7 @@ static unsigned running_voters(const struct world *w)
 static bool voters_are_known(const struct world *w)
 {
 	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (is_running(w, i) &&
+		if (is_running(w, i) && !is_beyond_restore(w, i) &&
 		    raft_commit(world_member(w, i)->raft) > most_applied_member(w)->applied)
 			return false;
 	return true;
@@ -154,6 +162,34 @@ static void put_unstarted(const struct world *w, struct buf *out)
 				buf_puts(out, " Until then, no write can be committed.");
 			return;
 		}
+}
+
+/* The running member with the lowest number in the newest cluster that has one; 0 if nothing runs. */
+static unsigned first_of_newest_cluster(const struct world *w)
+{
+	unsigned first = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (is_running(w, i) &&
+		    (!first || world_member(w, i)->cluster > world_member(w, first)->cluster))
+			first = i;
+	return first;
+}
+
+bool narrative_put_separate_clusters(struct buf *out, const struct world *w)
+{
+	unsigned newer = first_of_newest_cluster(w);
+
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		if (!is_running(w, i) || !world_restored_between(w, world_member(w, i)->cluster,
+								 world_member(w, newer)->cluster))
+			continue;
+		if (out->n && out->p[out->n - 1] != ' ' && out->p[out->n - 1] != '\n')
+			buf_putc(out, ' ');
+		buf_printf(out, "S%u and S%u run in separate clusters.", i, newer);
+		return true;
+	}
+	return false;
 }
 
 bool narrative_put_outlook(struct buf *out, const struct shell *sh, bool offers_space)

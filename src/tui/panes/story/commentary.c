@@ -132,6 +132,7 @@ static bool write_narrative(const struct scene *s, struct buf *out)
 	without_keys.v = &view;
 	if (!player_shell(s->p)->account.command.error.text.n)
 		put_hint(&without_keys, &hint, true);
+	narrative_put_separate_clusters(&hint, s->w);
 	bool has_narrative = story_write_narrative(s, out, buf_str(&hint));
 
 	buf_free(&hint);
@@ -172,6 +173,7 @@ static void write_outcome(const struct scene *s, struct buf *out)
 	if (is_of_step && sh->account.command.error.text.n && !is_continued) {
 		buf_puts(out, "! ");
 		write_narrative(s, out);
+		narrative_put_separate_clusters(out, s->w);
 		put_whatif_hint(s, out);
 	} else if (is_unfinished) {
 		event_story_write(out, s->p);
@@ -183,6 +185,7 @@ static void write_outcome(const struct scene *s, struct buf *out)
 		bool has_narrative = is_of_step && write_narrative(s, out);
 
 		put_hint(s, out, has_narrative);
+		narrative_put_separate_clusters(out, s->w);
 	}
 }
 
