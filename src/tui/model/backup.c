@@ -9,14 +9,6 @@ bool backup_exists(const struct world *w)
 	return w->files.n > 0;
 }
 
-/* --bump-revision raises the store's revision above that of its last row. */
-static int64_t last_row_revision(const struct mvcc *store)
-{
-	uint64_t count = mvcc_row_count(store);
-
-	return count ? mvcc_row(store, count - 1)->main : 1;
-}
-
 static void add_row(struct backup_gap *b, const struct row *row)
 {
 	for (int i = 0; i < b->nrows; i++)
@@ -45,35 +37,54 @@ static void add_newer(struct backup_gap *b, const struct mvcc *store)
 	}
 }
 
-/* The directory that the present cluster started from; NULL if it was not restored. */
-static const struct data_dir *restored_from(const struct world *w)
+/* A backup of a cluster that was restored later says nothing about m's store. */
+static bool is_of_later_cluster(const struct world *w, const struct world_file *file,
+				const struct member *m)
 {
-	for (size_t i = 0; i < w->dirs.n; i++)
-		if (w->dirs.v[i].cluster && w->dirs.v[i].cluster == w->cluster)
-			return &w->dirs.v[i];
-	return NULL;
+	return file->cluster > m->cluster && world_restored_between(w, m->cluster, file->cluster);
 }
 
-bool backup_gap_read(struct backup_gap *b, const struct world *w, const struct mvcc *store)
+/* NULL if all backups are of later clusters. */
+static const struct world_file *newest_backup(const struct world *w, const struct member *m)
 {
-	if (!backup_exists(w))
-		return false;
-	const struct world_file *file = &w->files.v[0];
-	const struct data_dir *dir = restored_from(w);
+	const struct world_file *newest = NULL;
 
-	for (size_t i = 1; i < w->files.n; i++)
-		if (w->files.v[i].event >= file->event)
-			file = &w->files.v[i];
-	if (!dir || file->cluster == w->cluster) {
+	for (size_t i = 0; i < w->files.n; i++) {
+		const struct world_file *file = &w->files.v[i];
+
+		if (!is_of_later_cluster(w, file, m) && (!newest || file->event >= newest->event))
+			newest = file;
+	}
+	return newest;
+}
+
+/* The directory that m started from, or else that of its cluster; NULL if that was not restored. */
+static const struct data_dir *restored_from(const struct world *w, const struct member *m)
+{
+	for (size_t i = 0; m->cluster && i < w->dirs.n; i++)
+		if (w->dirs.v[i].cluster == m->cluster && w->dirs.v[i].id == m->id)
+			return &w->dirs.v[i];
+	return world_restored_from(w, m->cluster);
+}
+
+bool backup_gap_read(struct backup_gap *b, const struct world *w, const struct member *m)
+{
+	const struct world_file *file = newest_backup(w, m);
+	const struct data_dir *dir = restored_from(w, m);
+
+	if (file && (!dir || file->cluster == m->cluster)) {
 		*b = (struct backup_gap){.file = file->name,
+					 .store = &file->image->store,
 					 .revision = file->image->store.current_rev};
-		add_newer(b, store);
+		add_newer(b, &m->store);
 		return true;
 	}
-	*b = (struct backup_gap){.restored = true,
-				 .revision = last_row_revision(&dir->image->store)};
+	if (!dir)
+		return false;
+	*b = (struct backup_gap){
+	    .restored = true, .store = &dir->image->store, .revision = dir->backup_revision};
 	for (const struct former_store *f = w->former_stores; f; f = f->earlier)
-		if (f->cluster != w->cluster)
+		if (f->cluster < m->cluster)
 			add_newer(b, &f->store);
 	return true;
 }

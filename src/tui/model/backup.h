@@ -8,10 +8,11 @@ enum { BACKUP_ROWS_MAX = 8 };
 
 /* Owns nothing; valid until the world changes. */
 struct backup_gap {
-	bool restored;	  /* the cluster started from a backup, and has no newer one */
+	bool restored;	  /* the member's cluster started from a backup, and has no newer one */
 	const char *file; /* the backup's name; NULL if `restored` is set */
-	int64_t revision; /* the backup's last revision */
-	int64_t newer;	  /* the number of revisions written after it */
+	const struct mvcc *store; /* what the backup holds */
+	int64_t revision;	  /* the backup's last revision */
+	int64_t newer;		  /* the number of revisions written after it */
 	/* The last row of each key that changed after it, newest first, without the keys that
 	 * Kubernetes writes all the time. */
 	const struct row *rows[BACKUP_ROWS_MAX];
@@ -21,8 +22,8 @@ struct backup_gap {
 
 /* Returns true if the simulation has a saved snapshot file. */
 bool backup_exists(const struct world *w);
-/* Fills b by comparing the backup with `store`, or with the stores that the restore replaced.
- * Returns false, and leaves b unchanged, if there is no backup. */
-bool backup_gap_read(struct backup_gap *b, const struct world *w, const struct mvcc *store);
+/* Fills b by comparing the backup with m's store or, if m was restored, with the stores that the restore replaced.
+ * Returns false, and leaves b unchanged, if there is no backup that concerns m. */
+bool backup_gap_read(struct backup_gap *b, const struct world *w, const struct member *m);
 
 #endif

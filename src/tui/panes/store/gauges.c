@@ -146,6 +146,14 @@ static void describe_file(const struct scene *s, struct gauge *g)
 
 /* ---- a backup ---- */
 
+/* A key's name alone says that the backup lacks the key. */
+static const char *change_of(const struct backup_gap *b, const struct row *row)
+{
+	if (row_is_tombstone(row))
+		return "deletion of ";
+	return mvcc_get(b->store, row_key(row), 0) ? "update of " : "";
+}
+
 static void put_newer_keys(struct buf *out, const struct scene *s, const struct backup_gap *b)
 {
 	const char *separator = "";
@@ -153,7 +161,8 @@ static void put_newer_keys(struct buf *out, const struct scene *s, const struct 
 	for (int i = b->nrows; i-- > 0; separator = ", ") {
 		const char *kind = s->kube ? kube_kind_of_key(row_key(b->rows[i])) : NULL;
 
-		buf_printf(out, "%s%s%s", separator, kind ? kind : "", kind ? " " : "");
+		buf_printf(out, "%s%s%s%s", separator, change_of(b, b->rows[i]), kind ? kind : "",
+			   kind ? " " : "");
 		buf_put_bytes(out, key_last_part(row_key(b->rows[i])));
 	}
 	if (!b->nrows)
@@ -246,7 +255,7 @@ void store_draw_gauges(const struct scene *s, struct canvas *c, struct rect r)
 		return;
 	if (shows_file(s))
 		describe_file(s, &gauges[n++]);
-	if (backup_gap_read(&backup, s->w, store_of(s)))
+	if (backup_gap_read(&backup, s->w, scene_store_member(s)))
 		describe_backup(s, &backup, &gauges[n++]);
 	if (find_named_cache(s, &cache)) {
 		describe_histories(s, &cache, &gauges[n]);

@@ -397,7 +397,7 @@ static void add_lost_rows(const struct overview *o, struct store_rows *rows, int
 {
 	struct backup_gap b;
 
-	if (!backup_gap_read(&b, o->s->w, store_of(o->s)) || !b.restored || o->s->kube)
+	if (!backup_gap_read(&b, o->s->w, scene_store_member(o->s)) || !b.restored || o->s->kube)
 		return;
 	for (int i = b.nrows - 1; i >= 0 && rows->n < most; i--)
 		if (b.rows[i]->main > store_of(o->s)->current_rev &&
