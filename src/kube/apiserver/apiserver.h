@@ -19,6 +19,7 @@ struct operation;
 struct cacher {
 	const struct map *objects;
 	int64_t revision; /* 0: it has not listed yet */
+	uint32_t cluster; /* the etcd cluster that its list came from */
 	int64_t oldest;	  /* the first revision that a watch may name */
 	const struct map *at_oldest;
 	struct pvec changes; /* those after `oldest` */

@@ -205,6 +205,7 @@ static void listed(struct process *p, struct operation *op)
 	server_of(p)->cachers[op->kind] =
 	    (struct cacher){.objects = objects,
 			    .revision = revision,
+			    .cluster = p->plane->cluster,
 			    .oldest = revision,
 			    .at_oldest = objects,
 			    .unreadable = op->response->range.n - map_count(objects),

@@ -306,6 +306,8 @@ void apiserver_answered(struct process *p, const struct call *c)
 		return;
 	struct operation *op = plane_keep(p, server->calls.v[i].op, sizeof *op);
 	op->response = c->response;
+	if (c->at && !c->response->error)
+		p->plane->cluster = world_member(p->plane->w, c->at)->cluster;
 	vec_remove(&server->calls, i);
 	plane_post(p, HOP_MS, (struct mail){.kind = &mail, .id = c->req->kind, .data = op});
 }

@@ -56,7 +56,7 @@ static const char *start_of(const struct process *p, const struct operation *op)
 
 /* `unread` counts the keys that etcd has left out.  Without any, the page is cut from `objects`. */
 static void respond_list(struct process *p, const struct operation *op, const struct map *objects,
-			 int64_t revision, int64_t unread)
+			 int64_t revision, uint32_t cluster, int64_t unread)
 {
 	const struct page *page = op->page;
 	const struct resource *r = op->request->resource;
@@ -81,7 +81,7 @@ static void respond_list(struct process *p, const struct operation *op, const st
 		    page_token(p, revision,
 			       plane_text(p, "%s%s", unread ? "" : "/",
 					  start + strlen(meta_key(r, page->prefix))));
-	respond(p, op, (struct answer){.reply = reply, .objects = objects});
+	respond(p, op, (struct answer){.reply = reply, .objects = objects, .cluster = cluster});
 }
 
 static void respond_unreadable(struct process *p, const struct operation *op)
@@ -112,7 +112,7 @@ static void listed(struct process *p, struct operation *op)
 		respond_list(p, op, objects,
 			     op->page->revision ? op->page->revision
 						: op->response->header.revision,
-			     range->count - (int64_t)range->n);
+			     p->plane->cluster, range->count - (int64_t)range->n);
 }
 
 static void respond_token_expired(struct process *p, const struct operation *op)
@@ -160,7 +160,7 @@ static void list_if_fresh(struct process *p, struct operation *op)
 	const struct cacher *c = cacher_of(p, op->kind);
 
 	if (c && !c->unreadable && c->revision >= op->response->header.revision)
-		respond_list(p, op, c->objects, c->revision, 0);
+		respond_list(p, op, c->objects, c->revision, c->cluster, 0);
 	else
 		list_from_etcd(p, op);
 }
@@ -174,7 +174,7 @@ static void list_after_wait(struct process *p, struct operation *op)
 
 	if (cacher_snapshot(p, op->kind, revision, &snapshot) &&
 	    !cacher_of(p, op->kind)->unreadable)
-		respond_list(p, op, snapshot, revision, 0);
+		respond_list(p, op, snapshot, revision, cacher_of(p, op->kind)->cluster, 0);
 	else
 		list_if_fresh(p, op);
 }
@@ -207,9 +207,9 @@ static void list(struct process *p, struct operation *op)
 
 	if (c && op->request->from_cache && !op->page->after) {
 		if (is_fresh(p, op, list))
-			respond_list(p, op, c->objects, c->revision, 0);
+			respond_list(p, op, c->objects, c->revision, c->cluster, 0);
 	} else if (exact && cacher_snapshot(p, op->kind, exact, &snapshot)) {
-		respond_list(p, op, snapshot, exact, 0);
+		respond_list(p, op, snapshot, exact, c->cluster, 0);
 	} else if (c && !exact &&
 		   etcd_has(p->plane->w->cfg.etcd_version, ETCD_PROGRESS_NEEDS_SYNC)) {
 		list_consistently(p, op);

@@ -14,54 +14,41 @@ static struct informer cache_in(const struct process *p, enum kind kind)
 		return p->informers[kind];
 	const struct cacher *c = &((const struct apiserver *)p->state)->cachers[kind];
 
-	return (struct informer){c->objects, c->revision};
+	return (struct informer){c->objects, c->revision, c->cluster};
 }
 
-static bool is_ahead(struct informer cache, const struct mvcc *store)
+static bool is_stale(const struct world *w, const struct plane *plane, struct informer cache)
 {
-	return cache.revision > store->current_rev;
+	return cache.revision && cache.cluster < plane->cluster &&
+	       world_restored_between(w, cache.cluster, plane->cluster);
 }
 
-/* Lost objects stay in a cache even after etcd's revision has overtaken it. */
-static bool has_lost_object(struct informer cache, const struct mvcc *store)
+/* 0 if the cluster has no member any more. */
+static int64_t newest_revision(const struct world *w, uint32_t cluster)
 {
-	int64_t revision = is_ahead(cache, store) ? store->current_rev : cache.revision;
-
-	if (revision < store->compact_rev)
-		return false;
-	cache_each (o, cache.cache, "") {
-		const struct row *row = mvcc_get(store, bytes_of(o->path), revision);
-		if (!row || row->main < o->revision)
-			return true;
-	}
-	return false;
-}
-
-static const struct mvcc *newest_store(const struct world *w)
-{
-	const struct mvcc *newest = NULL;
+	int64_t newest = 0;
 
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
-		if (m->condition == MEMBER_UP &&
-		    (!newest || m->store.current_rev > newest->current_rev))
-			newest = &m->store;
+		if (m->cluster == cluster && m->store.current_rev > newest)
+			newest = m->store.current_rev;
 	}
 	return newest;
 }
 
-static bool find_in(const struct process *p, const struct mvcc *store,
-		    bool (*is_stale)(struct informer, const struct mvcc *),
-		    struct kube_stale_cache *out)
+static bool find_in(const struct world *w, const struct process *p, struct kube_stale_cache *out)
 {
+	const struct plane *plane = kube_plane(w);
+
 	for (unsigned i = 0; i < CACHED_KINDS; i++) {
 		enum kind kind = (PODS + i) % CACHED_KINDS; /* Pods are the clearest example */
 		struct informer cache = cache_in(p, kind);
-		if (is_stale(cache, store)) {
+		if (is_stale(w, plane, cache)) {
 			*out = (struct kube_stale_cache){.owner = p->name,
 							 .plural = kind_resource(kind)->plural,
 							 .revision = cache.revision,
-							 .store_revision = store->current_rev};
+							 .store_revision =
+							     newest_revision(w, plane->cluster)};
 			return true;
 		}
 	}
@@ -71,14 +58,12 @@ static bool find_in(const struct process *p, const struct mvcc *store,
 bool kube_find_stale_cache(const struct world *w, struct kube_stale_cache *out)
 {
 	const struct plane *plane = kube_plane(w);
-	const struct mvcc *store = plane && plane->rewound ? newest_store(w) : NULL;
 
-	for (size_t i = 0; store && i < plane->processes.n; i++) {
-		const struct process *p = &plane->processes.v[i];
-		if ((p->program == &kube_apiserver && find_in(p, store, has_lost_object, out)) ||
-		    find_in(p, store, is_ahead, out))
+	if (!plane || !plane->rewound || !newest_revision(w, plane->cluster))
+		return false;
+	for (size_t i = 0; i < plane->processes.n; i++)
+		if (find_in(w, &plane->processes.v[i], out))
 			return true;
-	}
 	return false;
 }
 

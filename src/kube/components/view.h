@@ -25,12 +25,12 @@ const char *kube_reason(const struct world *w, int64_t revision);
 /* Whether only the kubelets are simulated, for a real control plane. */
 bool kube_has_only_kubelets(const struct world *w);
 
-/* A cache that holds history which etcd lost in a restore. */
+/* A cache that was filled before a restore that took etcd back to earlier revisions. */
 struct kube_stale_cache {
 	const char *owner, *plural; /* "apiserver-1", "pods" */
 	int64_t revision, store_revision;
 };
-/* Finds such a cache, preferably one with a lost object.  Returns false if there is none. */
+/* Finds such a cache, preferably of an API server.  Returns false if there is none. */
 bool kube_find_stale_cache(const struct world *w, struct kube_stale_cache *out);
 /* Appends advisory notes with both revisions and the fix, if there is such a cache. */
 void kube_put_stale_cache_note(struct buf *out, const struct world *w);

@@ -102,7 +102,7 @@ static void listed(struct process *p, const struct exchange *x, const struct ans
 		send(p, kind, request(p, kind, KUBE_LIST, false));
 		return;
 	}
-	p->informers[kind] = (struct informer){a->objects, a->reply.revision};
+	p->informers[kind] = (struct informer){a->objects, a->reply.revision, a->cluster};
 	send(p, kind, request(p, kind, KUBE_WATCH, true));
 	if (started)
 		tell_difference(p, before.cache, a->objects);
@@ -115,7 +115,8 @@ static void streamed(struct process *p, const struct exchange *x, const struct a
 	enum kind kind = (enum kind)x->number;
 
 	if (kube_ok(&a->reply)) {
-		p->informers[kind] = (struct informer){a->objects, a->reply.revision};
+		p->informers[kind].cache = a->objects;
+		p->informers[kind].revision = a->reply.revision;
 		if (have_synced(p))
 			tell(p, a->old, a->object);
 	} else if (a->reply.code == 410) {

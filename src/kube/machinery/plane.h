@@ -24,6 +24,7 @@ struct answer {
 	const struct object *object;
 	const struct object *old;  /* in a stream; either is NULL if the object comes or goes */
 	const struct map *objects; /* of a list; in a stream: all of the kind after the change */
+	uint32_t cluster;	   /* of a list: the etcd cluster that its objects were read from */
 	bool unwatched;		   /* of a create: the watch cache was already past its revision */
 };
 
@@ -87,6 +88,7 @@ struct exchange {
 struct informer {
 	const struct map *cache;
 	int64_t revision; /* 0: it has not listed yet */
+	uint32_t cluster; /* the etcd cluster that its list came from */
 };
 
 typedef void sync_function(struct sync *s);
@@ -142,9 +144,10 @@ struct plane {
 	struct pvec calls, writes;	/* see audit.h */
 	const struct map *summaries;	/* by key: what its old writes share (audit.c) */
 	uint64_t last_counted_call;	/* the highest of the writes that have lost their details */
-	bool rewound;			/* etcd has reused a revision, as after a restore */
-	bool kubelets_only;		/* the other components are real ones */
-	int64_t epoch_ms;		/* the date at cluster time 0, since 1970 */
+	uint32_t cluster;   /* of the etcd member that last responded to an API server */
+	bool rewound;	    /* etcd has reused a revision, as after a restore */
+	bool kubelets_only; /* the other components are real ones */
+	int64_t epoch_ms;   /* the date at cluster time 0, since 1970 */
 };
 
 static inline struct heap *heap_of(const struct process *p)
