@@ -1,0 +1,519 @@
+/* Restores from a backup, with their usual mistakes, on etcd 3.6 and under the invariant checker. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "../suite/assert_text.h"
+#include "shell_help.h"
+#include "sim/invariants/check.h"
+
+#define PEER_URL "http://127.0.0.1:%u2380"
+#define ALL_THREE "S1=http://127.0.0.1:12380,S2=http://127.0.0.1:22380,S3=http://127.0.0.1:32380"
+
+/* As `say`, for a formatted command. */
+static const char *run(struct shell *s, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+static const char *run(struct shell *s, const char *format, ...)
+{
+	struct buf line = {0};
+	va_list ap;
+
+	va_start(ap, format);
+	buf_vprintf(&line, format, ap);
+	va_end(ap);
+	const char *output = say(s, buf_str(&line));
+
+	buf_free(&line);
+	return output;
+}
+
+/* A cluster with the key `a`, and its backup b.db. */
+static struct shell *backed_up(uint32_t members)
+{
+	struct shell *s = shell_with(members);
+
+	say(s, "set etcd 3.6");
+	say(s, "set check step");
+	say(s, "put a 1");
+	assert_contains(say(s, "snapshot save b.db"), "Server version 3.6");
+	return s;
+}
+
+/* source: a file, and perhaps flags. */
+static void restore_alone(struct shell *s, unsigned member, const char *source)
+{
+	size_t dir = s->w->dirs.n;
+
+	run(s, "kill S%u", member);
+	run(s, "etcdutl snapshot restore %s --data-dir=d%zu", source, dir);
+	run(s, "start S%u --data-dir=d%zu", member, dir);
+	assert_int_not_equal(s->w->dirs.v[dir].cluster, 0);
+}
+
+static void restore_as_one_of_three(struct shell *s, unsigned member, const char *source)
+{
+	struct buf flags = {0};
+
+	buf_printf(&flags,
+		   "%s --name=S%u --initial-advertise-peer-urls=" PEER_URL
+		   " --initial-cluster=" ALL_THREE,
+		   source, member, member);
+	restore_alone(s, member, buf_str(&flags));
+	buf_free(&flags);
+}
+
+static void restore_all(struct shell *s, const char *first, const char *second, const char *third)
+{
+	restore_as_one_of_three(s, 1, first);
+	restore_as_one_of_three(s, 2, second);
+	restore_as_one_of_three(s, 3, third);
+	say(s, "wait 8");
+}
+
+static const char *add_member(struct shell *s, unsigned member, const char *flags)
+{
+	return run(s, "member add S%u --peer-urls=" PEER_URL " %s", member, member, flags);
+}
+
+static void finish(struct shell *s)
+{
+	assert_non_null(s->checker);
+	assert_null(check_violation(s->checker));
+	shell_free(s);
+}
+
+/* ---- growing ---- */
+
+enum order { ADD_LAST, ADD_BEFORE_WIPE, ADD_FIRST, ADD_BEFORE_SIGTERM, ADD_AFTER_BOOT, ORDERS };
+
+static void grow(struct shell *s, unsigned member, enum order order, bool as_learner)
+{
+	const char *flags = as_learner ? "--learner" : "";
+
+	if (order == ADD_FIRST || order == ADD_BEFORE_SIGTERM)
+		assert_contains(add_member(s, member, flags), " to cluster ");
+	run(s, "kill S%u %s", member, order == ADD_BEFORE_SIGTERM ? "--term" : "");
+	say(s, "wait 8");
+	if (order == ADD_BEFORE_WIPE)
+		assert_contains(add_member(s, member, flags), " to cluster ");
+	run(s, "disk S%u --wipe", member);
+	if (order == ADD_AFTER_BOOT) {
+		run(s, "restart S%u", member);
+		run(s, "kill S%u", member);
+		run(s, "disk S%u --wipe", member);
+	}
+	if (order == ADD_LAST || order == ADD_AFTER_BOOT)
+		assert_contains(add_member(s, member, flags), " to cluster ");
+	assert_string_equal(run(s, "start S%u", member), "");
+	say(s, "wait 8");
+	if (as_learner)
+		assert_contains(run(s, "member promote S%u", member), "promoted");
+}
+
+static void restore_and_grow(struct shell *s, unsigned first, enum order order, bool as_learner)
+{
+	say(s, "del a");
+	restore_alone(s, first, "b.db");
+	say(s, "wait 8");
+	for (unsigned member = 1; member <= 3; member++)
+		if (member != first)
+			grow(s, member, order, as_learner);
+	assert_int_equal(s->w->nmembers, 3);
+	assert_int_equal(world_conf(s->w)->nvoters, 3);
+	for (unsigned member = 1; member <= 3; member++)
+		assert_string_equal(run(s, "get a --endpoints=S%u", member), "a\n1\n");
+}
+
+static void a_restored_member_grows_to_three(void **state)
+{
+	(void)state;
+	for (enum order order = 0; order < ORDERS; order++)
+		for (int as_learner = 0; as_learner < 2; as_learner++) {
+			struct shell *s = backed_up(3);
+
+			restore_and_grow(s, 1, order, as_learner);
+			restore_and_grow(s, 2 + order % 2, order,
+					 as_learner); /* a second disaster */
+			finish(s);
+		}
+}
+
+static void an_added_member_needs_a_wiped_disk(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 8");
+	assert_contains(add_member(s, 2, "--learner"), "Member 91bc3c398fb3c146 added");
+	assert_contains(say(s, "member list"), "91bc3c398fb3c146, unstarted");
+	say(s, "kill S2");
+	assert_contains(say(s, "start S2"), "S2 still has the old cluster's data");
+	finish(s);
+}
+
+static void a_member_that_was_added_and_removed_takes_no_place(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 8");
+	add_member(s, 2, "--learner");
+	assert_contains(say(s, "member remove S2"), "removed from cluster");
+	say(s, "kill S2");
+	say(s, "restart S2");
+	say(s, "wait 8");
+	assert_string_equal(say(s, "put b 2 --endpoints=S2"), "OK\n");
+	finish(s);
+}
+
+static void a_voter_of_the_restore_takes_no_place(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	restore_as_one_of_three(s, 1, "b.db");
+	say(s, "kill S2");
+	say(s, "restart S2");
+	say(s, "wait 8");
+	assert_string_equal(say(s, "put b 2 --endpoints=S2"), "OK\n");
+	finish(s);
+}
+
+/* The new S4 applies the entry that added the removed S4. */
+static void a_replayed_entry_adds_no_member(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	add_member(s, 4, "--learner");
+	say(s, "member remove S4");
+	say(s, "wait 1");
+	add_member(s, 5, "");
+	say(s, "start S5");
+	say(s, "wait 3");
+	assert_string_equal(say(s, "get a --endpoints=S5"), "a\n1\n");
+	assert_int_equal(s->w->nmembers, 5);
+	finish(s);
+}
+
+/* ---- two clusters ---- */
+
+static void restores_with_the_same_flags_give_two_clusters(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "lease grant 10");
+	say(s, "put /l x --lease=1");
+	say(s, "snapshot save b.db");
+	say(s, "kill S3");
+	restore_alone(s, 1, "b.db");
+	restore_alone(s, 2, "b.db");
+	say(s, "wait 3");
+	say(s, "lease keep-alive 1 --endpoints=S2 &");
+	say(s, "wait 20");
+	assert_string_equal(say(s, "get /l --endpoints=S2"), "/l\nx\n");
+	assert_string_equal(say(s, "get /l --endpoints=S1"), "");
+	assert_contains(say(s, "why"), "\nS1 and S2 run in separate clusters.\n");
+	say(s, "kill S1");
+	assert_lacks(say(s, "why"), "separate");
+	finish(s);
+}
+
+static void an_entry_is_judged_by_its_own_log(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	restore_alone(s, 3, "b.db");
+	say(s, "wait 8");
+	say(s, "kill S3 S2");
+	say(s, "put c 1 --endpoints=S1");
+	const char *answer = say(s, "why");
+
+	assert_contains(answer, "(1 of 3 members, quorum 2) and may still be committed");
+	assert_contains(answer, "`restart S2");
+	say(s, "restart S2");
+	say(s, "wait 3");
+	assert_string_equal(say(s, "get c --endpoints=S1"), "c\n1\n");
+	finish(s);
+}
+
+/* ---- different databases ---- */
+
+static void assert_known_damage(struct shell *s)
+{
+	assert_lacks(say(s, "why"), "backup");
+	assert_contains(say(s, "check"), "known damage: ");
+	finish(s);
+}
+
+static struct shell *with_another_backup_on_s2(void)
+{
+	struct shell *s = backed_up(3);
+
+	say(s, "put b 2");
+	say(s, "snapshot save c.db");
+	restore_all(s, "b.db", "c.db", "b.db");
+	return s;
+}
+
+static void another_database_is_known_damage(void **state)
+{
+	struct shell *s = with_another_backup_on_s2();
+
+	(void)state;
+	assert_contains(say(s, "check"), "S2 is at revision 3");
+	say(s, "member remove S2");
+	assert_known_damage(s);
+
+	s = backed_up(3);
+	restore_all(s, "b.db --bump-revision=1000 --mark-compacted", "b.db", "b.db");
+	assert_known_damage(s);
+
+	s = backed_up(3);
+	say(s, "lease grant 100");
+	say(s, "user add u:p");
+	say(s, "snapshot save c.db");
+	restore_all(s, "b.db", "c.db", "b.db");
+	say(s, "put x 1 --lease=1");
+	assert_known_damage(s);
+}
+
+static void a_snapshot_spreads_the_damage(void **state)
+{
+	struct shell *s = with_another_backup_on_s2();
+
+	(void)state;
+	assert_int_equal(world_leader(s->w), 2);
+	add_member(s, 4, "");
+	say(s, "start S4");
+	say(s, "wait 3");
+	assert_string_equal(say(s, "get b --endpoints=S4"), "b\n2\n");
+	assert_known_damage(s);
+}
+
+static void one_database_is_no_damage(void **state)
+{
+	struct shell *s = backed_up(3);
+	const char *source = "b.db --bump-revision=1000 --mark-compacted";
+
+	(void)state;
+	restore_all(s, source, source, source);
+	assert_contains(say(s, "check"), "all rules hold");
+	for (unsigned member = 1; member <= 3; member++)
+		assert_false(server_has_bad_store(world_member(s->w, member)));
+	finish(s);
+}
+
+static void the_other_members_are_still_checked(void **state)
+{
+	struct shell *s = with_another_backup_on_s2();
+
+	(void)state;
+	say(s, "bug apply-twice");
+	say(s, "put x 1");
+	say(s, "put y 1");
+	say(s, "kill S3");
+	say(s, "restart S3");
+	const struct violation *v = check_violation(s->checker);
+
+	assert_non_null(v);
+	assert_string_equal(v->rule, "Applied Never Goes Back");
+	assert_contains(v->text, "S3");
+	shell_free(s);
+}
+
+/* ---- advice ---- */
+
+static void a_wiped_member_that_panics_is_not_to_be_restarted(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kill S3");
+	say(s, "disk S3 --wipe");
+	say(s, "restart S3 --initial-cluster-state=existing");
+	say(s, "wait 3");
+	assert_contains(say(s, "why"), "S3 exited by itself");
+	say(s, "kill S2");
+	say(s, "put x 1");
+	assert_contains(say(s, "why"), "`restart S2`");
+	finish(s);
+}
+
+static void a_replaced_cluster_is_not_to_be_restarted(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kill S2 S3");
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 8");
+	say(s, "kill S1");
+	say(s, "put x 1");
+	assert_contains(say(s, "why"), "`restart S1`");
+	finish(s);
+}
+
+/* ---- Kubernetes ---- */
+
+static const char stale_note[] = "from before a restore";
+
+static void restart_components(struct shell *s, const char *names)
+{
+	assert_string_equal(run(s, "kill %s", names), "");
+	assert_string_equal(run(s, "restart %s", names), "");
+	say(s, "wait 20");
+}
+
+static void a_cache_is_stale_until_it_lists_again(void **state)
+{
+	struct shell *s = backed_up(1);
+
+	(void)state;
+	say(s, "kube on --nodes=1");
+	say(s, "kubectl create deployment blue --image=nginx");
+	say(s, "wait 5");
+	say(s, "snapshot save b.db");
+	say(s, "kubectl delete deployment blue");
+	say(s, "wait 10");
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 60");
+	assert_lacks(say(s, "kubectl get deployments"), "blue");
+	assert_contains(say(s, "why"), "apiserver-1 caches pods from before a restore");
+	restart_components(s, "apiserver controller-manager scheduler-1 scheduler-2 kubelet-1");
+	assert_contains(say(s, "kubectl get deployments"), "blue");
+	assert_lacks(say(s, "why"), stale_note);
+	say(s, "kill S1");
+	say(s, "restart S1 --force-new-cluster");
+	say(s, "wait 10");
+	assert_lacks(say(s, "why"), stale_note);
+	finish(s);
+}
+
+static void an_informer_stays_stale_when_only_its_server_restarts(void **state)
+{
+	struct shell *s = backed_up(1);
+
+	(void)state;
+	say(s, "kube on --nodes=1");
+	say(s, "snapshot save b.db");
+	say(s, "wait 60");
+	say(s, "kubectl run late --image=x");
+	say(s, "wait 5");
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 5");
+	restart_components(s, "apiserver");
+	const char *answer = say(s, "why");
+
+	assert_contains(answer, stale_note);
+	assert_lacks(answer, "apiserver-1 caches");
+	finish(s);
+}
+
+static void a_cache_is_stale_only_if_its_server_uses_the_restored_cluster(void **state)
+{
+	(void)state;
+	for (int stays = 0; stays < 2; stays++) {
+		struct shell *s = backed_up(3);
+
+		if (stays)
+			say(s, "set endpoint S1");
+		say(s, "kube on --nodes=1");
+		say(s, "snapshot save b.db");
+		say(s, "wait 20");
+		restore_alone(s, 3, "b.db");
+		say(s, "wait 60");
+		assert_int_equal(strstr(say(s, "why"), stale_note) == NULL, stays);
+		finish(s);
+	}
+}
+
+/* ---- random sessions ---- */
+
+static void make_random_move(struct shell *s, struct prng *prng)
+{
+	unsigned member = 1 + (unsigned)prng_below(prng, 3);
+	const char *file = prng_below(prng, 4) ? "b.db" : "c.db";
+
+	switch (prng_below(prng, 9)) {
+	case 0:
+		restore_alone(s, member, file);
+		break;
+	case 1:
+	case 2:
+	case 3:
+		restore_as_one_of_three(s, member, file);
+		break;
+	case 4:
+		run(s, "%s S%u", prng_below(prng, 2) ? "kill" : "restart", member);
+		break;
+	case 5:
+		add_member(s, member, "");
+		run(s, "kill S%u", member);
+		run(s, "disk S%u --wipe", member);
+		run(s, "start S%u", member);
+		break;
+	case 6:
+		run(s, "lease keep-alive 1 --endpoints=S%u &", member);
+		break;
+	default:
+		run(s, "put k v --endpoints=S%u", member);
+		say(s, "why");
+	}
+	run(s, "wait %u", 1 + (unsigned)prng_below(prng, 6));
+}
+
+static void random_partial_restores_raise_no_alarm(void **state)
+{
+	enum { SEEDS = 40, MOVES = 10 };
+
+	(void)state;
+	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+		struct shell *s = backed_up(3);
+		struct prng prng = {seed};
+
+		say(s, "lease grant 10");
+		say(s, "snapshot save b.db");
+		say(s, "put b 2 --lease=1");
+		say(s, "snapshot save c.db");
+		say(s, "watch a z &");
+		for (int i = 0; i < MOVES; i++)
+			make_random_move(s, &prng);
+		if (check_violation(s->checker))
+			fail_msg("seed %u: %s", (unsigned)seed, check_violation(s->checker)->text);
+		finish(s);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_restored_member_grows_to_three),
+	    cmocka_unit_test(an_added_member_needs_a_wiped_disk),
+	    cmocka_unit_test(a_member_that_was_added_and_removed_takes_no_place),
+	    cmocka_unit_test(a_voter_of_the_restore_takes_no_place),
+	    cmocka_unit_test(a_replayed_entry_adds_no_member),
+	    cmocka_unit_test(restores_with_the_same_flags_give_two_clusters),
+	    cmocka_unit_test(an_entry_is_judged_by_its_own_log),
+	    cmocka_unit_test(another_database_is_known_damage),
+	    cmocka_unit_test(a_snapshot_spreads_the_damage),
+	    cmocka_unit_test(one_database_is_no_damage),
+	    cmocka_unit_test(the_other_members_are_still_checked),
+	    cmocka_unit_test(a_wiped_member_that_panics_is_not_to_be_restarted),
+	    cmocka_unit_test(a_replaced_cluster_is_not_to_be_restarted),
+	    cmocka_unit_test(a_cache_is_stale_until_it_lists_again),
+	    cmocka_unit_test(an_informer_stays_stale_when_only_its_server_restarts),
+	    cmocka_unit_test(a_cache_is_stale_only_if_its_server_uses_the_restored_cluster),
+	    cmocka_unit_test(random_partial_restores_raise_no_alarm),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
