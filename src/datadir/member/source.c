@@ -38,6 +38,7 @@ void source_free(struct source *s)
 	for (size_t i = 0; i < s->received.n; i++)
 		source_free(s->received.v[i]);
 	vec_free(&s->received);
+	vec_free(&s->corrupt_rows);
 	buf_free(&s->replayed);
 	buf_free(&s->notes.text);
 	heap_free(s->heap);

@@ -8,6 +8,7 @@
 #include "datadir/recovery/rescue.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "base/text.h"
 #include "datadir/member/database.h"
@@ -17,6 +18,19 @@
 #include "datadir/recovery/v2_keys.h"
 #include "datadir/recovery/verify.h"
 #include "datadir/recovery/wal_history.h"
+
+static int compare_revisions(const void *a, const void *b)
+{
+	return revision_cmp(*(const struct revision *)a, *(const struct revision *)b);
+}
+
+static bool is_corrupt(const struct source *s, const struct row *row)
+{
+	struct revision revision = row_revision(row);
+
+	return s->corrupt_rows.n && bsearch(&revision, s->corrupt_rows.v, s->corrupt_rows.n,
+					    sizeof revision, compare_revisions);
+}
 
 /* The key's newest row, which may be a deletion; NULL: it has none. */
 static const struct row *newest_row(const struct mvcc *store, struct bytes key)
@@ -45,27 +59,49 @@ static bool is_stored(const struct key_value *kv, const struct row *live)
 	       row_lease(live) == lease_after(kv, live);
 }
 
-/* Goes back from a key's last change to one that the store should get; NULL: there is none. */
-static const struct wal_change *find_lacking(const struct mvcc *store, const struct wal_history *h,
-					     const struct wal_change *c, uint64_t after)
+static bool may_have_failed(const struct wal_change *c)
+{
+	return c->assumed && !c->unconditional;
+}
+
+/* Does the key's newest row, which may be NULL, suggest that the request has failed? */
+static bool is_contradicted(const struct wal_change *c, const struct row *newest)
+{
+	if (!newest || !may_have_failed(c))
+		return false;
+	return c->compared ? newest->main > c->compared : !row_is_tombstone(newest);
+}
+
+/* What a patch does with one key. */
+struct key_patch {
+	const struct wal_change *change; /* to write; NULL: the key stays as it is */
+	bool is_doubtful; /* the key's state depends on a request that may have failed */
+};
+
+/* Goes back from a key's last change to one that the store should get.  A corrupt row is no evidence
+ * against a request, because that request may have written it. */
+static struct key_patch plan_key(const struct mvcc *store, const struct wal_history *h,
+				 const struct wal_change *c, uint64_t after)
 {
 	const struct row *newest = newest_row(store, wal_change_key(h, c));
 	const struct row *live = mvcc_get(store, wal_change_key(h, c), 0);
+	bool has_corrupt_row = newest && is_corrupt(h->source, newest);
+	bool has_skipped = false;
 	struct key_value kv;
 
 	for (; c && c->entry > after; c = wal_history_before(h, c)) {
-		if (c->hidden && c->revision)
-			return NULL; /* the database has it */
-		if (c->hidden)
-			continue;
-		if (!wal_history_fetch(h, c, &kv) || is_stored(&kv, live))
-			return NULL;
-		bool is_stale = c->compared && newest && newest->main > c->compared;
-		bool is_doubtful = live && c->assumed && !c->compared && !c->unconditional;
-		if (!is_stale && !is_doubtful)
-			return c;
+		if (c->hidden && c->revision) /* it has written the newest row */
+			return (struct key_patch){has_corrupt_row ? c : NULL, has_skipped};
+		if (!c->hidden && (!wal_history_fetch(h, c, &kv) || is_stored(&kv, live))) {
+			/* If a deletion failed, the key may be absent only because its row is lost. */
+			bool may_be_lost = c->deleted && c->before && may_have_failed(c);
+			return (struct key_patch){NULL, has_skipped || may_be_lost};
+		}
+		if (!c->hidden && (has_corrupt_row || !is_contradicted(c, newest)))
+			return (struct key_patch){c, has_skipped || may_have_failed(c)};
+		has_skipped |= !c->refuted;
 	}
-	return NULL;
+	return (struct key_patch){NULL, has_skipped};
 }
 
 static void write_change(struct store_image *image, const struct key_value *kv)
@@ -86,24 +122,26 @@ static void write_change(struct store_image *image, const struct key_value *kv)
 static void patch(struct store_image *image, struct source *s, uint64_t after, uint64_t last,
 		  struct buf *report)
 {
-	enum { KEYS_NAMED = 10 };
 	struct wal_history *h = wal_history_new(s, last);
-	size_t patched = 0, assumed = 0;
+	size_t patched = 0, doubtful = 0;
 	struct buf names = {0};
 	struct key_value kv;
 
 	after = after > h->continuous_after ? after : h->continuous_after;
 	for (size_t i = 0; i < h->changes.n; i++) {
 		const struct wal_change *c = &h->changes.v[i];
-		if (c != wal_history_newest(h, wal_change_key(h, c)) ||
-		    !(c = find_lacking(&image->store, h, c, after)) ||
-		    !wal_history_fetch(h, c, &kv))
+		struct bytes key = wal_change_key(h, c);
+		if (c != wal_history_newest(h, key))
 			continue;
-		write_change(image, &kv);
-		patched++;
-		if (c->assumed && !c->unconditional && assumed++ < KEYS_NAMED) {
+		struct key_patch plan = plan_key(&image->store, h, c, after);
+		if (plan.change && wal_history_fetch(h, plan.change, &kv)) {
+			write_change(image, &kv);
+			patched++;
+		}
+		if (plan.is_doubtful) {
 			buf_putc(&names, ' ');
-			text_word(&names, kv.key);
+			text_word(&names, key);
+			doubtful++;
 		}
 	}
 	buf_printf(report,
@@ -112,11 +150,12 @@ static void patch(struct store_image *image, struct source *s, uint64_t after, u
 		   "snapshot with `diff` against a backup or another member\n",
 		   s->lost_rows || !source_applied(s) ? "on this database" : "across a gap",
 		   patched);
-	if (assumed)
-		buf_printf(
-		    report,
-		    "WARNING: %zu of these keys were set by a request that may have failed:%s%s\n",
-		    assumed, names.p, assumed > KEYS_NAMED ? " ..." : "");
+	if (doubtful)
+		buf_printf(report, "WARNING: %zu %s on a request that may have failed:%s\n",
+			   doubtful,
+			   doubtful == 1 ? "key is doubtful, because it depends"
+					 : "keys are doubtful, because each depends",
+			   names.p);
 	buf_free(&names);
 	wal_history_free(h);
 }

@@ -86,7 +86,7 @@ static int64_t first_logged_revision(const struct wal_history *h, uint64_t after
 	return INT64_MAX;
 }
 
-static void report_unlogged(struct source *s, struct bytes key, int64_t revision)
+static void report_unlogged(struct source *s, struct bytes key, struct revision revision)
 {
 	struct buf name = {0};
 
@@ -94,7 +94,8 @@ static void report_unlogged(struct source *s, struct bytes key, int64_t revision
 	notes_damage(&s->notes,
 		     "key %s: no WAL entry has its put at revision %" PRId64
 		     ", so the database is corrupt",
-		     name.p, revision);
+		     name.p, revision.main);
+	vec_push(&s->corrupt_rows, revision);
 	s->lost_rows = true;
 	buf_free(&name);
 }
@@ -114,7 +115,7 @@ static size_t check_rows(struct source *s, int64_t first, bool reports)
 			continue;
 		n++;
 		if (reports)
-			report_unlogged(s, kv.key, row->main);
+			report_unlogged(s, kv.key, (struct revision){row->main, row->sub});
 	}
 	names_free(&puts);
 	return n;

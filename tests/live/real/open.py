@@ -16,6 +16,7 @@ import shutil
 import subprocess
 import threading
 
+import open_corrupt_values
 import open_incidents
 import open_recovery
 import open_undelete
@@ -316,7 +317,7 @@ parser.add_argument("cases", nargs="*")
 with workspace(parser):
     for case in (reading, undeleting, writing, running, parting, searching, rescuing, rescuing_passwords, rescuing_roles,
                  matching_wal, rolling_forward_elsewhere, *open_recovery.CASES, *open_incidents.CASES,
-                 open_undelete.undeleting_random_workloads):
+                 *open_corrupt_values.CASES, open_undelete.undeleting_random_workloads):
         if not options.cases or case.__name__ in options.cases:
             with cleanup:
                 case()

@@ -75,7 +75,7 @@ def rescuing_failed_requests():
     m.kill()
     shutil.copy("failed.db", "failed/member/snap/db")
     zero_pages("failed/member/snap/db", b"on the lost page")
-    assert b"may have failed: created" in notes("failed", "snapshot", "save", "failed-rescued.db")
+    assert b"may have failed: k victim gone created\n" in notes("failed", "snapshot", "save", "failed-rescued.db")
     ours("failed-rescued.db", "verify")
     same("rescued keys", restored("failed-rescued", "failed-rescued.db").values(), values)
 
