@@ -39,30 +39,49 @@ class Stall34(SeriesCase):
         until(lambda: member.requests("Range") >= last, "%d probes" % count, every=0.2)
 
     def try_stall_leader(self):
-        """Returns the members, a session that has seen it, and strace; None if an election came before the stall."""
+        """Returns the members, sessions with all and with the leader alone, and strace; None if an election came before the stall."""
         first, second, _ = members = self.cluster(3, WITH_FSYNC)
         first.lead(members)
-        session = self.connect(members, "--plain")
+        session, alone = self.connect(members, "--plain"), self.connect([first], "--plain")
         session.expect("Verdict: healthy: 3 of 3")
+        alone.expect("Watching")
         own_id = first.status()["header"]["member_id"]
         tracer = self.hang_wal(first)
         first.client().start("KV/Put", {1: "k"})
         until(lambda: second.status().get("leader", own_id) != own_id, "another leader", every=0.2)
         if first.status().get("leader") == own_id:
-            return members, session, tracer
-        for process in tracer, session.process, *(member.process for member in members):
+            return members, session, alone, tracer
+        for process in tracer, session.process, alone.process, *(member.process for member in members):
             end_process(process)
         return None
 
     def test_a_stalled_leader_is_no_split_brain(self):
-        members, session, tracer = until(self.try_stall_leader, "a stalled leader")
+        members, session, alone, tracer = until(self.try_stall_leader, "a stalled leader")
         session.expect("Verdict: " + STALLED)
         for given in members[:1], members:
             self.assertRegex(self.why(given), "^" + STALLED + ".* a disk that hangs")
         self.assertNotRegex(session.text, "claim to lead|different leaders")
+        self.assertNotIn("revision went back", alone.text)  # the stall has outlasted a check for a restore
         session.position = len(session.text)
         end_process(tracer)
         session.expect("Verdict: healthy: 3 of 3")
+
+    def test_commands_and_the_watch_avoid_a_stalled_follower(self):
+        first, second, _ = members = self.cluster(3, WITH_FSYNC)
+        second.lead(members)
+        session, alone = (self.connect(given, "--plain", "--allow=write") for given in (members, [first]))
+        for each in session, alone:
+            each.expect("Watching at m1")
+        self.hang_wal(first)
+        second.ctl("put", "k", "during")
+        session.expect("(?s)Watching at m[23] .*2 PUT k during")
+        session.send("get k\nput k later\n")
+        session.expect("(?s)k\nduring\n.*OK")
+        alone.expect("The watch is interrupted")
+        alone.send("get k --consistency=s -w fields\n")
+        alone.expect('"MemberID" : %d' % first.status()["header"]["member_id"])
+        for each in session, alone:
+            self.assertRegex(each.text, "Verdict: " + STALLED)
 
     def test_a_single_member_and_a_user_who_may_read_nothing(self):
         member = self.member(WITH_FSYNC)

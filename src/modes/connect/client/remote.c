@@ -24,17 +24,24 @@ bool remote_is_responsive(const struct remote *r, const struct remote_member *m)
 	       (!m->poll.request || r->now_ms - m->polled_ms < STATUS_LATE_MS);
 }
 
-bool remote_is_healthy(const struct remote *r, const struct remote_member *m)
+static bool is_voter_with_leader(const struct remote *r, const struct remote_member *m)
 {
 	return remote_is_responsive(r, m) && m->has_leader && !m->is_learner && !m->removed;
 }
 
+bool remote_is_healthy(const struct remote *r, const struct remote_member *m)
+{
+	return is_voter_with_leader(r, m) && !m->is_stalled;
+}
+
 static int preference(const struct remote *r, const struct remote_member *m)
 {
-	enum { UNUSABLE, RESPONSIVE, LEADER, FOLLOWER };
+	enum { UNUSABLE, RESPONSIVE, STALLED, LEADER, FOLLOWER };
 
 	if (remote_is_healthy(r, m))
 		return m->status && m->status->leader == m->id ? LEADER : FOLLOWER;
+	if (is_voter_with_leader(r, m))
+		return STALLED;
 	return remote_is_responsive(r, m) ? RESPONSIVE : UNUSABLE;
 }
 
@@ -59,7 +66,7 @@ int64_t remote_revision(const struct remote *r)
 	int64_t revision = 0;
 
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
-		if (remote_is_healthy(r, m) && m->revision > revision)
+		if (is_voter_with_leader(r, m) && m->revision > revision)
 			revision = m->revision;
 	return revision;
 }

@@ -92,13 +92,14 @@ bool remote_member_exists(const struct remote_member *m);
 bool remote_share_id(const struct remote_member *a, const struct remote_member *b);
 /* Has it responded to the last poll in time? */
 bool remote_is_responsive(const struct remote *r, const struct remote_member *m);
-/* Is it also a voter that knows a leader? */
+/* Is it also a voter that knows a leader, and is not stalled? */
 bool remote_is_healthy(const struct remote *r, const struct remote_member *m);
 /* Returns the best member of the set, a follower if possible; NULL if none is responsive. */
 struct remote_member *remote_choose(struct remote *r, member_set members);
 /* Returns the connection to that member; NULL also while a new one has not shown its cluster ID. */
 struct channel *remote_channel_of(const struct remote_member *m);
-/* Returns the highest revision that a healthy member has reported; 0 if there is none. */
+/* Returns the highest revision of the responsive voters that know a leader, stalled or not; 0 if there
+ * is none. */
 int64_t remote_revision(const struct remote *r);
 
 /* Returns a member's release as 30523 for 3.5.23; 0 if it has not named one. */

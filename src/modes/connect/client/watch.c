@@ -49,7 +49,7 @@ void remote_watch_request_progress(struct remote_watch *w)
 	buf_free(&message);
 }
 
-/* A frozen or isolated member keeps the stream open and sends nothing. */
+/* A frozen, stalled or isolated member keeps the stream open and sends nothing. */
 static bool should_move(struct remote *r, const struct remote_watch *w)
 {
 	const struct remote_member *best = remote_choose(r, w->members);
