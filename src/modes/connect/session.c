@@ -8,6 +8,7 @@
 #include "modes/connect/client/cluster.h"
 #include "modes/connect/connect.h"
 #include "modes/connect/typed.h"
+#include "session/player/player.h"
 #include "shell/interpreter/command.h"
 #include "tui/app/ui.h"
 #include "tui/panes/observed/observed.h"
@@ -226,6 +227,9 @@ static int host_session(struct live *lv, const struct options *common, struct bu
 	lv->observer.browser.arg = lv;
 	lv->session = new_session(lv->remote.version, err);
 	session_set_host(lv->session, &host);
+	/* Not so in `run --endpoints`, which must print what the simulator has recorded. */
+	lv->bridge.shell->failures_bypass_filters = true;
+	player_mutable_shell(session_player(lv->session))->failures_bypass_filters = true;
 	live_show(lv);
 	int status = draws ? ui_run(lv->session, &ui) : UI_NO_SCREEN;
 	if (status == UI_NO_SCREEN)

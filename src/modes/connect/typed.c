@@ -384,10 +384,9 @@ static void draw_while_waiting(struct live *lv, const struct command_line *l)
 /* In a line of several commands or a paste, the next one replaces this one in the pane. */
 static void report_failure(struct live *lv, const struct command_line *l, const char *output)
 {
-	bool is_error_text = *output && !l->cut.npipes;
 	struct buf message = {0};
 
-	buf_printf(&message, "`%s`: %s", l->row->name, is_error_text ? output : "failed");
+	buf_printf(&message, "`%s`: %s", l->row->name, *output ? output : "failed");
 	session_add_to_report(lv->session, REPORT_LISTED_ERROR, message.p);
 	buf_free(&message);
 }

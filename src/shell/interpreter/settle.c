@@ -19,6 +19,18 @@
 #include "shell/interpreter/streams.h"
 #include "sim/cluster/client/obstacle.h"
 
+enum { STATUS_SIGINT = 130 };
+
+/* An interruption is the usual end of a command that waits, and no failure. */
+void shell_filter(const struct shell *s, const struct job *j, struct buf *out,
+		  struct output_parts *parts)
+{
+	bool has_failed = s->exit_status != STATUS_OK && s->exit_status != STATUS_SIGINT;
+
+	if (!has_failed || !s->failures_bypass_filters)
+		pipes_filter(out, parts, j->pipes, j->npipes);
+}
+
 /* An ended job's memory is the next one's. */
 void shell_recycle(struct shell *s, struct job *j)
 {
@@ -147,8 +159,8 @@ static void resume_late(struct shell *s, struct job *j)
 	accounting_note_progress(s, j);
 	s->scratch->to_reply = false;
 	results_add(s, j, buf_bytes(reply));
+	shell_filter(s, j, reply, parts);
 	s->exit_status = status;
-	pipes_filter(reply, parts, j->pipes, j->npipes);
 	for (struct output left = output_of(reply, parts), line; output_next_line(&left, &line);) {
 		struct output_marker marker = {&s->late_parts,
 					       {.begin = s->late.n,
@@ -240,8 +252,7 @@ static void end_foreground(struct shell *s, bool over)
 
 	s->fg = NULL;
 	results_add(s, j, buf_bytes(&s->out));
-	if (j->npipes)
-		pipes_filter(&s->out, &s->parts, j->pipes, j->npipes);
+	shell_filter(s, j, &s->out, &s->parts);
 	if (over)
 		shell_recycle(s, j);
 	else
@@ -356,11 +367,11 @@ void shell_interrupt(struct shell *s)
 {
 	s->in_step = false;
 	if (s->fg && !s->held) {
-		s->exit_status = 130;
+		s->exit_status = STATUS_SIGINT;
 		end_foreground(s, cancel_job(s, s->fg));
 	}
 	if (s->settling && shell_instant_is_long(s)) { /* the rest stays pending */
-		s->exit_status = 130;
+		s->exit_status = STATUS_SIGINT;
 		shell_settle_or_flush(s, false);
 	}
 	accounting_update(s);
@@ -448,7 +459,7 @@ static void lose_patience(struct shell *s)
 		s->fg->cause.obstacle = watch_obstacle(s->w, world_watch(s->w, s->fg->watcher));
 	accounting_note_error(s, s->fg, BYTES("interrupted"),
 			      s->fg->ncalls ? s->fg->calls[s->fg->ncalls - 1] : 0);
-	s->exit_status = 130;
+	s->exit_status = STATUS_SIGINT;
 	end_foreground(s, cancel_job(s, s->fg));
 }
 

@@ -8,7 +8,6 @@
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/settle.h"
-#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
@@ -82,7 +81,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 	}
 	results_add(s, j, buf_bytes(&s->out));
 	if (over) {
-		pipes_filter(&s->out, &s->parts, j->pipes, j->npipes);
+		shell_filter(s, j, &s->out, &s->parts);
 		shell_recycle(s, j);
 		if (!looks) /* a kill ends what was pending at the member, without any event */
 			shell_poll_background(s);
@@ -110,7 +109,7 @@ static void run_job(struct shell *s, struct job *j, const struct command_line *l
 /* Only the command's own advice is printed: the first `pending` late bytes are not its own. */
 static void end_rejected(struct shell *s, struct job *j, size_t pending)
 {
-	pipes_filter(&s->out, &s->parts, j->pipes, j->npipes);
+	shell_filter(s, j, &s->out, &s->parts);
 	shell_recycle(s, j);
 	s->commands--;
 	if (s->late.n == pending)

@@ -74,11 +74,12 @@ struct shell {
 	struct world *w;     /* owned */
 	struct trace *trace; /* not owned; shared with the world */
 	struct shell_hooks hooks;
-	const char *format;	   /* -w of the program: "simple", "json", "fields", "table" */
-	struct buf out;		   /* what the command under way has printed so far */
-	struct output_parts parts; /* of out */
-	bool keeps_results;	   /* see results.h */
-	struct job *fg;		   /* the command under way; NULL: none */
+	const char *format;	      /* -w of the program: "simple", "json", "fields", "table" */
+	struct buf out;		      /* what the command under way has printed so far */
+	struct output_parts parts;    /* of out */
+	bool keeps_results;	      /* see results.h */
+	bool failures_bypass_filters; /* a failed command's output is printed unfiltered */
+	struct job *fg;		      /* the command under way; NULL: none */
 	/* requests left pending (`&`, stepping, a limit), oldest first.  Copies of the shell share
 	 * them: change one only through shell_edit_job. */
 	QUEUE(struct job *) bg;

@@ -132,6 +132,38 @@ class Connecting(Case):
             with self.subTest(expected):
                 self.assertIn(expected, self.etcdscope("connect", "--endpoints=" + url, *options, lines="lease list\n")[1])
 
+    def test_each_new_cause_of_a_silence_is_reported_once(self):
+        for name, issuer in (("ca", None), ("other", None), ("server", "ca"), ("renewed", "other")):
+            certificate(self.home, name, issuer)
+        member = self.member("--cert-file=home/server.pem", "--key-file=home/server.key", scheme="https")
+        session = self.connect([member], "--plain", "--cacert=ca.pem")
+        session.expect("Verdict: healthy")
+        end_process(member.process)
+        session.expect("m1 does not respond: Connection refused")
+        member.flags += ["--cert-file=home/renewed.pem", "--key-file=home/renewed.key"]
+        member.start()
+        session.expect("m1 does not respond: .*--cacert must name the CA")
+        attempts = member.log.read_text().count("rejected connection")
+        until(lambda: member.log.read_text().count("rejected connection") >= attempts + 2, "two more attempts")
+        self.assertEqual(session.text.count("--cacert must name the CA"), 1, session.text)
+
+    def test_a_filter_does_not_hide_an_error(self):
+        member = self.member()
+        for line in ("put /app/web 1", "put /other/a 1", "user add root:pw", "user add bob:pw", "role add app",
+                     "role grant-permission app read /app/ --prefix", "user grant-role bob app", "auth enable"):
+            member.ctl(*line.split())
+        options = "--user=bob:pw", "--prefix=/app/"
+        self.assertEqual(self.pipe(member, "get /app/ --prefix | wc -l\n", *options), "2\n")
+        for lines, error in (("get /other/ --prefix --keys-only | wc -l", "permission denied"),
+                             ("get /other/ --prefix | grep web", "permission denied"),
+                             ("get /other/a | grep web &\nwait 1", "permission denied"),
+                             ("user list | head -n 0", "permission denied"),
+                             ("endpoint hashkv --rev=99 | grep -c web", "Failed to get the hash"),
+                             ("get /app/web --bogus | wc -l", "unknown flag"),
+                             ("diff 98 99 | wc -l", "outside the observed range")):
+            with self.subTest(lines):
+                self.assertIn(error, self.pipe(member, lines + "\n", *options))
+
     def test_input_that_ends_before_the_login(self):
         member = self.member("--bcrypt-cost=11")  # the login takes longer than the other requests
         member.ctl("user", "add", "root:pw")

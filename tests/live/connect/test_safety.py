@@ -128,7 +128,7 @@ class Writes(Case):
         member = self.member()
         for keys, expected in (("put m 1 --lease=1234; put n 1\r", "`put`: Error: etcdserver: requested lease not found"),
                                ("\x1b[200~lease revoke 1 x\nlease list\n\x1b[201~", "`lease revoke`: Error"),
-                               ("get a --rev=999 | wc -l; get a\r", "`get`: failed")):
+                               ("get a --rev=999 | wc -l; get a\r", "`get`: Error: .*future revision")):
             session = self.connect([member], "--allow=write", terminal=True)
             session.expect("REAL CLUSTER")
             session.send(":" + keys)

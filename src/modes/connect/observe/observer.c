@@ -107,12 +107,17 @@ static void report_lag(struct observer *ob, const struct observed_member *m, uin
 			  m->status->raft_applied_index);
 }
 
+static bool has_new_failure(const struct observed_member *seen, const struct remote_member *m)
+{
+	return m->failure && (!seen->failure || strcmp(m->failure, seen->failure) != 0);
+}
+
 static void observe_member(struct observer *ob, struct observed_member *seen,
 			   const struct remote_member *m)
 {
 	const struct member_status *before = seen->status;
 	enum observed_role role = role_of(ob->remote, m);
-	bool changed = role != seen->role;
+	bool changed = role != seen->role || has_new_failure(seen, m);
 	uint64_t lag_before = seen->lag;
 
 	seen->url = url_of(ob, m);
