@@ -1,4 +1,5 @@
 /* `find`: searches a page of text, selects a key, or filters a list. */
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -97,9 +98,10 @@ static bool find_in_focus(struct app *a, const char *how)
 	if (!app_focused(a) || !app_focused(a)->text)
 		return false;
 	struct scene s = app_scene(a);
+	int columns = app_focused(a)->text_is_wrapped ? INT_MAX : s.l.body[a->v.focus].w - 4;
 
 	app_focused(a)->text(&s, &reply);
-	find_in_text(a, &a->v.place[a->v.focus], buf_str(&reply), s.l.body[a->v.focus].w - 4, how);
+	find_in_text(a, &a->v.place[a->v.focus], buf_str(&reply), columns, how);
 	buf_free(&reply);
 	return true;
 }

@@ -168,6 +168,7 @@ void app_moved(struct app *a)
 	a->v.reveal = a->v.asks = false;
 	selection_keep(&a->v.selected, (struct selection){0});
 	a->v.menu_line = 0;
+	a->v.place[PANE_CLIENT].top = a->v.place[PANE_CLIENT].selected = 0;
 	a->v.said[0] = a->v.asked[0] = a->v.rejected[0] = 0;
 	app_notice(a, "");
 }
@@ -232,6 +233,7 @@ struct scene app_scene(const struct app *a)
 
 	tty_size(a->loop.tty, &columns, &rows);
 	scene_init(&s, a->p, &a->v, a->session);
+	s.is_ascii = a->canvas.ascii;
 	scene_arrange(&s, columns, rows);
 	return s;
 }

@@ -64,6 +64,7 @@ struct pane {
 	bool (*open)(const struct scene *s, struct view *v, struct buf *title, struct buf *text);
 	/* The text that / searches; NULL: it has none. */
 	void (*text)(const struct scene *s, struct buf *out);
+	bool text_is_wrapped; /* each line of that text is one row of the pane */
 };
 
 #define PANE_DECLARATION(number, row) extern const struct pane row;

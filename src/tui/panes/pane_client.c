@@ -23,6 +23,24 @@ static struct transcript_rows rows_for(const struct canvas *c, int columns)
 	return (struct transcript_rows){.measure = c, .columns = max_int(columns - INDENT, 1)};
 }
 
+static struct transcript_rows rows_of_pane(const struct scene *s, const struct canvas *c,
+					   int columns)
+{
+	struct transcript_rows rows = rows_for(c, columns);
+
+	rows.is_zoomed = s->v->zoom && s->v->focus == PANE_CLIENT;
+	return rows;
+}
+
+/* Replaces the rows with those that the focused pane scrolls through: the whole step. */
+static void list_for_scrolling(struct transcript_rows *rows, const struct transcript *t)
+{
+	rows->list.n = 0;
+	rows->scrolls = true;
+	rows->shortens_keys = false;
+	rows_add_exchanges(rows, t, 0, t->current);
+}
+
 /* Colours each error in a text that was drawn in r. */
 static void mark_errors(struct canvas *c, struct rect r, struct output text)
 {
@@ -53,7 +71,8 @@ static void draw_text(struct canvas *c, struct rect r, enum style st, struct out
 	buf_free(&shown);
 }
 
-static void draw_row(struct canvas *c, struct rect r, const struct transcript_rows *rows, size_t i)
+/* Returns true if it has cut a line of the step's output. */
+static bool draw_row(struct canvas *c, struct rect r, const struct transcript_rows *rows, size_t i)
 {
 	const struct transcript_row *row = &rows->list.v[i];
 	struct output text =
@@ -68,6 +87,8 @@ static void draw_row(struct canvas *c, struct rect r, const struct transcript_ro
 	else if (row->kind == ROW_OF_WIDE_TABLE)
 		indent = 1;
 	draw_text(c, (struct rect){r.x + indent, r.y, r.w - indent, 1}, st, text);
+	return row->kind == ROW_OF_WIDE_TABLE && !row->earlier &&
+	       canvas_width(c, text.text) > r.w - indent;
 }
 
 /* ---- a reply that does not fit ---- */
@@ -137,30 +158,44 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 	return whole || r.h == 1;
 }
 
-/* Draws a reply in r, which includes the indent.  The last row counts what does not fit.  Returns
- * the rows used. */
-static int draw_reply(const struct scene *s, struct canvas *c, struct rect r, struct output text)
+/* What has been drawn of the transcript. */
+struct drawn {
+	int rows;
+	bool is_too_wide; /* a line of the step's output was cut */
+};
+
+/* Draws the rows from `top` on in r, which includes the indent.  The last row counts what does not
+ * fit. */
+static struct drawn draw_rows(const struct scene *s, struct canvas *c, struct rect r,
+			      const struct transcript_rows *rows, size_t top)
+{
+	struct drawn drawn = {0};
+
+	for (size_t i = top; drawn.rows < r.h && i < rows->list.n; i++, drawn.rows++) {
+		struct rect row = {r.x, r.y + drawn.rows, r.w, 1};
+		size_t left = rows->list.n - i;
+
+		if (drawn.rows && drawn.rows == r.h - 1 && left > 1)
+			draw_more(s, c, (struct rect){r.x + INDENT, row.y, r.w - INDENT, 1}, left);
+		else
+			drawn.is_too_wide |= draw_row(c, row, rows, i);
+	}
+	return drawn;
+}
+
+/* Draws the beginning of a reply in r, which includes the indent, or all of it joined into one row. */
+static struct drawn draw_reply(const struct scene *s, struct canvas *c, struct rect r,
+			       struct output text)
 {
 	struct transcript_rows rows = rows_for(c, r.w);
 	struct rect inside = {r.x + INDENT, r.y, r.w - INDENT - 1, r.h};
-	size_t h = (size_t)max_int(r.h, 0), top = 0, y = 0;
-	bool focused = s->v->focus == PANE_CLIENT;
+	struct drawn drawn = {.rows = 1};
 
-	rows_add_reply(&rows, text, !focused);
-	size_t n = rows.list.n;
-	if (n > h && focused)
-		top = s->v->place[PANE_CLIENT].top < n - h ? s->v->place[PANE_CLIENT].top : n - h;
-	if (h && n > h && !focused && draw_condensed(s, c, inside, text))
-		y = h = 1;
-	for (; y < h && top + y < n; y++) {
-		if (y && y == h - 1 && n - top > h)
-			draw_more(s, c, (struct rect){inside.x, r.y + (int)y, inside.w, 1},
-				  n - top - y);
-		else
-			draw_row(c, (struct rect){r.x, r.y + (int)y, r.w, 1}, &rows, top + y);
-	}
+	rows_add_reply(&rows, text, true);
+	if (r.h <= 0 || rows.list.n <= (size_t)r.h || !draw_condensed(s, c, inside, text))
+		drawn = draw_rows(s, c, r, &rows, 0);
 	rows_free(&rows);
-	return (int)y;
+	return drawn;
 }
 
 /* ---- what other parts of the screen ask ---- */
@@ -341,7 +376,8 @@ static void put_parties(struct buf *out, const struct scene *s)
 		buf_printf(out, ", served by S%u", k->at);
 }
 
-static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r, bool failed)
+static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r, bool failed,
+			      bool is_too_wide)
 {
 	const struct call *k = s->call && s->call->response ? s->call : NULL;
 	struct buf left = {0}, right = {0};
@@ -351,6 +387,9 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 		return;
 	}
 	put_parties(&left, s);
+	if (is_too_wide && s->v->live)
+		buf_printf(&left, "%s" MARK_OMITTED " wider%s", left.n ? "  " : "",
+			   zoom_hint(s, PANE_CLIENT).text);
 	int room = title_room(c, &client_pane, buf_str(&left));
 	if (failed)
 		title_add(&right, room, "exit %d", max_int(player_shell(s->p)->exit_status, 1));
@@ -420,27 +459,51 @@ static size_t first_row(const struct transcript_rows *rows, int h)
 	return first;
 }
 
-static void draw_transcript(const struct scene *s, struct canvas *c, struct rect r,
-			    struct transcript *t)
+/* Draws a step that has more rows than the focused pane, from its scroll position on. */
+static struct drawn draw_scrolled(const struct scene *s, struct canvas *c, struct rect r,
+				  struct transcript_rows *rows, const struct transcript *t)
 {
-	struct transcript_rows rows = rows_for(c, r.w);
-	const char *hint = hint_for(s, &t->list.v[0]);
-	int h = r.h - (hint && r.h > 1), y = r.y;
-	bool reply_apart = false;
+	list_for_scrolling(rows, t);
+	size_t last_top = lines_to_scroll((int)rows->list.n, r.h) - 1;
 
-	if (!list_in_full(&rows, t, h) &&
-	    (s->v->focus == PANE_CLIENT || !transcript_drop_events(t) ||
-	     !list_in_full(&rows, t, h)))
-		reply_apart = (s->v->focus != PANE_CLIENT && rows_wrap_command(&rows, t, h)) ||
-			      rows_pack_step(&rows, t, h);
-	for (size_t i = first_row(&rows, h); i < rows.list.n; i++)
-		draw_row(c, (struct rect){r.x, y++, r.w, 1}, &rows, i);
-	if (reply_apart)
-		y += draw_reply(s, c, (struct rect){r.x, y, r.w, r.y + h - y},
-				exchange_reply(&t->list.v[0]));
+	return draw_rows(s, c, r, rows, min_size(s->v->place[PANE_CLIENT].top, last_top));
+}
+
+/* Draws such a step in the pane without the focus. */
+static struct drawn draw_shortened(const struct scene *s, struct canvas *c, struct rect r,
+				   struct transcript_rows *rows, struct transcript *t)
+{
+	bool fits = transcript_drop_events(t) && list_in_full(rows, t, r.h);
+	bool reply_apart =
+	    !fits && (rows_wrap_command(rows, t, r.h) || rows_pack_step(rows, t, r.h));
+	struct drawn first = draw_rows(s, c, r, rows, first_row(rows, r.h));
+
+	if (!reply_apart)
+		return first;
+	struct rect below = {r.x, r.y + first.rows, r.w, r.h - first.rows};
+	struct drawn reply = draw_reply(s, c, below, exchange_reply(&t->list.v[0]));
+
+	return (struct drawn){first.rows + reply.rows, reply.is_too_wide};
+}
+
+static struct drawn draw_transcript(const struct scene *s, struct canvas *c, struct rect r,
+				    struct transcript *t)
+{
+	struct transcript_rows rows = rows_of_pane(s, c, r.w);
+	const char *hint = hint_for(s, &t->list.v[0]);
+	struct drawn drawn;
+
+	r.h -= hint && r.h > 1;
+	if (list_in_full(&rows, t, r.h))
+		drawn = draw_rows(s, c, r, &rows, first_row(&rows, r.h));
+	else if (s->v->focus == PANE_CLIENT)
+		drawn = draw_scrolled(s, c, r, &rows, t);
+	else
+		drawn = draw_shortened(s, c, r, &rows, t);
 	if (hint)
-		canvas_puts(c, r.x + 1, y, STYLE_HINT, hint);
+		canvas_puts(c, r.x + 1, r.y + drawn.rows, STYLE_HINT, hint);
 	rows_free(&rows);
+	return drawn;
 }
 
 /* The rows that the step leaves for the lanes of Kubernetes' writers, once its commands are packed. */
@@ -468,6 +531,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	bool has_lanes = s->kube && !s->w->sole_endpoint && !s->v->clients &&
 			 s->l.kind < LAYOUT_LARGE && s->v->focus != PANE_CLIENT;
 	int lanes = has_lanes ? rows_for_writers(s, c, r) : 0;
+	bool is_too_wide = false;
 	struct transcript t;
 
 	r.h -= lanes;
@@ -479,25 +543,44 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	if (program_listing_rows(s))
 		draw_program_listing(s, c, r);
 	else
-		draw_transcript(s, c, r, &t);
+		is_too_wide = draw_transcript(s, c, r, &t).is_too_wide;
 	canvas_clip(c, before);
 	if (titled)
-		draw_client_title(s, c, r, failed);
+		draw_client_title(s, c, r, failed, is_too_wide);
 	transcript_free(&t);
+}
+
+/* Appends the rows that the focused pane scrolls through, a line for each, with no reply cut short. */
+static void put_rows(const struct scene *s, struct buf *out)
+{
+	const struct canvas measure = {.ascii = s->is_ascii};
+	struct transcript_rows rows = rows_of_pane(s, &measure, s->l.body[PANE_CLIENT].w);
+	struct view at_end = *s->v;
+	struct scene whole = *s;
+	struct transcript t;
+
+	at_end.place[PANE_CLIENT].top = SIZE_MAX;
+	whole.v = &at_end;
+	transcript_read(&t, &whole, 0);
+	list_for_scrolling(&rows, &t);
+	for (size_t i = 0; i < rows.list.n; i++) {
+		buf_add(out, buf_str(&rows.text) + rows.list.v[i].at, rows.list.v[i].length);
+		buf_putc(out, '\n');
+	}
+	transcript_free(&t);
+	rows_free(&rows);
 }
 
 static size_t lines(const struct scene *s, struct rect body)
 {
-	const struct canvas measure = {.ascii = false};
-	struct transcript_rows rows = rows_for(&measure, body.w);
-	struct buf reply = {0};
+	struct buf text = {0};
+	int rows = 0;
 
-	reply_put_whole(s, &reply);
-	rows_add_reply(&rows, (struct output){.text = buf_bytes(&reply)}, false);
-	size_t n = lines_to_scroll((int)rows.list.n, body.h - 2);
-	rows_free(&rows);
-	buf_free(&reply);
-	return n;
+	put_rows(s, &text);
+	for (size_t i = 0; i < text.n; i++)
+		rows += text.p[i] == '\n';
+	buf_free(&text);
+	return lines_to_scroll(rows, body.h);
 }
 
 const struct pane client_pane = {
@@ -507,5 +590,6 @@ const struct pane client_pane = {
     .draw = draw,
     .moves = MOVES_TEXT,
     .lines = lines,
-    .text = reply_put_whole,
+    .text = put_rows,
+    .text_is_wrapped = true,
 };

@@ -181,12 +181,21 @@ static void put_printed(struct buf *out, struct output_parts *parts, struct outp
 			reply_put_line(out, parts, line);
 }
 
-/* The reply as etcdctl prints it, from at most so many bytes; "" if there is nothing to say. */
-static void put_reply_upto(const struct scene *s, struct buf *out, struct output_parts *parts,
-			   size_t most)
+size_t reply_bytes_in_sight(const struct scene *s)
+{
+	enum { AHEAD = 32768, A_COLUMN = 4 };
+	size_t top = s->v->focus == PANE_CLIENT ? s->v->place[PANE_CLIENT].top : 0;
+
+	if (top == SIZE_MAX)
+		return SIZE_MAX;
+	return AHEAD + (top + (size_t)s->l.rows) * (size_t)s->l.columns * A_COLUMN;
+}
+
+void reply_put(const struct scene *s, struct buf *out, struct output_parts *parts)
 {
 	const struct call *c = s->call;
-	struct output printed = output_slice(shell_output(player_shell(s->p)), 0, most);
+	struct output printed =
+	    output_slice(shell_output(player_shell(s->p)), 0, reply_bytes_in_sight(s));
 
 	if (s->v->asks)
 		buf_puts(out, "?");
@@ -200,25 +209,4 @@ static void put_reply_upto(const struct scene *s, struct buf *out, struct output
 		put_outcome(s, out, parts);
 	while (out->n && out->p[out->n - 1] == '\n')
 		out->p[--out->n] = 0;
-}
-
-size_t reply_bytes_in_sight(const struct scene *s)
-{
-	enum { AHEAD = 32768, A_COLUMN = 4 };
-	size_t top = s->v->focus == PANE_CLIENT ? s->v->place[PANE_CLIENT].top : 0;
-
-	return AHEAD + (top + (size_t)s->l.rows) * (size_t)s->l.columns * A_COLUMN;
-}
-
-void reply_put(const struct scene *s, struct buf *out, struct output_parts *parts)
-{
-	put_reply_upto(s, out, parts, reply_bytes_in_sight(s));
-}
-
-void reply_put_whole(const struct scene *s, struct buf *out)
-{
-	struct output_parts ignored = {0};
-
-	put_reply_upto(s, out, &ignored, SIZE_MAX);
-	vec_free(&ignored);
 }

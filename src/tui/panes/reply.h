@@ -14,14 +14,12 @@ size_t reply_command_before(const struct scene *s, size_t end);
  * to `parts`. */
 void reply_put_line(struct buf *out, struct output_parts *parts, struct output line);
 /* Returns how many bytes of a reply are worth formatting: enough for some pages beyond the pane's
- * scroll position. */
+ * scroll position, or all if that is SIZE_MAX. */
 size_t reply_bytes_in_sight(const struct scene *s);
 /* Appends the reply as etcdctl prints it, escaped for a terminal and without a final newline, and
  * adds its fields to `parts`.  A command's output is cut at reply_bytes_in_sight.  An open request
  * gives "waiting for S1 to respond ...", and a reply that a quiz hides gives "?". */
 void reply_put(const struct scene *s, struct buf *out, struct output_parts *parts);
-/* Appends the same reply without cutting it. */
-void reply_put_whole(const struct scene *s, struct buf *out);
 
 /* Appends the revision, log index and term of call c, or of the current step if c is NULL.  If
  * `time` is set, the elapsed simulated time follows.  While a quiz hides the numbers, each is "?"

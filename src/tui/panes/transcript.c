@@ -15,7 +15,7 @@ enum {
 	STEP_EXCHANGES_MAX = 64,
 	CALLS_SEARCHED = 255,
 	PENDING_MAX = 4,
-	EARLIER_BYTES = 2048, /* read of each reply but the newest */
+	EARLIER_BYTES = 2048, /* read of each reply that is neither the newest nor scrolled */
 	NAME_COLUMNS = 32
 };
 
@@ -197,11 +197,13 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 			     .events_apart = row->group != GROUP_WATCHERS &&
 					     row->stopped_as != STOPPED_TIME && !row->stream};
 	struct exchange meanwhile = {.number = e.number};
+	bool can_scroll =
+	    s->v->focus == PANE_CLIENT && (s->ninputs || first >= player_step_input(s->p));
 
 	put_as_typed(&e.command, player_input_at(s->p, first).text);
 	for (size_t i = first; i < end; i++)
 		add_output(&e, i == first ? &e : &meanwhile, s, player_input_output(s->p, i),
-			   newest ? reply_bytes_in_sight(s) : EARLIER_BYTES);
+			   newest || can_scroll ? reply_bytes_in_sight(s) : EARLIER_BYTES);
 	output_append(&e.reply, &e.parts, exchange_reply(&meanwhile));
 	buf_free(&meanwhile.reply);
 	vec_free(&meanwhile.parts);

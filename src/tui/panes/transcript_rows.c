@@ -2,11 +2,14 @@
 
 #include <string.h>
 
+#include "base/minmax.h"
 #include "base/table_size.h"
 #include "base/text.h"
+#include "tui/panes/boxed_table.h"
 #include "tui/panes/condense.h"
 
 enum { EARLIER_REPLY_ROWS = 6, COMMAND_ROWS = 3, CONTINUED_INDENT = 2 };
+enum { WIDE_TABLE_GAIN = 2 }; /* the columns that a ROW_OF_WIDE_TABLE takes from the indent */
 
 static void add_output_row(struct transcript_rows *rows, enum row_kind kind, struct output row)
 {
@@ -25,13 +28,13 @@ static bool fits(const struct transcript_rows *rows, struct bytes text)
 	return canvas_width(rows->measure, text) <= rows->columns;
 }
 
-static void add_reply_line(struct transcript_rows *rows, struct output line)
+static void add_wrapped_line(struct transcript_rows *rows, struct output line)
 {
 	struct buf whole = {0}, brief = {0};
 
 	buf_put_bytes(&whole, line.text);
 	line.text = buf_bytes(&whole);
-	if (output_first_kind(line) == OUTPUT_EVENT) {
+	if (output_first_kind(line) == OUTPUT_EVENT && !rows->is_zoomed) {
 		if (!condense(&brief, NULL, line, rows->columns))
 			condense_keys(&brief, line);
 		line = (struct output){.text = buf_bytes(&brief)};
@@ -45,17 +48,58 @@ static void add_reply_line(struct transcript_rows *rows, struct output line)
 	buf_free(&brief);
 }
 
+static void add_reply_line(struct transcript_rows *rows, struct output line)
+{
+	if (fits(rows, line.text))
+		add_output_row(rows, ROW_OF_REPLY, line);
+	else
+		add_wrapped_line(rows, line);
+}
+
+static void add_boxed_table(struct transcript_rows *rows, const struct boxed_table *table)
+{
+	for (size_t left = 0, right; left + 1 < table->rule.n; left = right) {
+		right = boxed_table_right_border(table, left, rows->columns);
+		for (struct output rest = table->lines, line; output_next_line(&rest, &line);)
+			add_reply_line(rows, boxed_table_part(table, line, left, right));
+	}
+}
+
+/* Adds the boxed table with which *reply begins, and removes it there.  Returns false if there is none. */
+static bool take_boxed_table(struct transcript_rows *rows, struct output *reply)
+{
+	struct boxed_table table = boxed_table_at(*reply);
+
+	if (!table.lines.text.n)
+		return false;
+	add_boxed_table(rows, &table);
+	*reply = output_slice(*reply, table.lines.text.n, SIZE_MAX);
+	return true;
+}
+
+/* Whether a line of a table that is wider than rows->columns becomes a ROW_OF_WIDE_TABLE. */
+static bool stays_whole(const struct transcript_rows *rows, struct bytes line, int table_columns)
+{
+	int widest = max_int(table_columns, canvas_width(rows->measure, line));
+
+	return !rows->is_zoomed || widest <= rows->columns + WIDE_TABLE_GAIN;
+}
+
 void rows_add_reply(struct transcript_rows *rows, struct output reply, bool tight)
 {
 	int table = text_table_size(reply.text).columns;
+	bool folds = rows->is_zoomed && table > rows->columns + WIDE_TABLE_GAIN;
 
-	for (struct output line; output_next_line(&reply, &line);) {
+	while (reply.text.n) {
+		struct output line;
+
+		if (folds && take_boxed_table(rows, &reply))
+			continue;
+		output_next_line(&reply, &line);
 		if (!line.text.n && tight)
 			continue;
-		if (table > rows->columns)
+		if (table > rows->columns && stays_whole(rows, line.text, table))
 			add_output_row(rows, ROW_OF_WIDE_TABLE, line);
-		else if (fits(rows, line.text))
-			add_output_row(rows, ROW_OF_REPLY, line);
 		else
 			add_reply_line(rows, line);
 	}
@@ -91,7 +135,7 @@ void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t
 
 		add_command(rows, exchange_command(&t->list.v[i]));
 		size_t limit = rows->list.n + EARLIER_REPLY_ROWS;
-		rows_add_reply(rows, exchange_reply(&t->list.v[i]), true);
+		rows_add_reply(rows, exchange_reply(&t->list.v[i]), !rows->scrolls);
 		if (i < t->current)
 			continue;
 		if (rows->list.n > limit) {

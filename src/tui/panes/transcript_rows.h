@@ -17,14 +17,16 @@ struct transcript_rows {
 	const struct canvas *measure;
 	bool shortens_keys;  /* keys lose their common prefix in a command that needs wrapping */
 	bool joins_commands; /* rows_pack_step may place several commands in one row */
+	bool is_zoomed;	     /* no line of a reply is cut or condensed */
+	bool scrolls;	     /* rows_add_exchanges keeps the blank lines of replies */
 	int columns;	     /* the width available for a row's text */
 	VEC(struct transcript_row) list;
 	struct buf text;
 	struct output_parts parts; /* the kinds and fields of `text` */
 };
 
-/* Appends the rows of a reply.  The lines of a table stay whole, and may be too wide; other lines
- * are wrapped.  If `tight` is set, blank lines are left out. */
+/* Appends the rows of a reply.  Lines are wrapped, but those of a table stay whole and may be too
+ * wide.  If is_zoomed is set they are wrapped too, and a boxed table continues below itself.  If `tight` is set, blank lines are left out. */
 void rows_add_reply(struct transcript_rows *rows, struct output reply, bool tight);
 /* Appends the rows of the exchanges first ..  first + n - 1, oldest first.  The replies of earlier
  * steps are cut to a few rows. */
