@@ -19,11 +19,21 @@ static const struct flag_row flags[DEFRAG_FLAGS] = {
 	     "defragment a data directory that is not in use, such as S1.etcd while S1 is down"},
 };
 
+/* Records the line that was printed from byte `start` on as the command's error. */
+static void fail_with_output(struct shell *s, struct job *j, size_t start, int status)
+{
+	const struct buf *out = command_out(s);
+
+	s->exit_status = status;
+	accounting_note_error(s, j, (struct bytes){out->p + start, out->n - start - 1}, 0);
+}
+
 /* etcdctl crashes where there is no database.  Where a member has it open it waits until that has
  * ended; nobody could type `kill` meanwhile here, so it ends. */
 static void defrag_dir(struct shell *s, struct job *j, struct bytes dir)
 {
 	struct buf *out = command_out(s);
+	size_t start = out->n;
 	const char *missing =
 	    world_file(s->w, dir) ? "not a directory" : "no such file or directory";
 
@@ -36,7 +46,8 @@ static void defrag_dir(struct shell *s, struct job *j, struct bytes dir)
 			   "\"%.*s/member/snap/db\". To defrag a running etcd instance, omit "
 			   "--data-dir.\n",
 			   (int)dir.n, dir.p);
-		s->exit_status = STATUS_ERROR;
+		j->cause.kind = CAUSE_DATABASE_LOCKED;
+		fail_with_output(s, j, start, STATUS_ERROR);
 		break;
 	case DEFRAG_MISSING:
 		j->cause.kind = world_file(s->w, dir) ? CAUSE_NONE : CAUSE_NO_FILE;
@@ -51,7 +62,8 @@ static void defrag_dir(struct shell *s, struct job *j, struct bytes dir)
 			   "panic: cannot open database at %.*s/member/snap/db (open "
 			   "%.*s/member/snap/db: %s)\n",
 			   (int)dir.n, dir.p, (int)dir.n, dir.p, missing);
-		s->exit_status = STATUS_BAD_CONNECTION; /* that of a Go program that panics */
+		/* The status is that of a Go program that panics. */
+		fail_with_output(s, j, start, STATUS_BAD_CONNECTION);
 		break;
 	}
 }

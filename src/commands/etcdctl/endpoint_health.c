@@ -49,8 +49,10 @@ static void print_all(struct shell *s, struct job *j)
 	}
 	for (size_t i = 0; i < a.n; i++) {
 		errors[i] = what_is_wrong(s, j->results[i]);
-		if (*errors[i] && !failed)
-			failed = j->calls[i];
+		if (!*errors[i] || failed)
+			continue;
+		failed = j->calls[i];
+		j->cause.kind = j->results[i]->error ? CAUSE_NONE : CAUSE_ACTIVE_ALARM;
 	}
 	print_endpoint_health(command_out(s), &a, errors, j->print.format);
 	command_end(j);

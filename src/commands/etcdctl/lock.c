@@ -106,6 +106,7 @@ static void won(struct shell *s, struct job *j)
 	if (key_is_gone && lease_history_end(&s->account.leases, recipe(j)->lease, 0).revoke)
 		j->lost_lease = recipe(j)->lease;
 	if (key_is_gone && etcd_has(s->w->cfg.etcd_version, ETCDCTL_LOCK_CHECKS_SESSION)) {
+		j->cause.kind = CAUSE_LOCK_KEY_DELETED;
 		command_fail(s, j, STATUS_ERROR, "mutex: session is expired");
 	} else if (recipe(j)->command.n) {
 		run_command(s, j);

@@ -36,6 +36,7 @@ static void no_leader(struct shell *s, struct job *j)
 		buf_put_bytes(m, j->shown[i]);
 	}
 	buf_putc(m, ']');
+	j->cause.kind = CAUSE_NO_LEADER_ENDPOINT;
 	command_fail_message(s, j, STATUS_BAD_ARGS);
 }
 

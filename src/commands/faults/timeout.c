@@ -29,6 +29,10 @@ const struct command_row cmd_timeout = {
     .group = GROUP_TIME,
     .usage = "timeout <member>",
     .summary = "Makes a member's election timeout expire immediately",
+    .description =
+	"A member ignores vote requests for an election timeout after it has heard from a leader. "
+	"To choose the next leader, begin with `new --check-quorum=off`. The candidate's log must "
+	"still be at least as up to date as those of a majority.",
     .example = "timeout S2",
     .arguments = "@member",
     .run = timeout_run,

@@ -270,13 +270,19 @@ static const struct row *changed_since(const struct mvcc *m, struct key_range r,
 	return newest && newest->main > rev ? newest : NULL;
 }
 
-bool why_stale(struct buf *out, const struct question *q)
+const struct row *why_missed_change(const struct question *q, int64_t revision)
 {
 	const struct range_request *r = &q->c->req->range;
-	const struct mvcc *newest = &why_newest_member(q)->store;
+
+	if (!r->serializable || r->revision > 0)
+		return NULL;
+	return changed_since(&why_newest_member(q)->store, r->range, revision);
+}
+
+bool why_stale(struct buf *out, const struct question *q)
+{
 	int64_t rev = q->c->response->header.revision;
-	const struct row *row =
-	    r->serializable && !r->revision ? changed_since(newest, r->range, rev) : NULL;
+	const struct row *row = why_missed_change(q, rev);
 
 	if (!row)
 		return false;

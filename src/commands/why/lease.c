@@ -84,6 +84,40 @@ static bool put_held_keep_alive(struct buf *out, const struct call *c, const str
 	return true;
 }
 
+/* Completes a sentence whose subject is a keep-alive (account_denied_keep_alive). */
+static void put_denial(struct buf *out, const struct call *c)
+{
+	buf_printf(out, " was rejected with \"%s\": ", response_error_text(c->response));
+	if (c->response->error == ERR_USER_EMPTY) {
+		buf_puts(out, "authentication was enabled, and it had no credentials (--user). ");
+		return;
+	}
+	text_safe(out, c->req->user, false);
+	buf_puts(out, " needs write permission on every key of the lease. ");
+}
+
+/* The lease's latest denied keep-alive, if none has succeeded since; else NULL. */
+static const struct call *standing_denial(const struct account *a, int64_t lease)
+{
+	const struct call *denied = account_denied_keep_alive(a, lease, 0);
+	const struct lease_change *renewal = why_last_keep_alive(a, lease);
+
+	return denied && (!renewal || renewal->event < denied->done_event) ? denied : NULL;
+}
+
+/* Says that a keep-alive was denied during the lease's last countdown; false if none was. */
+static bool put_denied_keep_alive(struct buf *out, const struct account *a,
+				  const struct lease_end *end)
+{
+	const struct call *c = account_denied_keep_alive(a, end->revoke->lease, 0);
+
+	if (!c || c->done_event < end->renewal->event || c->done_event > end->revoke->event)
+		return false;
+	buf_puts(out, "A later keep-alive");
+	put_denial(out, c);
+	return true;
+}
+
 /* The end of the last client that renewed a lease; NULL if none was ended, or one renewed it later. */
 static const struct ended_client *last_renewer(const struct account *a, int64_t lease)
 {
@@ -167,7 +201,7 @@ bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct
 	put_last_renewal(out, end->renewal);
 	buf_puts(out, ". ");
 	put_skew(out, end);
-	if (put_pause(out, end))
+	if (put_denied_keep_alive(out, a, end) || put_pause(out, end))
 		return false;
 	return put_held_keep_alive(out, failed_keep_alive(a, end->revoke->lease), end);
 }
@@ -220,8 +254,13 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct lease *live = lessor_find(&m->lessor, lease);
 	const struct call *c = failed_keep_alive(&s->account, lease);
+	const struct call *denied = standing_denial(&s->account, lease);
 
-	if (c) {
+	if (denied) {
+		buf_printf(out, "The client gave up lease %" PRIx64 " after its keep-alive",
+			   (uint64_t)lease);
+		put_denial(out, denied);
+	} else if (c) {
 		buf_printf(out,
 			   "The client gave up lease %" PRIx64
 			   ", because its keep-alives got no response. ",
@@ -232,7 +271,7 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 	if (live)
 		buf_printf(out, "The lease%s remain%s until a leader with a quorum revokes it. ",
 			   and_its_keys(live), live->keys.n ? "" : "s");
-	if (live && c)
+	if (live && c && !denied)
 		put_renewal_advice(out, s, c);
 }
 
@@ -253,6 +292,35 @@ static void put_not_found(struct buf *out, const struct account *a, const struct
 static bool sends_keep_alives(const struct job *j, int64_t lease)
 {
 	return job_renewed_lease(j) == lease && (!recipe(j) || recipe(j)->keeps_alive);
+}
+
+/* A client sends its next keep-alive as soon as one has failed. */
+static const struct call *latest_if_denied(const struct shell *s, const struct job *j)
+{
+	int64_t lease = job_renewed_lease(j);
+	const struct call *denied = account_denied_keep_alive(&s->account, lease, j->command);
+
+	for (size_t i = 0; denied && i < s->bg.n; i++) {
+		const struct job *sender = s->bg.v[i];
+		const struct call *next = why_open_call(s, sender);
+
+		if (sender->command == j->command && sends_keep_alives(sender, lease))
+			return next && next->start_ms == denied->end_ms ? denied : NULL;
+	}
+	return NULL;
+}
+
+bool why_keep_alive_is_denied(struct buf *out, const struct shell *s, const struct job *j)
+{
+	const struct call *denied = latest_if_denied(s, j);
+
+	if (!denied)
+		return false;
+	why_put_job_name(out, j);
+	buf_printf(out, " cannot renew lease %" PRIx64 ". Its latest keep-alive",
+		   (uint64_t)denied->req->keep_alive.id);
+	put_denial(out, denied);
+	return true;
 }
 
 /* OBSTACLE_NONE unless every command that renews the lease is held up. */
@@ -285,12 +353,16 @@ static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 {
 	struct obstacle obstacle = keep_alive_obstacle(s, lease);
 	const struct lease_change *last = why_last_keep_alive(&s->account, lease);
+	const struct call *denied = standing_denial(&s->account, lease);
 
 	if (!why_lease_is_renewed(s, lease)) {
 		buf_puts(out, "No background command renews it. ");
 	} else if (obstacle.kind) {
 		buf_puts(out, "Its latest keep-alive has no response yet. ");
 		why_put_obstacle(out, s->w, obstacle, PRESENT);
+	} else if (denied) {
+		buf_puts(out, "Its latest keep-alive");
+		put_denial(out, denied);
 	} else if (last && last->member != world_leader(s->w)) {
 		buf_printf(out,
 			   "S%u renewed it last, but the new leader, S%u, runs its own countdown. ",

@@ -110,6 +110,25 @@ static bool has_plain_range(const struct auth *a, const struct auth_user *u)
 	return false;
 }
 
+/* What a request needs on the keys of a lease; NULL if it needs the role root instead. */
+static const char *lease_permission(const struct request *req)
+{
+	switch (req->kind) {
+	case REQ_PUT:
+	case REQ_LEASE_REVOKE:
+	case REQ_LEASE_KEEP_ALIVE:
+		return "write permission on every key of the lease";
+	case REQ_TXN:
+		return "write permission on every key of each lease that the txn names";
+	case REQ_LEASE_TIME_TO_LIVE:
+		return "read permission on every key of the lease";
+	case REQ_LEASE_LEASES:
+		return "read permission on every key that has a lease";
+	default:
+		return NULL;
+	}
+}
+
 static void put_denied(struct buf *out, const struct question *q)
 {
 	const struct auth *a = &q->m->auth;
@@ -117,14 +136,18 @@ static void put_denied(struct buf *out, const struct question *q)
 	const struct auth_user *u = auth_find_user(a, user);
 	struct missing m;
 
-	if (!find_missing(a, q->c->req, user, &m)) {
+	if (find_missing(a, q->c->req, user, &m)) {
+		buf_put_bytes(out, user);
+		buf_printf(out, " may not %s ", m.writes ? "write" : "read");
+		why_put_range(out, m.range);
+	} else if (lease_permission(q->c->req)) {
+		buf_put_bytes(out, user);
+		buf_printf(out, " needs %s", lease_permission(q->c->req));
+	} else {
 		buf_puts(out,
 			 "Only a user with the role root may do this. Add --user=root:PASSWORD.");
 		return;
 	}
-	buf_put_bytes(out, user);
-	buf_printf(out, " may not %s ", m.writes ? "write" : "read");
-	why_put_range(out, m.range);
 	buf_puts(out, ". ");
 	if (u)
 		put_roles(out, a, u);

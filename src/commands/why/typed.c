@@ -81,6 +81,14 @@ static const char *const meanings[CAUSE_KIND_COUNT] = {
 	"It waited with a watch on the older key. That watch had to resume at a "
 	"revision that had been compacted meanwhile. Run the command again.",
     [CAUSE_LOCK_KEY_DELETED] = "Its own key was deleted while it waited for the lock.",
+    [CAUSE_DATABASE_LOCKED] =
+	"Nothing was defragmented: the member's process holds the lock on its database file. Stop "
+	"the member first, or use `defrag` with --endpoints instead of --data-dir.",
+    [CAUSE_NO_LEADER_ENDPOINT] =
+	"Only the leader can hand over, and no member in --endpoints was the leader. `endpoint "
+	"status --cluster` shows which one is.",
+    [CAUSE_ACTIVE_ALARM] = "From etcd 3.5, an endpoint is unhealthy while any member has an alarm. "
+			   "`alarm list` shows the alarms.",
 };
 
 void why_typed(struct buf *out, const struct command_error *e)

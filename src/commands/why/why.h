@@ -90,6 +90,9 @@ bool why_entry_is_done(const struct world *w, const struct call *c);
 /* Appends the first compare of a txn that failed and, if `advises`, what that means for the
  * client. */
 void why_failed_compare(struct buf *out, const struct question *q, bool advises);
+/* Returns a change in the range of a serializable read that the read has missed, or NULL.  `revision`
+ * is that of its response.  The row is in the store of why_newest_member. */
+const struct row *why_missed_change(const struct question *q, int64_t revision);
 /* Appends that a serializable read was stale, and a newer change that it missed.  Returns false,
  * and appends nothing, if it finds no such change. */
 bool why_stale(struct buf *out, const struct question *q);
@@ -171,6 +174,9 @@ void why_put_job_name(struct buf *out, const struct job *j);
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c);
 /* Whether a background command renews the lease. */
 bool why_lease_is_renewed(const struct shell *s, int64_t lease);
+/* Appends that the latest keep-alive of a running command was denied by authentication.  Returns
+ * false, and appends nothing, if it was not. */
+bool why_keep_alive_is_denied(struct buf *out, const struct shell *s, const struct job *j);
 /* Returns the request for whose response a command waits; NULL if there is none. */
 const struct call *why_open_call(const struct shell *s, const struct job *j);
 /* Returns what holds the open request of a command; OBSTACLE_NONE if nothing does, or none is open. */

@@ -206,6 +206,17 @@ enum raft_state raft_role(const struct raft *r);
 uint64_t raft_term(const struct raft *r);
 uint64_t raft_vote(const struct raft *r);
 uint64_t raft_lead(const struct raft *r);
+/* Why a member does not grant a vote or a pre-vote. */
+enum vote_denial {
+	VOTE_NOT_DENIED,
+	VOTE_DENIED_BY_LEASE, /* check-quorum: it leads, or has recently heard from a leader */
+	VOTE_DENIED_BY_TERM,  /* it is in a later term than the request */
+	VOTE_DENIED_BY_VOTE,  /* it has voted for another in that term, or knows its leader */
+	VOTE_DENIED_BY_LOG,   /* its log is more up to date than the candidate's */
+	VOTE_DENIAL_COUNT
+};
+/* Returns why raft_step would ignore or reject m, which is a MsgVote or a MsgPreVote. */
+enum vote_denial raft_vote_denial(const struct raft *r, const struct message *m);
 uint64_t raft_transferee(const struct raft *r); /* of a leadership transfer; 0: there is none */
 uint64_t raft_commit(const struct raft *r);
 uint64_t raft_applied(const struct raft *r);

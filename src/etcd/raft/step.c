@@ -26,12 +26,15 @@ static void log_vote_cast(const struct raft *r, const struct message *m)
 }
 
 /* Does a living leader speak against this vote?  (Raft dissertation, section 4.2.3) */
-static bool in_lease(struct raft *r, const struct message *m)
+static bool in_lease(const struct raft *r, const struct message *m)
 {
 	if ((m->type != MSG_VOTE && m->type != MSG_PRE_VOTE) || m->transfer)
 		return false;
-	if (!r->cfg.check_quorum || !r->lead || r->election_elapsed >= r->cfg.election_tick)
-		return false;
+	return r->cfg.check_quorum && r->lead && r->election_elapsed < r->cfg.election_tick;
+}
+
+static void log_vote_ignored(const struct raft *r, const struct message *m)
+{
 	LOG_LINE(&r->logger, LOG_INFO,
 		 ID64 " [logterm: " U64 ", index: " U64 ", vote: " ID64 "] ignored %s from " ID64
 		      " [logterm: " U64 ", index: " U64 "] at term " U64
@@ -39,7 +42,6 @@ static bool in_lease(struct raft *r, const struct message *m)
 		 r->cfg.id, log_last_term(&r->log), log_last_index(&r->log), r->vote,
 		 message_type_name(m->type), m->from, m->log_term, m->index, r->term,
 		 r->cfg.election_tick - r->election_elapsed);
-	return true;
 }
 
 static void meet_higher_term(struct raft *r, const struct message *m)
@@ -84,19 +86,37 @@ static void meet_lower_term(struct raft *r, const struct message *m)
 	}
 }
 
+/* A request of a later term always finds the vote free. */
+static bool has_vote_for(const struct raft *r, const struct message *m)
+{
+	return r->vote == m->from || (r->vote == 0 && r->lead == 0) || m->term > r->term;
+}
+
+static bool accepts_log(const struct raft *r, const struct message *m)
+{
+	return log_is_up_to_date(&r->log, m->log_term, m->index) ||
+	       bug_on(r->bugs, BUG_VOTE_SHORTER_LOG);
+}
+
+enum vote_denial raft_vote_denial(const struct raft *r, const struct message *m)
+{
+	if (m->term > r->term && in_lease(r, m))
+		return VOTE_DENIED_BY_LEASE;
+	if (m->term < r->term)
+		return VOTE_DENIED_BY_TERM;
+	if (!has_vote_for(r, m))
+		return VOTE_DENIED_BY_VOTE;
+	return accepts_log(r, m) ? VOTE_NOT_DENIED : VOTE_DENIED_BY_LOG;
+}
+
 /* RequestVote (Raft paper, figure 2; sections 5.2 and 5.4.1).  Learners vote too: the candidate may
  * know of their promotion before they do. */
 static void step_vote(struct raft *r, const struct message *m)
 {
 	bool pre = m->type == MSG_PRE_VOTE;
-	bool can_vote =
-	    r->vote == m->from || (r->vote == 0 && r->lead == 0) || (pre && m->term > r->term);
 	enum message_type answer = pre ? MSG_PRE_VOTE_RESP : MSG_VOTE_RESP;
 
-	bool up_to_date = log_is_up_to_date(&r->log, m->log_term, m->index) ||
-			  bug_on(r->bugs, BUG_VOTE_SHORTER_LOG);
-
-	if (!can_vote || !up_to_date) {
+	if (!has_vote_for(r, m) || !accepts_log(r, m)) {
 		log_vote_request(r, m, "rejected");
 		raft_message(r, answer, m->from)->reject = true;
 		return;
@@ -129,8 +149,10 @@ enum raft_error raft_step_any(struct raft *r, const struct message *m)
 	if (m->type == MSG_VOTE || m->type == MSG_VOTE_RESP)
 		count_election(r, m);
 	if (m->term > r->term) {
-		if (in_lease(r, m))
+		if (in_lease(r, m)) {
+			log_vote_ignored(r, m);
 			return RAFT_OK;
+		}
 		meet_higher_term(r, m);
 	} else if (m->term < r->term && m->term != 0) {
 		meet_lower_term(r, m);

@@ -92,14 +92,25 @@ static const struct call *keep_call(const struct world *w, const struct call *c,
 	return copy;
 }
 
-/* A client that renews a lease fails twice a second, so each command keeps only one such failure. */
+static bool is_denied(const struct call *c)
+{
+	return c->response->error == ERR_USER_EMPTY || c->response->error == ERR_PERMISSION_DENIED;
+}
+
+/* A client that renews a lease fails twice a second, so each command keeps only its latest denial and
+ * its latest other failure.  The timeout with which it gives up must not hide a denial. */
+static bool repeats_failure(const struct call *c, const struct call *earlier)
+{
+	return is_keep_alive(c) && is_keep_alive(earlier) && earlier->command == c->command &&
+	       is_denied(earlier) == is_denied(c);
+}
+
 static void add_failure(struct account *a, const struct world *w, const struct call *c)
 {
 	size_t replaced = 0;
 
 	while (replaced < ACCOUNT_FAILURES - 1 && a->failures[replaced] &&
-	       !(is_keep_alive(c) && is_keep_alive(a->failures[replaced]) &&
-		 a->failures[replaced]->command == c->command))
+	       !repeats_failure(c, a->failures[replaced]))
 		replaced++;
 	memmove(a->failures + 1, a->failures, replaced * sizeof(const struct call *));
 	a->failures[0] = keep_call(w, c, heap_alloc(w->heap, sizeof *c));
@@ -290,6 +301,10 @@ static void read_record(struct account *a, const struct world *w, const struct t
 	case TRACE_REPLY:
 		read_reply(a, w, &r->reply);
 		return;
+	case TRACE_RECV:
+		if (r->msg.denial)
+			a->command.vote_deniers[r->msg.denial] |= (uint16_t)(1U << r->member);
+		return;
 	case TRACE_EVENT:
 		if (is_users_watcher(w, r->delivery.watcher))
 			read_delivery(&a->command.deliveries, &r->delivery);
@@ -377,6 +392,20 @@ const struct call *account_failure(const struct account *a, uint64_t call)
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++)
 		if (is_call(a->failures[i], call))
 			return a->failures[i];
+	return NULL;
+}
+
+const struct call *account_denied_keep_alive(const struct account *a, int64_t lease,
+					     uint32_t command)
+{
+	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
+		const struct call *c = a->failures[i];
+
+		if (!is_keep_alive(c) || c->req->keep_alive.id != lease || !is_denied(c))
+			continue;
+		if (!command || c->command == command)
+			return c;
+	}
 	return NULL;
 }
 

@@ -123,6 +123,8 @@ struct command_account {
 	struct command_error error;	     /* its text is in the world's heap */
 	const struct client_result *results; /* newest first */
 	struct deliveries deliveries;
+	/* The members that have denied a vote or a pre-vote, for each reason; bit i is S(i). */
+	uint16_t vote_deniers[VOTE_DENIAL_COUNT];
 	struct effect effects[EFFECT_KIND_COUNT];
 };
 
@@ -191,6 +193,10 @@ const struct call *account_lock_check(const struct account *a);
 /* Returns the kept copy of the failed call with that ID; NULL if the call did not fail, or
  * ACCOUNT_FAILURES others have failed since. */
 const struct call *account_failure(const struct account *a, uint64_t call);
+/* Returns the latest keep-alive of a lease that a member rejected for the lack of credentials or of a
+ * permission; NULL if none is kept.  `command` is the one that sent it, or 0 for any. */
+const struct call *account_denied_keep_alive(const struct account *a, int64_t lease,
+					     uint32_t command);
 /* Returns the first result of that kind in the list that begins at `from`; NULL if there is none. */
 const struct client_result *client_result_find(const struct client_result *from,
 					       enum client_result_kind kind);

@@ -21,6 +21,9 @@ enum cause_kind {
 	CAUSE_LOCK_KEY_DELETED,
 	CAUSE_WAIT_COMPACTED, /* the watch by which `lock` or `elect` waits */
 	CAUSE_REFUSED_START,
+	CAUSE_DATABASE_LOCKED,	  /* an offline command met a running member */
+	CAUSE_NO_LEADER_ENDPOINT, /* move-leader */
+	CAUSE_ACTIVE_ALARM,	  /* endpoint health */
 	/* kubectl */
 	CAUSE_NO_API_SERVER,
 	CAUSE_API_SERVER_EXITED,

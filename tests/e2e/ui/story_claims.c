@@ -836,6 +836,38 @@ static bool is_candidate(const struct claim *c)
 	return campaigns(member(c, 1)) && server_term(member(c, 1)) == (uint64_t)c->n[3];
 }
 
+static bool follows_leader_with_check_quorum(const struct claim *c)
+{
+	return c->w->cfg.check_quorum && raft_lead(member(c, 1)->raft);
+}
+
+static bool has_voted_or_has_leader(const struct claim *c)
+{
+	return raft_vote(member(c, 1)->raft) || raft_lead(member(c, 1)->raft);
+}
+
+static bool has_newer_log_than_another(const struct claim *c)
+{
+	const struct raft *own = member(c, 1)->raft;
+	uint64_t last = raft_last_index(own);
+
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		const struct raft *other = world_member(c->w, i)->raft;
+
+		if (other && raft_entry_term(other, last) != raft_entry_term(own, last))
+			return true;
+	}
+	return false;
+}
+
+static bool was_in_later_term(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->f->before->nmembers; i++)
+		if (server_term(world_member(c->f->before, i)) + 1 < server_term(member(c, 1)))
+			return true;
+	return false;
+}
+
 static bool has_no_candidate(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
@@ -1205,7 +1237,10 @@ static const struct {
      key_has_lease},
     {"Since `[a-z]+ r[0-9]+`, nobody renews lease " ID, lease_exists},
     {"S" N " is a (pre-)?candidate in term " N, is_candidate},
-    {"S" N " is still the leader", leads},
+    {"S" N "[S0-9, and]* ignored the vote request", follows_leader_with_check_quorum},
+    {"S" N "[S0-9, and]* refused: a member votes only for a log", has_newer_log_than_another},
+    {"S" N "[S0-9, and]* refused: a member votes once per term", has_voted_or_has_leader},
+    {"S" N "[S0-9, and]* did not vote: the request was for a past term", was_in_later_term},
     {"No running member is a candidate", has_no_candidate},
     {"Entry " N " is neither in a log nor in flight()", entry_is_pending},
     {"S" N " was the leader and will stop", is_removed},

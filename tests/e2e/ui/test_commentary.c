@@ -252,7 +252,9 @@ static void each_fault_has_a_sentence_of_its_own(void **state)
 static void a_command_without_a_request_has_a_sentence(void **state)
 {
 	static const struct session_case cases[] = {
-	    {{"timeout S2"}, "S2 is a pre-candidate in term 1 and has not won. S1 is still", NULL},
+	    {{"timeout S2"},
+	     "S2 is a pre-candidate in term 1 and has not won. S1 and S3 ignored",
+	     NULL},
 	    {{"partition S3", "timeout S3"}, "S3 is a pre-candidate", "ignore"},
 	    {{"timeout S1"}, "No running member is a candidate", NULL},
 	    {{"watch a", "put b 1", "progress"}, "w1 last heard of revision 2", NULL},
@@ -260,6 +262,36 @@ static void a_command_without_a_request_has_a_sentence(void **state)
 	    {{"put a 1", "snapshot save s.db", "put a 2", "snapshot restore s.db --data-dir=d"},
 	     "directory \"d\" is at revision 2",
 	     NULL},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void a_timeout_tells_why_each_voter_denied_its_vote(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"new --etcd=3.6", "kill S1", "timeout S3"},
+	     "S2 ignored the vote request: with check-quorum",
+	     "refused"},
+	    {{"new --etcd=3.6 --check-quorum=off", "kill S1", "timeout S3"},
+	     "S3 became the leader",
+	     "ignored"},
+	    {{"partition S3", "put a 1", "kill S1 S2", "heal", "restart S1 S2", "timeout S3"},
+	     "S1 and S2 refused: a member votes only for a log",
+	     "check-quorum"},
+	    {{"new --pre-vote=off --check-quorum=off", "partition S3", "timeout S2", "heal",
+	      "timeout S3"},
+	     "S1 and S2 refused: a member votes once per term",
+	     "for a log"},
+	    {{"new --check-quorum=off", "partition S3", "timeout S2", "timeout S1", "heal",
+	      "timeout S3"},
+	     "S1 and S2 did not vote: the request was for a past term",
+	     "refused"},
+	    {{"member add S4 --learner --peer-urls=http://127.0.0.1:42380", "start S4", "wait 1",
+	      "kill S1", "timeout S4"},
+	     "No running member is a candidate",
+	     "a member "},
 	};
 
 	(void)state;
@@ -278,6 +310,8 @@ static void the_story_of_offline_commands_and_of_entries_without_keys(void **sta
 	    {{"set etcd 3.6", "kill S2", "etcdutl defrag --data-dir=S2.etcd"},
 	     "rewritten offline",
 	     NULL},
+	    {{"set etcd 3.6", "etcdutl defrag --data-dir=S2.etcd"}, "holds the lock", "rewritten"},
+	    {{"defrag --data-dir=none"}, "The path does not exist", "rewritten"},
 	    {{"set etcd 3.6", "etcdutl snapshot status none.db"}, "! ", "kubectl"},
 	    {{"etcdutl hashkv s.db"}, "! ", "kubectl"},
 	    {{"role add r"}, "added the role \"r\"", NULL},
@@ -586,6 +620,7 @@ int main(void)
 	    cmocka_unit_test(a_fault_is_explained_by_its_effect_on_the_quorum),
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
 	    cmocka_unit_test(a_command_without_a_request_has_a_sentence),
+	    cmocka_unit_test(a_timeout_tells_why_each_voter_denied_its_vote),
 	    cmocka_unit_test(the_story_of_offline_commands_and_of_entries_without_keys),
 	    cmocka_unit_test(the_title_of_a_lock_shows_its_characters),
 	    cmocka_unit_test(kine_and_the_proxy_are_not_described_as_members),

@@ -14,32 +14,46 @@ static bool is_candidate(const struct member *m)
 	       (raft_role(m->raft) == STATE_CANDIDATE || raft_role(m->raft) == STATE_PRE_CANDIDATE);
 }
 
+static void tell_vote_denials(struct narrator *n)
+{
+	static const char *const predicates[VOTE_DENIAL_COUNT] = {
+	    [VOTE_DENIED_BY_LEASE] =
+		"ignored the vote request: with check-quorum, a member does so "
+		"if it leads or has recently heard from a leader",
+	    [VOTE_DENIED_BY_TERM] = "did not vote: the request was for a past term",
+	    [VOTE_DENIED_BY_VOTE] =
+		"refused: a member votes once per term, and only until it knows "
+		"that term's leader",
+	    [VOTE_DENIED_BY_LOG] =
+		"refused: a member votes only for a log at least as up to date as its own"};
+	const uint16_t *deniers = n->account->command.vote_deniers;
+
+	for (int denial = VOTE_DENIED_BY_LEASE; denial < VOTE_DENIAL_COUNT; denial++) {
+		if (!deniers[denial])
+			continue;
+		put_member_list(n->out, deniers[denial]);
+		buf_printf(n->out, " %s. ", predicates[denial]);
+	}
+}
+
 static void tell_timeout(struct narrator *n)
 {
-	const struct world *w = n->w;
-	unsigned leader = world_leader(w);
-	bool any = false, reaches_leader = false;
+	bool any = false;
 
 	if (account_effect(n->account, EFFECT_ELECTION))
 		return;
-	for (unsigned i = 1; i <= w->nmembers; i++) {
-		const struct member *m = world_member(w, i);
+	for (unsigned i = 1; i <= n->w->nmembers; i++) {
+		const struct member *m = world_member(n->w, i);
 
 		if (!is_candidate(m))
 			continue;
 		buf_printf(n->out, "S%u is a %scandidate in term %" PRIu64 " and has not won. ", i,
 			   raft_role(m->raft) == STATE_PRE_CANDIDATE ? "pre-" : "", server_term(m));
 		any = true;
-		reaches_leader |= leader && !w->cut[i][leader] && !w->cut[leader][i];
 	}
+	tell_vote_denials(n);
 	if (!any)
 		buf_puts(n->out, "No running member is a candidate. ");
-	else if (reaches_leader && w->cfg.check_quorum &&
-		 world_member(w, leader)->condition == MEMBER_UP)
-		buf_printf(n->out,
-			   "S%u is still the leader, and members that hear from a leader ignore "
-			   "vote requests. ",
-			   leader);
 }
 
 static void tell_progress(struct narrator *n)

@@ -85,6 +85,7 @@ struct trace_msg {
 	bool repairs; /* sent by a leader that has committed the entries already */
 	bool link_is_cut;
 	bool peer_is_down; /* TRACE_LOST only */
+	uint8_t denial;	   /* enum vote_denial; set in the TRACE_RECV of a vote request */
 	uint64_t term, index, log_term, commit, hint;
 	uint64_t first, last; /* entries; first > last: none */
 };

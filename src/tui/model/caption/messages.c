@@ -159,9 +159,25 @@ static void write_append_response(struct caption *c, const char *to)
 			   to, m->index);
 }
 
+static bool is_its_pre_vote(const struct trace_record *r, const struct trace_record *other)
+{
+	return other->kind == TRACE_RECV && other->msg.type == MSG_PRE_VOTE &&
+	       other->member == r->member && other->peer == r->peer;
+}
+
+/* A pre-vote is also refused if it is for a past term. */
+static bool is_refused_by_voting_rule(const struct caption *c)
+{
+	const struct trace_record *request = caption_find_earlier(c, is_its_pre_vote);
+
+	return c->r->msg.reject && request && request->msg.denial != VOTE_DENIED_BY_TERM;
+}
+
 /* Returns false for a message that is not part of an election. */
 static bool write_election_message(struct caption *c, const char *to)
 {
+	static const char voting_rule[] =
+	    "A member votes once per term, for a log at least as up to date as its own.";
 	const struct trace_msg *m = &c->r->msg;
 
 	switch (m->type) {
@@ -171,14 +187,15 @@ static bool write_election_message(struct caption *c, const char *to)
 	case MSG_PRE_VOTE_RESP:
 		buf_printf(c->out, "answers that it would %svote for %s", m->reject ? "not " : "",
 			   to);
+		if (is_refused_by_voting_rule(c))
+			c->rule = voting_rule;
 		return true;
 	case MSG_VOTE:
 		buf_printf(c->out, "asks %s to vote for it in term %" PRIu64, to, m->term);
 		return true;
 	case MSG_VOTE_RESP:
 		buf_printf(c->out, "%s for %s", m->reject ? "refuses to vote" : "votes", to);
-		c->rule =
-		    "A member votes once per term, for a log at least as up to date as its own.";
+		c->rule = voting_rule;
 		return true;
 	case MSG_TIMEOUT_NOW:
 		buf_printf(c->out, "hands over: it tells %s to start an election at once", to);
