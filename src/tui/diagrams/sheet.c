@@ -277,7 +277,7 @@ void sheet_put_acks(struct buf *out, const struct world *w)
 
 	if (!leader || server_committed(leader) >= server_last_index(leader))
 		return;
-	unsigned disks = disks_known(w, server_committed(leader) + 1, &voters);
+	unsigned disks = disks_known(w, server_last_index(leader), &voters);
 
 	buf_printf(out, "%u of %u confirmed", disks, voters);
 }

@@ -35,7 +35,8 @@ uint64_t sheet_revision_entry(const struct scene *s, int64_t revision);
 void sheet_put_cell(struct canvas *c, struct rect r, bool done, const char *text, enum style st);
 /* Draws a member's cells in row y; returns the column after them. */
 int sheet_member(const struct scene *s, struct canvas *c, int y, const struct member *m);
-/* Appends "1 of 3 confirmed": the disks that the leader knows to hold its first uncommitted entry. */
+/* Appends "1 of 3 confirmed": the disks that the leader knows to hold its last entry.  Appends
+ * nothing if that entry is committed. */
 void sheet_put_acks(struct buf *out, const struct world *w);
 /* Draws the revision of each entry that created one in row y, from column `from` on. */
 void sheet_revisions(const struct scene *s, struct canvas *c, int y, int from, enum style st);

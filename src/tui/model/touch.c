@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "commands/why/why.h"
 #include "sim/cluster/trace/compaction.h"
 #include "tui/model/watch_status.h"
 #include "tui/model/lease_life.h"
@@ -175,14 +176,18 @@ static void read_rejection(const struct reader *r, const struct request *q, enum
 	r->t->rejected = r->t->remark[0];
 }
 
-static void remark_if_stale(const struct reader *r, const struct range_request *q, int64_t revision)
+static void remark_if_stale(const struct reader *r, const struct call *call, int64_t revision)
 {
-	int64_t newest = world_member(r->w, world_counters_member(r->w))->store.current_rev;
+	const struct shell *sh = player_shell(r->p);
+	struct question q = why_question(sh, call);
+	/* A later command of the step may have made the change. */
+	bool is_superseded =
+	    r->store->current_rev != revision && call->command != sh->account.command.start.number;
 
-	if (!q->serializable || q->revision > 0 || revision >= newest ||
-	    r->store->current_rev != revision || r->t->remark[0])
+	if (is_superseded || !why_missed_change(&q, revision))
 		return;
-	snprintf(r->t->remark, TOUCH_TEXT, "stale: the cluster is at revision %" PRId64, newest);
+	snprintf(r->t->remark, TOUCH_TEXT, "stale: the cluster is at revision %" PRId64,
+		 why_newest_member(&q)->store.current_rev);
 	r->t->rejected = true;
 }
 
@@ -211,7 +216,7 @@ static void read_call(const struct reader *r, const struct call *call)
 			 "file rewritten: %" PRId64 " bytes before, %" PRId64 " now",
 			 response->size_before_defrag, world_member(r->w, call->at)->file_size);
 	if (!response->error && q->kind == REQ_RANGE)
-		remark_if_stale(r, &q->range, response->header.revision);
+		remark_if_stale(r, call, response->header.revision);
 }
 
 /* ---- the trace ---- */

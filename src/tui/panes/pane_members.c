@@ -208,7 +208,9 @@ static void draw_logs(const struct scene *s, struct canvas *c, int y, bool has_d
 		x = sheet_member(s, c, y, m) + 2;
 		if (!acks.n || i != world_leader(s->w) || s->kube)
 			continue;
-		if (x + (int)acks.n + 2 <= c->columns)
+		bool shows_entry = sheet_column_of(&s->l.log, server_last_index(m)) >= 0;
+
+		if (shows_entry && x + (int)acks.n + 2 <= c->columns)
 			canvas_printf(c, x, y, STYLE_CHANGED, "◄ %s", acks.p);
 		else
 			title_add(news, c->columns, "%s", acks.p);

@@ -4,6 +4,7 @@
 #include "session/player/whatif.h"
 #include "tui/canvas/color.h"
 #include "tui/canvas/theme.h"
+#include "tui/panes/story/commentary.h"
 
 static void play(struct rig *r, const char *const *commands)
 {
@@ -150,6 +151,59 @@ static void terms_1_and_2_differ_for_everybody(void **state)
 	}
 }
 
+static void the_stale_mark_and_the_story_agree(void **state)
+{
+	static const struct {
+		const char *read;
+		bool is_stale;
+	} cases[] = {{"get same", false},	{"get never", false},
+		     {"get s --prefix", false}, {"get new", true},
+		     {"get changed", true},	{"get deleted", true},
+		     {"get n --prefix", true},	{"get changed --rev=3", false}};
+	struct buf text = {0};
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "new --etcd=3.6; put same 1; put changed 1; put deleted 1; partition S3; "
+			  "put new 1; put changed 2; del deleted");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		buf_clear(&text);
+		buf_printf(&text, "%s --endpoints=S3 --consistency=s", cases[i].read);
+		rig_type(&r, buf_str(&text));
+		rig_draw(&r, 120, 36);
+		buf_clear(&text);
+		commentary_put(&r.s, &text);
+		bool is_told = bytes_find(buf_bytes(&text), BYTES("a stale read"));
+
+		if (rig_shows(&r, "stale: the cluster") != cases[i].is_stale ||
+		    is_told != cases[i].is_stale)
+			fail_msg("%s", buf_str(&r.picture));
+	}
+	buf_free(&text);
+	rig_close(&r);
+}
+
+static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 5);
+	rig_type_each(&r, "partition S1,S2; put a 1 &");
+	assert_contains(rig_draw(&r, 120, 36), "(2 put    )  ◄ 2 of 5 confirmed");
+	rig_type_each(&r, "partition S2; put b 1 &");
+	assert_contains(rig_draw(&r, 120, 36), "(3 put    )  ◄ 1 of 5 confirmed");
+	selection_keep(&r.v.selected, (struct selection){.kind = SELECT_ENTRY, .id = 1});
+	for (int i = 0; i < 8; i++)
+		rig_type(&r, "put c 1 &");
+	assert_lacks(rig_draw(&r, 120, 36), "◄ 1 of 5");
+	selection_keep(&r.v.selected, (struct selection){0});
+	rig_type_each(&r, "heal; wait 1");
+	assert_lacks(rig_draw(&r, 120, 36), "confirmed");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -157,6 +211,8 @@ int main(void)
 	    cmocka_unit_test(a_key_shows_its_lease_beside_a_short_bar),
 	    cmocka_unit_test(long_keys_with_one_ending_have_different_labels),
 	    cmocka_unit_test(a_stopped_lease_and_a_lost_session_are_named),
+	    cmocka_unit_test(the_stale_mark_and_the_story_agree),
+	    cmocka_unit_test(the_count_of_confirmations_is_that_of_the_entry_at_its_arrow),
 	    cmocka_unit_test(terms_1_and_2_differ_for_everybody),
 	};
 
