@@ -233,7 +233,7 @@ struct scene app_scene(const struct app *a)
 
 	tty_size(a->loop.tty, &columns, &rows);
 	scene_init(&s, a->p, &a->v, a->session);
-	s.is_ascii = a->canvas.ascii;
+	s.measure = &a->canvas;
 	scene_arrange(&s, columns, rows);
 	return s;
 }

@@ -31,8 +31,9 @@ struct scene {
 	bool has_next_lesson;		/* the demo is at its end, and D opens another */
 	bool lacks_journal;		/* a crash would lose the session */
 	bool kube;			/* a control plane of Kubernetes runs in the world */
-	bool is_ascii;		       /* as the terminal's canvas, for measuring text without it */
-	struct bytes unfinished_lines; /* of the command that is being typed */
+	struct bytes unfinished_lines;	/* of the command that is being typed */
+	/* The terminal's canvas, by which a pane's `lines` and `text` measure; set by app_scene. */
+	const struct canvas *measure;
 	struct layout l;
 	struct spots *spots;	 /* somebody asks what can be pressed; NULL: nobody */
 	const struct call *call; /* the request that the client pane is about; NULL: none */

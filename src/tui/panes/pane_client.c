@@ -553,8 +553,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 /* Appends the rows that the focused pane scrolls through, a line for each, with no reply cut short. */
 static void put_rows(const struct scene *s, struct buf *out)
 {
-	const struct canvas measure = {.ascii = s->is_ascii};
-	struct transcript_rows rows = rows_of_pane(s, &measure, s->l.body[PANE_CLIENT].w);
+	struct transcript_rows rows = rows_of_pane(s, s->measure, s->l.body[PANE_CLIENT].w);
 	struct view at_end = *s->v;
 	struct scene whole = *s;
 	struct transcript t;
