@@ -176,6 +176,22 @@ static void test_all_pasted_lines_run(void **state)
 	stop(s);
 }
 
+static void test_all_warnings_of_a_rescue_are_shown(void **state)
+{
+	struct buf line = {0};
+	struct browser b;
+
+	(void)state;
+	begin(&b, (const char *[]){FIXTURES "recovery/lost-lease.tar.gz", NULL});
+	buf_printf(&line, "snapshot save %s/rescued.db", state_dir);
+	browser_run(&b, buf_bytes(&line));
+	assert_drawn(&b, 80, 24, "/service/pg/leader");
+	assert_drawn(&b, 80, 24, "the authentication settings are lost");
+	assert_drawn(&b, 80, 30, "Snapshot saved");
+	buf_free(&line);
+	end(&b);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -186,6 +202,7 @@ int main(void)
 	    cmocka_unit_test(test_on_a_terminal),
 	    cmocka_unit_test(test_commands_are_found_as_in_the_simulator),
 	    cmocka_unit_test(test_all_pasted_lines_run),
+	    cmocka_unit_test(test_all_warnings_of_a_rescue_are_shown),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

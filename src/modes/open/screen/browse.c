@@ -1,5 +1,6 @@
 /* The state of the screen: its tabs, and the commands that fill its pages. */
 #include "modes/open/screen/private.h"
+#include "base/split.h"
 #include "commands/history/change.h"
 
 enum { PAGE_MAX_MIB = 8 };
@@ -133,6 +134,31 @@ void browser_work(struct browser *b)
 		buf_clear(&b->notice); /* the lanes show where each database ends */
 }
 
+/* Can the foot of a screen of 80 columns show all of the notice? */
+static bool notice_fits(struct bytes notice)
+{
+	enum { BYTES_PER_LINE = 70 }; /* lines are folded between words */
+	struct bytes line;
+	size_t lines = 0;
+
+	while (bytes_split(&notice, '\n', &line))
+		lines += (line.n + BYTES_PER_LINE - 1) / BYTES_PER_LINE;
+	return lines <= NOTICE_LINES;
+}
+
+/* No tab lists a command's warnings, so long ones go above its output, where they can be scrolled. */
+static void move_long_notice(struct browser *b, struct bytes title)
+{
+	bool ends_with_error = b->overlay.ends_with_error;
+
+	if (!b->overlay.title.n || notice_fits(buf_bytes(&b->notice)))
+		return;
+	buf_printf(&b->notice, "\n%s", buf_str(&b->overlay.text));
+	page_set(&b->overlay, title, buf_bytes(&b->notice));
+	b->overlay.ends_with_error = ends_with_error;
+	buf_clear(&b->notice);
+}
+
 void browser_query(struct browser *b, struct bytes line)
 {
 	struct inspector *in = b->in;
@@ -148,6 +174,7 @@ void browser_query(struct browser *b, struct bytes line)
 		return;
 	}
 	run_into(b, &b->overlay, line);
+	move_long_notice(b, line);
 	for (size_t i = 0; i < in->n; i++)
 		b->ready = b->ready && in->sources[i]->ready;
 	list_follow_index(b);

@@ -203,7 +203,6 @@ static void draw_body(struct browser *b, struct canvas *c, struct rect r)
 /* Draws upward from the row above `below`; returns its first row. */
 static int draw_notice(const struct browser *b, struct canvas *c, int below)
 {
-	enum { LINES = 3 };
 	bool completes = b->typing && b->candidates[0];
 	struct page p = {0};
 
@@ -211,11 +210,11 @@ static int draw_notice(const struct browser *b, struct canvas *c, int below)
 	for (char *end = p.text.p; completes && (end = strchr(end, '\n'));)
 		*end = ' ';
 	page_fold(&p, c, c->columns - 2);
-	int n = p.lines.n < LINES ? (int)p.lines.n : LINES;
+	int n = p.lines.n < NOTICE_LINES ? (int)p.lines.n : NOTICE_LINES;
 	for (int i = 0; i < n; i++)
 		canvas_text(c, 1, below - n + i, completes ? STYLE_HINT : STYLE_CHANGED, 0,
 			    p.lines.v[i]);
-	if (p.lines.n > LINES && !completes)
+	if (p.lines.n > NOTICE_LINES && !completes)
 		canvas_puts_right(c, c->columns, below - 1, STYLE_HINT,
 				  " … tab 5 lists all notes ");
 	page_free(&p);

@@ -7,6 +7,8 @@
 #include "base/text.h"
 #include "modes/open/screen/browse.h"
 
+enum { NOTICE_LINES = 3 }; /* at the foot of the screen */
+
 static inline struct index *shown_index(const struct browser *b)
 {
 	return &inspector_source(b->in)->index;
