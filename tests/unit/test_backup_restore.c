@@ -191,14 +191,17 @@ static void a_replayed_entry_adds_no_member(void **state)
 	struct shell *s = backed_up(3);
 
 	(void)state;
-	add_member(s, 4, "--learner");
+	add_member(s, 4, "");
+	say(s, "start S4");
+	say(s, "wait 6");
 	say(s, "member remove S4");
-	say(s, "wait 1");
-	add_member(s, 5, "");
-	say(s, "start S5");
+	say(s, "wait 6");
+	add_member(s, 4, "");
+	say(s, "disk S4 --wipe");
+	say(s, "start S4");
 	say(s, "wait 3");
-	assert_string_equal(say(s, "get a --endpoints=S5"), "a\n1\n");
-	assert_int_equal(s->w->nmembers, 5);
+	assert_string_equal(say(s, "get a --endpoints=S4"), "a\n1\n");
+	assert_int_equal(s->w->nmembers, 4);
 	finish(s);
 }
 

@@ -250,7 +250,8 @@ bool roster_is_first(const struct world *w, unsigned member)
 	       !descends_from_restore(w, world_member(w, member)->cluster);
 }
 
-/* Returns the list without the cluster's store, which must be in it.  Copies of the world share the list, so it is not changed. */
+/* Returns the list without the cluster's store, which must be in it.  Copies of the world share the
+ * list, so it is not changed. */
 static const struct former_store *without_cluster(struct heap *heap,
 						  const struct former_store *list, uint32_t cluster)
 {
