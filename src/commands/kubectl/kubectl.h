@@ -107,6 +107,8 @@ struct kubectl {
 	kubectl_step *got; /* the step that follows targets_get */
 	/* The 404 of targets_get, while it checks the namespace. */
 	const struct kube_reply *missing;
+	const cJSON
+	    *watched; /* the one object that `get -w` names, as its first request found it */
 
 	struct kube_request request; /* the latest request */
 	const struct kube_reply *reply;

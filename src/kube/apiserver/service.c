@@ -141,20 +141,24 @@ static bool has_node_ports(const cJSON *spec)
 	return tree_is(spec, "type", "NodePort") || tree_is(spec, "type", "LoadBalancer");
 }
 
-/* Removes the fields that only the old type of a Service can have. */
+/* Removes the fields that only the old type of a Service can have.  A new address or node port stays,
+ * for validation to reject. */
 static void drop_fields_of_old_type(cJSON *spec, const cJSON *old)
 {
 	static const char *const of_cluster_ip[] = {"clusterIP", "clusterIPs", "ipFamilies",
 						    "ipFamilyPolicy", "internalTrafficPolicy"};
+	const char *address = tree_text(spec, "clusterIP");
 
 	if (tree_is(old, "type", "LoadBalancer") && !tree_is(spec, "type", "LoadBalancer"))
 		tree_remove(spec, "allocateLoadBalancerNodePorts");
 	if (has_node_ports(old) && !has_node_ports(spec)) {
 		tree_remove(spec, "externalTrafficPolicy");
 		tree_each (port, spec, "ports")
-			tree_remove(port, "nodePort");
+			if (uses_node_port(old, tree_int(port, "nodePort")))
+				tree_remove(port, "nodePort");
 	}
-	if (*tree_text(old, "clusterIP") && tree_is(spec, "type", "ExternalName"))
+	if (tree_is(spec, "type", "ExternalName") && *tree_text(old, "clusterIP") &&
+	    (!*address || tree_is(old, "clusterIP", address)))
 		for (size_t i = 0; i < sizeof of_cluster_ip / sizeof *of_cluster_ip; i++)
 			tree_remove(spec, of_cluster_ip[i]);
 }

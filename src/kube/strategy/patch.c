@@ -170,7 +170,18 @@ void strategy_patch(cJSON *object, const cJSON *patch)
 
 void strategy_merge(cJSON *object, const cJSON *patch)
 {
-	patch_map(object, patch, NULL);
+	tree_each (change, patch, "") {
+		cJSON *old = tree_entry(object, change->string);
+
+		if (!cJSON_IsObject(change))
+			tree_set_entry(object, change->string,
+				       cJSON_IsNull(change) ? NULL : tree_copy(change, ""));
+		else if (cJSON_IsObject(old))
+			strategy_merge(old, change);
+		else
+			strategy_merge(tree_set_entry(object, change->string, cJSON_CreateObject()),
+				       change);
+	}
 }
 
 void patch_put_missing_key(struct buf *err, const cJSON *element, const char *key)

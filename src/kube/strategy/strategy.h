@@ -17,7 +17,7 @@ bool strategy_decode(cJSON *object, const struct shape *kind, bool is_patch, cJS
 
 /* Applies a strategic merge patch: null removes, maps merge, and so do lists that have a merge key. */
 void strategy_patch(cJSON *object, const cJSON *patch);
-/* Applies a JSON merge patch: the same, but every list is replaced. */
+/* Applies a JSON merge patch: the same, but it has no directives, and replaces every list. */
 void strategy_merge(cJSON *object, const cJSON *patch);
 /* The patch that gives `current` all that `modified` has, and takes away what only `original` (which
  * may be NULL) has; the caller frees it.  NULL: `err` names an element without its merge key. */

@@ -154,37 +154,64 @@ static bool as_selected(const struct filter *filter, struct kube_item *item)
 	return true;
 }
 
+static void print_item(struct kubectl *k, const struct filter *filter, struct kube_item item)
+{
+	if (as_selected(filter, &item))
+		print_changed(
+		    k, &(struct target){.resource = k->target->resource, .object = item.object}, 1,
+		    item.change);
+}
+
+/* A named object is listed as its get found it.  A change between that and the list is an event. */
+static void print_first_list(struct kubectl *k, const struct filter *filter)
+{
+	const cJSON *got = k->watched;
+	const cJSON *now = k->reply->nitems ? k->reply->items[0].object : NULL;
+	VEC(struct target) listed = {0};
+
+	for (size_t i = 0; i < (got ? 1 : k->reply->nitems); i++) {
+		struct target t = {.resource = k->target->resource,
+				   .object = got ? got : k->reply->items[i].object};
+
+		if (filter_passes(filter, t.object) && !kubectl_on(k, "watch-only"))
+			vec_push(&listed, t);
+	}
+	print_changed(k, listed.v, listed.n, KUBE_ADDED);
+	vec_free(&listed);
+	if (got && !now)
+		print_item(k, filter, (struct kube_item){got, KUBE_DELETED, NULL});
+	else if (got && !tree_equal(got, now))
+		print_item(k, filter, (struct kube_item){now, KUBE_MODIFIED, got});
+}
+
 static void print_changes(struct kubectl *k)
 {
 	bool first = k->request.verb == KUBE_LIST;
-	VEC(struct target) listed = {0};
 	struct filter filter;
 
 	/* A watch whose server or time ends stops without a word. */
 	if ((!first && k->reply->code < 0) || kubectl_refused(k, "") ||
 	    !filter_read(k, k->target->resource, &filter, kubectl_buf(k)))
 		return;
-	for (size_t i = 0; i < k->reply->nitems; i++) {
-		struct kube_item item = k->reply->items[i];
-
-		if (!as_selected(&filter, &item))
-			continue;
-		struct target t = {.resource = k->target->resource, .object = item.object};
-		if (!first)
-			print_changed(k, &t, 1, item.change);
-		else if (!kubectl_on(k, "watch-only"))
-			vec_push(&listed, t);
-	}
-	print_changed(k, listed.v, listed.n, KUBE_ADDED);
-	vec_free(&listed);
+	if (first)
+		print_first_list(k, &filter);
+	for (size_t i = 0; !first && i < k->reply->nitems; i++)
+		print_item(k, &filter, k->reply->items[i]);
 	if (!k->stopped)
 		kubectl_watch(k, print_changes);
 }
 
 static void list_and_watch(struct kubectl *k)
 {
-	if (!k->reply || !kubectl_refused(k, ""))
-		kubectl_ask(k, (struct kube_request){.verb = KUBE_LIST}, print_changes);
+	kubectl_ask(k, (struct kube_request){.verb = KUBE_LIST}, print_changes);
+}
+
+static void watch_found(struct kubectl *k)
+{
+	if (kubectl_refused(k, ""))
+		return;
+	k->watched = k->reply->object;
+	list_and_watch(k);
 }
 
 static void watch_target(struct kubectl *k)
@@ -193,7 +220,7 @@ static void watch_target(struct kubectl *k)
 	if (k->several_kinds)
 		kubectl_fail(k, "you may only specify a single resource type");
 	else if (k->target->name) /* it must exist */
-		kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, list_and_watch);
+		kubectl_ask(k, (struct kube_request){.verb = KUBE_GET}, watch_found);
 	else
 		list_and_watch(k);
 }
