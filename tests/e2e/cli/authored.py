@@ -197,6 +197,11 @@ class Recordings(Case):
             self.setUp()
             self.assert_parts(self.run_lines(*start, 'whatif --open=1,1', 'next', line, 'branch main'), line)
 
+    def test_a_command_in_a_run_of_whatif_does_not_drop_the_examined_one(self):
+        for leave in 'put mine 3', 'whatif --open=1,2':
+            self.setUp()
+            self.assert_parts(self.run_lines('record class.scope', 'put a 1', 'put examined 2', 'whatif --open=1,1', leave), 'put examined 2')
+
     def test_a_step_back_replaces_no_copy_from_before_a_load(self):
         session = Session(self.directory, 'repl')
         session.type('record class.scope', 'put first 1', 'back', 'put second 2')

@@ -93,6 +93,24 @@ static enum backup_result back_up(struct session *s, struct bytes text, const ch
 	return result;
 }
 
+/* A run of whatif repeats the commands that it examines, but only its parent has them as typed.  Returns
+ * whether the present branch lacks such a command of branch i. */
+static bool lacks_repeated_command(const struct player *p, size_t i)
+{
+	size_t parent = player_branch_line(p, i).parent;
+	struct buf present = {0}, typed = {0};
+
+	if (parent == SIZE_MAX || !player_lacks_typed_of(p, parent))
+		return false;
+	player_write(p, &present, false);
+	player_write_own(p, parent, &typed);
+	bool lacks = !script_includes(buf_bytes(&present), buf_bytes(&typed));
+
+	buf_free(&present);
+	buf_free(&typed);
+	return lacks;
+}
+
 static bool left_typed_branch(const struct session *s)
 {
 	const struct session_recording *r = &s->recording;
@@ -101,7 +119,8 @@ static bool left_typed_branch(const struct session *s)
 		return false;
 	for (size_t i = 0; i < player_branches(s->player); i++)
 		if (strcmp(r->branch, player_branch_at(s->player, i)) == 0)
-			return player_lacks_typed_of(s->player, i);
+			return player_lacks_typed_of(s->player, i) ||
+			       lacks_repeated_command(s->player, i);
 	return false;
 }
 
