@@ -1,6 +1,7 @@
 #include "modes/repl/plain_undone.h"
 
 #include "base/split.h"
+#include "commands/simulator/rows.h"
 #include "session/interactive/write/passwords.h"
 
 enum { NAMED_MAX = 10 };
@@ -12,7 +13,7 @@ static void tell_input(struct plain *t, size_t i)
 	struct buf name = {0};
 
 	bytes_split(&rest, '\n', &first_line);
-	if (command_has_password(bytes_of(input.text)))
+	if (input.row == &cmd_grpc || command_has_password(bytes_of(input.text)))
 		buf_puts(&name, input.row ? input.row->name : "a command");
 	else
 		buf_put_bytes(&name, first_line);

@@ -139,7 +139,8 @@ static const char *collect(const struct player *p, struct buf *out, enum item_ki
 			continue;
 		if (out->n)
 			buf_putc(out, '\n');
-		buf_put_bytes(out, input_text(in));
+		buf_put_bytes(out,
+			      kind == ITEM_COMMAND ? scope_shown(input_text(in)) : input_text(in));
 	}
 	return buf_str(out);
 }

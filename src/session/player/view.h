@@ -103,7 +103,7 @@ const struct command_row *player_command_row(const struct player *p); /* NULL: t
 struct bytes player_output(const struct player *p);
 /* Returns the next command of the script; "" at the end. */
 const char *player_next_text(const struct player *p);
-/* Returns the commands of the next step, one per line. */
+/* Returns the commands of the next step, one per line, without the lines of a password. */
 const char *player_next_commands(const struct player *p);
 const char *player_next_command(const struct player *p); /* the last of them */
 

@@ -222,6 +222,15 @@ static void plain_question(struct plain *t)
 		plain_say(t, "= shows the answer, ENTER continues.");
 }
 
+static void tell_command(struct plain *t, const char *text)
+{
+	struct buf shown = {0};
+
+	buf_put_bytes(&shown, scope_shown(bytes_of(text)));
+	plain_prose(t, "Command: ", buf_str(&shown));
+	buf_free(&shown);
+}
+
 static void tell_output(struct plain *t)
 {
 	struct buf output = {0};
@@ -240,7 +249,7 @@ static void tell_earlier_commands(struct plain *t)
 		if (!player_input_at(t->p, i).text)
 			continue;
 		if (earlier != SIZE_MAX) {
-			plain_prose(t, "Command: ", player_input_at(t->p, earlier).text);
+			tell_command(t, player_input_at(t->p, earlier).text);
 			plain_put(t, player_input_output(t->p, earlier).text);
 		}
 		earlier = i;
@@ -256,8 +265,7 @@ void plain_step(struct plain *t, bool events)
 			   player_step_number(p), player_steps(p));
 	if (player_is_lesson(p) && player_step_number(p))
 		tell_earlier_commands(t);
-	if (player_command_text(p)[0])
-		plain_prose(t, "Command: ", player_command_text(p));
+	tell_command(t, player_command_text(p));
 	if (events)
 		plain_events(t);
 	tell_output(t);

@@ -217,10 +217,17 @@ class Back(Terminal):
     def test_it_repeats_no_password(self):
         self.start()
         self.type('put a 1', 'user add kim:hunter2', 'get a --user=kim:hunter2', 'as A get a --user kim --password hunter2',
-                  'whatif get a --user=kim:hunter2', 'user passwd kim\nhunter2\nhunter2')
+                  'grpc S1 -- user add lee:hunter2', 'whatif get a --user=kim:hunter2', 'user passwd kim\nhunter2\nhunter2')
         undone = self.undone('goto start')
         self.assertNotIn('hunter2', self.said)
         self.assertEqual((undone[0], *undone[-2:]), ('Undone: user passwd', 'Undone: user add', 'Undone: put a 1'))
+
+    def test_a_replayed_command_has_no_masked_password(self):
+        self.start()
+        self.type('user add kim\nhunter2\nhunter2', 'put a 1', 'save own.scope')
+        for lines in ('back 2', ''), ('demo own.scope', ''), ('whatif --open=0,1', ''):
+            self.assertIn('Command: user add kim', self.type(*lines))
+            self.assertNotIn('hunter2', self.said)
 
     def test_another_branch_undoes_nothing(self):
         self.start()
