@@ -81,6 +81,8 @@ static void suspend(struct shell *s, struct job *j, struct kubectl *k)
 	if (!j->number)
 		j->number = sim_take_number(s->w);
 	j->kept = (struct bytes){kubectl_keep(k, k, sizeof *k), sizeof *k};
+	j->cause.awaits_controller = k->cause.awaits_controller;
+	j->cause.awaits_scheduler = k->cause.awaits_scheduler;
 	if (!k->ticket) {
 		j->interrupted = NULL;
 		command_wait(j, s->w->now_ms + k->pause_ms, wake);

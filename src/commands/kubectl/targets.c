@@ -274,7 +274,8 @@ static void time_out(struct kubectl *k)
 {
 	const struct target *t = k->target;
 
-	k->cause = (struct error_cause){.kind = CAUSE_CONDITION_TIMEOUT};
+	k->cause.kind = CAUSE_CONDITION_TIMEOUT;
+	k->cause.storage = 0;
 	if (k->verb->timeout_message == TIMEOUT_NOT_SYNCED)
 		kubectl_fail(k, "timed out waiting for \"%s\" to be synced", t->name);
 	else if (k->verb->timeout_message == TIMEOUT_PLAIN)
@@ -287,6 +288,39 @@ static void time_out(struct kubectl *k)
 static void await_again(struct kubectl *k)
 {
 	targets_await(k, k->is_met);
+}
+
+static bool has_finalizer(const cJSON *object, const char *name)
+{
+	return tree_find(object, "metadata.finalizers", "", name) != NULL;
+}
+
+/* Records, for `why`, who must act next on an object that does not yet meet the condition. */
+static void note_awaited(struct error_cause *cause, const cJSON *object)
+{
+	bool has_pods =
+	    tree_is(object, "kind", "Deployment") || tree_is(object, "kind", "ReplicaSet");
+	bool is_unbound = tree_is(object, "kind", "Pod") && !*tree_text(object, "spec.nodeName");
+	bool lacks_pods = has_pods && tree_int(object, "status.availableReplicas") <
+					  tree_int(object, "status.replicas");
+
+	if (tree_get(object, "metadata.deletionTimestamp")) {
+		cause->awaits_controller = tree_is(object, "kind", "Namespace") ||
+					   has_finalizer(object, "foregroundDeletion") ||
+					   has_finalizer(object, "orphan");
+		cause->awaits_scheduler = false;
+	} else {
+		cause->awaits_controller = has_pods || tree_is(object, "kind", "Node");
+		cause->awaits_scheduler = is_unbound || lacks_pods;
+	}
+}
+
+static bool meets_condition(struct kubectl *k, const cJSON *object)
+{
+	bool is_met = k->is_met(k, object);
+
+	note_awaited(&k->cause, is_met ? NULL : object);
+	return is_met;
 }
 
 static void look_again(struct kubectl *k)
@@ -305,10 +339,11 @@ static void look_again(struct kubectl *k)
 		return;
 	}
 	if (kubectl_refused(k, "") ||
-	    (k->request.verb == KUBE_LIST && !r->nitems && k->is_met(k, NULL)))
+	    (k->request.verb == KUBE_LIST && !r->nitems && meets_condition(k, NULL)))
 		return;
 	for (size_t i = 0; i < r->nitems; i++)
-		if (k->is_met(k, r->items[i].change == KUBE_DELETED ? NULL : r->items[i].object))
+		if (meets_condition(k,
+				    r->items[i].change == KUBE_DELETED ? NULL : r->items[i].object))
 			return;
 	kubectl_watch(k, look_again);
 }

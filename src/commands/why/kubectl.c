@@ -70,26 +70,15 @@ static bool put_awaited_store(struct buf *out, const struct shell *s)
 	return true;
 }
 
-/* A command that was still waiting for a change of an object, with no request held up in etcd. */
-static bool put_awaited_controller(struct buf *out, const struct world *w, enum cause_kind kind)
-{
-	struct buf vacancy = {0};
-	bool is_vacant = (kind == CAUSE_INTERRUPTED || kind == CAUSE_CONDITION_TIMEOUT) &&
-			 why_put_vacancy(&vacancy, w);
-
-	if (is_vacant)
-		buf_printf(out, "%s%s", meanings[kind], vacancy.p);
-	buf_free(&vacancy);
-	return is_vacant;
-}
-
 bool why_kubectl(struct buf *out, const struct shell *s, const struct error_cause *cause)
 {
 	const struct member *events = events_etcd_member(s->w);
+	bool was_waiting =
+	    cause->kind == CAUSE_INTERRUPTED || cause->kind == CAUSE_CONDITION_TIMEOUT;
 
 	if (put_awaited_store(out, s))
 		return true;
-	if (put_awaited_controller(out, s->w, cause->kind))
+	if (was_waiting && why_put_awaited_leader(out, s->w, cause, meanings[cause->kind]))
 		return false;
 	if (cause->storage == KUBE_STORAGE_NO_SPACE && events &&
 	    alarms_have(&events->alarms, ALARM_NO_SPACE))

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "commands/why/vacancy.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
 
@@ -77,9 +78,13 @@ bool why_pending(struct buf *out, const struct shell *s)
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		lines += end_line(out, put_own_exit(out, s, world_member(s->w, i)));
-	for (size_t i = s->bg.n; i > 0 && lines < LINES_MAX; i--)
-		if (s->bg.v[i - 1]->number)
-			lines += end_line(out, why_job_waits(out, s, s->bg.v[i - 1]));
+	for (size_t i = s->bg.n; i > 0 && lines < LINES_MAX; i--) {
+		const struct job *j = s->bg.v[i - 1];
+
+		if (j->number)
+			lines += end_line(out, why_job_waits(out, s, j) ||
+						   why_kubectl_waits(out, s->w, j));
+	}
 	for (size_t i = s->w->watches.n; i > 0 && lines < LINES_MAX; i--) {
 		const struct watch_client *k = &s->w->watches.v[i - 1];
 

@@ -13,6 +13,7 @@
 #include "commands/simulator/own_faults.h"
 #include "commands/why/last_error.h"
 #include "commands/why/story/narrative.h"
+#include "commands/why/vacancy.h"
 #include "commands/why/why.h"
 #include "kube/components/view.h"
 #include "shell/interpreter/help/real_cluster.h"
@@ -201,7 +202,7 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 			put_leaderless_advice(out, s, k);
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
-	} else if (!why_job_waits(out, s, j)) {
+	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
 		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
 	}
 	why_end_line(out);

@@ -106,13 +106,14 @@ bool kube_actor_at(const struct world *w, size_t i, struct kube_actor_view *out)
 	*out = (struct kube_actor_view){.name = p->name,
 					.condition = plane_condition(p),
 					.is_controller = p->parent != 0,
+					.is_api_server = p->program == &kube_apiserver,
 					.is_kubelet = p->program == &kubelet,
 					.is_scheduler = p->program == &kube_scheduler,
 					.elects = p->program->lease != NULL,
 					.leads = p->election.leads,
 					.leaving = p->leaving,
 					.exit = p->exit};
-	if (p->program == &kube_apiserver)
+	if (out->is_api_server)
 		apiserver_count_watches(p, &out->watches_served, &out->watches_of_etcd);
 	return true;
 }

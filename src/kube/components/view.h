@@ -59,7 +59,7 @@ struct kube_actor_view {
 	const char *name; /* as `kill` takes it: scheduler-1 */
 	enum kube_condition condition;
 	bool is_controller; /* a part of the controller manager */
-	bool is_kubelet, is_scheduler;
+	bool is_api_server, is_kubelet, is_scheduler;
 	bool leaving;	    /* after kill --term */
 	bool elects, leads; /* it runs for a Lease; it believes that it holds it */
 	size_t watches_served, watches_of_etcd; /* of an API server */

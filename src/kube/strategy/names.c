@@ -194,7 +194,7 @@ void must_be_protocol(const struct spot *s)
 	must_be_one_of(s, "\"SCTP\", \"TCP\", \"UDP\"");
 }
 
-bool name_is_revision_annotation(const char *name)
+bool name_is_copied_annotation(const char *name)
 {
 	return name && !bytes_starts(bytes_of(name), BYTES("deployment.kubernetes.io/")) &&
 	       strcmp(name, "kubectl.kubernetes.io/last-applied-configuration") != 0;

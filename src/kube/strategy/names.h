@@ -27,6 +27,6 @@ void must_be_protocol(const struct spot *s);
 
 /* Whether a Deployment's annotation of this name is copied to its ReplicaSet, and back by a rollback.
  * Those of the controller and of `kubectl apply` are not.  False for NULL. */
-bool name_is_revision_annotation(const char *name);
+bool name_is_copied_annotation(const char *name);
 
 #endif

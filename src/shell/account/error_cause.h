@@ -3,6 +3,8 @@
 #ifndef SHELL_ACCOUNT_ERROR_CAUSE_H
 #define SHELL_ACCOUNT_ERROR_CAUSE_H
 
+#include <stdbool.h>
+
 #include "etcd/server/refusal.h"
 #include "kube/machinery/storage_error.h"
 #include "sim/cluster/trace/cause.h"
@@ -48,6 +50,8 @@ struct error_cause {
 	int64_t session_lease; /* the lease that `lock` or `elect` has lost; 0: none */
 	uint32_t watcher;      /* the watcher that was canceled */
 	enum kube_storage_error storage;
+	/* Which leaders must act on the object that a kubectl waits for. */
+	bool awaits_controller, awaits_scheduler;
 	/* What blocked the watcher that an interrupted command waited for. */
 	struct obstacle obstacle;
 };

@@ -313,7 +313,7 @@ static int64_t lease_ended_in_step(const struct reader *r)
 	const struct lease_change *change = player_shell(r->p)->account.leases.newest;
 
 	for (; change && change->event > player_mark(r->p).events; change = change->previous)
-		if (change->kind >= LEASE_CHANGE_EXPIRY)
+		if (change->kind >= LEASE_CHANGE_EXPIRY && !lease_change_is_noise(change))
 			return change->lease;
 	return 0;
 }

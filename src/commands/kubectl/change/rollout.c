@@ -138,7 +138,7 @@ static void print_history(struct kubectl *k)
 static void patch_annotations(cJSON *patch, const cJSON *from, bool removes)
 {
 	tree_each (note, from, "metadata.annotations")
-		if (name_is_revision_annotation(note->string))
+		if (name_is_copied_annotation(note->string))
 			tree_set_entry(tree_map(patch, "metadata.annotations"), note->string,
 				       removes ? cJSON_CreateNull() : tree_copy(note, ""));
 }

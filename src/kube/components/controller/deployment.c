@@ -160,7 +160,7 @@ static void annotate(const struct rollout *r, cJSON *rs)
 	if (own <= highest)
 		tree_set_textf(rs, REVISION, "%" PRId64, highest + 1);
 	tree_each (note, r->body, "metadata.annotations")
-		if (name_is_revision_annotation(note->string))
+		if (name_is_copied_annotation(note->string))
 			tree_set_entry(tree_map(rs, "metadata.annotations"), note->string,
 				       tree_copy(note, ""));
 	meta_take(rs, r->body, "spec.minReadySeconds");
