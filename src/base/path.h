@@ -12,8 +12,8 @@ static inline const char *base_name(const char *path)
 	return slash ? slash + 1 : path;
 }
 
-/* Returns a copy of `path` in which a leading "~/" names the directory $HOME; the caller frees it.
- * If HOME is not set, the copy is unchanged. */
+/* Returns a copy of `path` in which "~" or a leading "~/" names the directory $HOME; the caller frees
+ * it.  If HOME is not set, the copy is unchanged. */
 char *path_expand_home(const char *path);
 
 #endif

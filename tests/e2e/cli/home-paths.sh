@@ -17,6 +17,10 @@ for lines in 'source ~/s.scope' 'demo ~/s.scope; goto end'; do
 	typed "$lines" 'get a --print-value-only'
 	is "$lines" "$status $(tail -n 1 "$work/out")" '0 3'
 done
+for command in save record; do
+	typed "$command ~"
+	has "$work/out" "$HOME/ is not a file"
+done
 typed 'save ~x.scope'
 is 'a name that only begins with a tilde' "$(ls)" '~x.scope'
 
