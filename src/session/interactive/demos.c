@@ -294,12 +294,17 @@ static bool is_named(const struct demo *d, const char *title, const char *which)
 	       (strstr(file, which) && strspn(which, "0123456789") < n);
 }
 
+static bool has_whole_name(const struct demo *d, const char *name)
+{
+	return bytes_is(stem_of(d), name) || strcmp(base_name(d->path), name) == 0;
+}
+
 /* Among the user's demos, a file's whole name wins over `match`, which may be an older copy of it. */
 static const struct demo *prefer_whole_name(const struct demo_list *list, const struct demo *match,
 					    const char *which)
 {
 	for (size_t i = 0; match->own && i < list->v.n; i++)
-		if (list->v.v[i].own && bytes_is(stem_of(&list->v.v[i]), which))
+		if (list->v.v[i].own && has_whole_name(&list->v.v[i], which))
 			return &list->v.v[i];
 	return match;
 }
