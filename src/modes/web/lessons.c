@@ -14,11 +14,12 @@
 #include "session/player/exercises.h"
 
 /* Replaces journal/keep.c. */
-bool session_keep_typed(struct session *s, struct buf *told)
+bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 {
 	struct buf lesson = {0};
 
 	(void)told;
+	(void)err;
 	lesson_write(s->player, LESSON_ALL_BRANCHES, &lesson);
 	outbox_add(OUTBOX_LEFT, player_typed(s->player) ? "typed" : "", buf_bytes(&lesson));
 	buf_free(&lesson);

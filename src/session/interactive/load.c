@@ -116,11 +116,10 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 
 	ok = ok && check_exercise(s, &scope, err);
 	player_loader_init(&loader, s->player, &scope);
-	ok = ok && player_loader_read(&loader, SIZE_MAX, err) && session_copy_recording(s, err);
+	ok = ok && player_loader_read(&loader, SIZE_MAX, err);
+	ok = ok && session_keep_typed(s, &kept, err) && session_copy_recording(s, err);
 	scope_free(&scope);
 	if (ok) {
-		if (!session_keep_typed(s, &kept))
-			tells_of_kept = true;
 		run_set_up(s, &loader.resolver.script);
 		warn_of_host_snapshot(s, &loader.resolver.script);
 		resolver_put_note(&s->warning, &loader.resolver);
@@ -128,7 +127,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 			warn_of_rejection(s, name, text);
 	}
 	player_loader_free(&loader);
-	if (ok && tells_of_kept)
+	if (ok && (tells_of_kept || s->commands_at_risk))
 		buf_put_bytes(err, buf_bytes(&kept));
 	buf_free(&kept);
 	if (!ok)
@@ -137,6 +136,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	scope_next_line(&text, &heading);
 	demos_describe(&d, heading);
 	s->loads++;
+	s->commands_at_risk = 0;
 	s->has_annotations = false;
 	set_title(s, d.number, d.title[0] ? d.title : base_name(name));
 	if (!d.title[0]) {

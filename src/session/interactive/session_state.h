@@ -29,6 +29,8 @@ struct session {
 	struct journal *journal;
 	bool keeps_work;    /* a journal was asked for, whether or not it can be written */
 	bool journal_stays; /* it has what could not be written elsewhere */
+	/* The number of typed commands that a load could not keep; a second load discards them. */
+	size_t commands_at_risk;
 	struct settings settings;
 	struct demo_list demos;
 	bool looked_for_demos;
@@ -91,8 +93,9 @@ bool session_bring_back(struct session *s, const struct left_journal *l);
 bool session_take_settings(struct session_options *o, const struct left_journal *l,
 			   struct buf *notice);
 /* Writes the typed commands to files, before another script replaces them.  `told` says how to return
- * to them.  Returns false if they could not be written; `told` then says why. */
-bool session_keep_typed(struct session *s, struct buf *told);
+ * to them.  If no file can be written, it either says that they are discarded, or the result is false with
+ * a message in `err`; the script must then not be loaded. */
+bool session_keep_typed(struct session *s, struct buf *told, struct buf *err);
 /* Puts a script in the place of what the player shows; name is its title if the text says none. */
 bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err);
 /* The present branch with its outputs, as a script. */

@@ -113,20 +113,65 @@ class OverQuota(Case):
         self.assert_kept(printed, self.tmp, 'put a 1', 'put b 3', 'put b 4')
         self.assertEqual(list(self.state.glob('work-*')), [])
 
-    def test_the_journal_stays_if_both_directories_fail_at_quit(self):
+    def test_the_journal_stays_if_all_directories_fail_at_quit(self):
         printed = self.over_quota('*/work-*', 'put a 1', self.REACH_QUOTA)
         self.assertRegex(printed, 'Your 1 command is not written: .*home.*quota.*temporary.*quota.*--restore` recovers it')
         self.assertEqual([*self.tmp.iterdir(), *self.state.glob('work-*')], [])
         self.assert_kept(self.at_terminal(arguments=('repl', '--restore')), self.state, 'put a 1')
 
-    def test_the_journal_stays_if_both_directories_fail_at_a_load(self):
-        # Wrong answers are otherwise kept without a message.
-        for lines in ['put a 1'], ['exercise revisions', 'submit 99']:
-            with self.subTest(lines=lines):
+    def test_the_working_directory_is_the_last_resort(self):
+        printed = self.over_quota(f'{self.directory}/*/work-*', 'put a 1', self.REACH_QUOTA, 'demo 2')
+        self.assertIn('`source ./work-1.scope`', printed)
+        self.assertEqual(puts(self.directory / 'work-1.scope'), ['put a 1'])
+        self.assertEqual(list(self.tmp.iterdir()), [])
+
+    def test_a_load_that_would_lose_commands_is_rejected(self):
+        for load in 'demo 1', 'demo course', 'exercise swap':
+            with self.subTest(load=load):
                 self.setUp()
-                printed = self.over_quota('*/work-*', *lines, self.REACH_QUOTA, 'demo 2')
-                self.assertRegex(printed, f'Your 1 command is not written: .*copy it from the journal {re.escape(str(self.journal()))}')
-                self.assertIn(lines[-1], self.journal().read_text())
+                printed = self.over_quota('*/work-*', 'put a 1', 'put b 1', self.REACH_QUOTA, load, 'put z 1')
+                self.assertIn('loading would discard your 2 commands: type `save FILE` ', printed)
+                self.assert_kept(self.at_terminal(arguments=('repl', '--restore')), self.state, 'put a 1', 'put b 1', 'put z 1')
+
+    def test_a_save_elsewhere_allows_the_load(self):
+        for lines, save in (['put a 1'], 'save FILE'), (CORRECTED, 'save FILE --all'):
+            with self.subTest(save=save):
+                self.setUp()
+                printed = self.over_quota('*/work-*', *lines, self.REACH_QUOTA, 'demo 1', save, 'demo 1')
+                self.assertIn(f'type `{save}` ', printed)
+                self.assertEqual(printed.count('loading would discard'), 1)
+                self.assertNotRegex(printed, 'discarded|not written')
+
+    def test_a_repeated_load_discards_only_what_the_error_has_counted(self):
+        printed = self.over_quota('*/work-*', 'put a 1', self.REACH_QUOTA, 'demo 1', 'put b 1', 'demo 1', 'demo 1',
+                                  'put c 1', 'put d 1', 'demo 2', 'demo 2')
+        self.assertEqual(re.findall(r'would discard your \d|\d commands are discarded', printed),
+                         ['would discard your 1', *['would discard your 2', '2 commands are discarded'] * 2])
+
+    def test_wrong_answers_are_not_discarded_silently(self):
+        printed = self.over_quota('*/work-*', 'exercise revisions', 'submit 99', self.REACH_QUOTA, 'demo 2', 'demo 2')
+        self.assertRegex(printed, '(?s)would discard your 1 command:.*Your 1 command is discarded')
+
+    def test_a_load_that_a_recording_prevents_discards_nothing(self):
+        printed = self.over_quota(f'{self.directory}/*', 'record r.scope', self.REACH_QUOTA, 'put a 1', 'demo 1', 'demo 1')
+        self.assertIn('loading would replace r.scope', printed)
+        self.assertNotIn('discarded', printed)
+
+    def test_a_pipe_and_a_script_load_at_once(self):
+        script = f'put a 1\n{self.REACH_QUOTA}\ndemo 1\n'
+        (self.directory / 'talk.scope').write_text(script)
+        printed = self.over_quota('*/work-*', 'put b 1', 'source talk.scope')
+        self.assertRegex(printed, 'commands? (is|are) discarded')
+        self.assertNotIn('would discard', printed)
+        (self.directory / 'mark.txt').unlink()
+        done = subprocess.run([os.environ['ETCDSCOPE'], 'repl'], input=script, cwd=self.directory, check=True,
+                              env=dict(self.environment, LD_PRELOAD=self.library), capture_output=True, encoding='utf-8')
+        self.assertIn('Your 1 command is discarded', done.stderr)
+
+    def test_a_failed_copy_is_not_said_to_hold_commands(self):
+        printed = self.over_quota('*/r-1.scope*', 'record r.scope', 'put a 1', 'put b 1', self.REACH_QUOTA, 'back', 'put c 1')
+        self.assertIn('r-1.scope cannot be written: Disk quota exceeded; r.scope holds 2 commands', printed)
+        self.assertEqual(puts(self.directory / 'r.scope'), ['put a 1', 'put b 1'])
 
     def test_no_recovery_is_promised_if_every_file_fails(self):
         printed = self.over_quota(f'{self.directory}/*', 'put a 1', self.REACH_QUOTA, 'put b 2')

@@ -1,4 +1,4 @@
-/* Nothing that a person typed is thrown away: not by loading a script or demo, not by leaving.
+/* Nothing that a person typed is silently lost, either by loading a script or by leaving.
  *
  * A script replaces all that the player holds.  Whatever was typed before goes into files in the
  * state directory first.  The latest work is in work-1.scope, or the first such number that is free.
@@ -103,6 +103,8 @@ static bool write_in(struct session *s, const char *directory, struct kept *k, s
 {
 	struct buf path = {0};
 
+	if (err->n) /* another directory has failed */
+		buf_puts(err, "; ");
 	choose_names(k, s->player, directory);
 	bool ok = write_branch(s, k->latest, k->path.p, err);
 	if (files_stamp(k->path.p).size == 0) /* only its name was reserved */
@@ -128,7 +130,7 @@ static bool write_in_state(struct session *s, struct kept *k, struct buf *err)
 	return ok;
 }
 
-/* Uses a new directory in $TMPDIR, or the working directory if none can be made there. */
+/* Uses a new directory in $TMPDIR. */
 static bool write_in_temporary(struct session *s, struct kept *k, struct buf *err)
 {
 	const char *tmp = getenv("TMPDIR");
@@ -136,12 +138,26 @@ static bool write_in_temporary(struct session *s, struct kept *k, struct buf *er
 
 	buf_printf(&directory, "%s/etcdscope-XXXXXX", tmp && *tmp ? tmp : "/tmp");
 	bool is_made = mkdtemp(directory.p) != NULL;
-	if (err->n)
-		buf_puts(err, "; ");
-	bool ok = write_in(s, is_made ? directory.p : ".", k, err);
+	bool ok = is_made && write_in(s, directory.p, k, err);
 	if (!ok && is_made)
 		rmdir(directory.p);
 	buf_free(&directory);
+	return ok;
+}
+
+/* Writes the files in the first directory that takes them.  False: `err` has each one's reason. */
+static bool keep(struct session *s, struct kept *k, struct buf *err)
+{
+	struct buf here = {0};
+	mode_t mask = umask(077); /* there may be passwords among them */
+
+	buf_puts(&here, player_branch_name(s->player));
+	k->latest = latest_branch(s->player);
+	bool ok =
+	    write_in_state(s, k, err) || write_in_temporary(s, k, err) || write_in(s, ".", k, err);
+	player_switch(s->player, here.p);
+	umask(mask);
+	buf_free(&here);
 	return ok;
 }
 
@@ -178,48 +194,6 @@ static bool has_work(const struct session *s)
 	return s->keeps_work && !s->restoring && player_typed(s->player);
 }
 
-/* Writes the files, and appends "Your 2 commands are kept: ".  On failure returns false, and appends
- * the reason instead. */
-static bool keep(struct session *s, struct kept *k, struct buf *told)
-{
-	struct buf here = {0}, err = {0};
-	mode_t mask = umask(077); /* there may be passwords among them */
-
-	buf_puts(&here, player_branch_name(s->player));
-	k->latest = latest_branch(s->player);
-	bool ok = write_in_state(s, k, &err) || write_in_temporary(s, k, &err);
-	player_switch(s->player, here.p);
-	umask(mask);
-	put_subject(told, ok ? k->commands : player_typed(s->player));
-	if (ok)
-		buf_puts(told, "kept: ");
-	else
-		buf_printf(told, "not written: %s", err.p);
-	buf_free(&here);
-	buf_free(&err);
-	return ok;
-}
-
-bool session_keep_typed(struct session *s, struct buf *told)
-{
-	struct kept k = {0};
-
-	if (!has_work(s))
-		return true;
-	bool ok = keep(s, &k, told);
-	if (ok) {
-		buf_printf(told, "to return to %s, type `new`, then `source %s`",
-			   pronoun(k.commands), k.path.p);
-		put_other_branches(told, &k, s->player);
-	} else if (journal_sync(s->journal)) { /* --restore would repeat the load as well */
-		s->journal_stays = true;
-		buf_printf(told, "; copy %s from the journal %s", pronoun(player_typed(s->player)),
-			   journal_path(s->journal));
-	}
-	kept_free(&k);
-	return ok;
-}
-
 /* Returns true if each branch with typed commands is in a file, as `save` would write it now. */
 static bool is_all_saved(struct session *s)
 {
@@ -242,23 +216,73 @@ static bool is_all_saved(struct session *s)
 	return is_saved;
 }
 
+static bool is_all_recorded(const struct session *s)
+{
+	return session_recording(s) && !session_unsaved(s) && player_branches(s->player) == 1;
+}
+
+/* No directory takes the commands.  A person gets one chance to save them; a pipe or a script cannot
+ * react, and continues.  False: the load is rejected, and `err` says how to continue. */
+static bool may_discard(struct session *s, const char *reasons, struct buf *told, struct buf *err)
+{
+	size_t n = player_typed(s->player);
+	bool is_warned = s->commands_at_risk == n;
+
+	s->commands_at_risk = n;
+	if (s->remembers_version && !s->sourcing && !is_warned) {
+		buf_printf(err,
+			   "loading would discard your %zu command%s: type `save FILE%s` with a "
+			   "file on another disk, or load again to discard %s; %s",
+			   n, n == 1 ? "" : "s", player_branches(s->player) > 1 ? " --all" : "",
+			   pronoun(n), reasons);
+		return false;
+	}
+	put_subject(told, n);
+	buf_printf(told, "discarded: %s", reasons);
+	return true;
+}
+
+bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
+{
+	struct kept k = {0};
+	struct buf reasons = {0};
+	bool ok = true;
+
+	if (!has_work(s))
+		return true;
+	if (keep(s, &k, &reasons)) {
+		put_subject(told, k.commands);
+		buf_printf(told, "kept: to return to %s, type `new`, then `source %s`",
+			   pronoun(k.commands), k.path.p);
+		put_other_branches(told, &k, s->player);
+	} else if (!is_all_recorded(s) && !is_all_saved(s)) {
+		ok = may_discard(s, reasons.p, told, err);
+	}
+	kept_free(&k);
+	buf_free(&reasons);
+	return ok;
+}
+
 void session_tell_kept(struct session *s)
 {
 	struct kept k = {0};
-	struct buf told = {0};
+	struct buf told = {0}, reasons = {0};
 
-	if (session_recording(s) && !session_unsaved(s) && player_branches(s->player) == 1)
+	if (!has_work(s) || is_all_recorded(s) || is_all_saved(s))
 		return;
-	if (!has_work(s) || is_all_saved(s))
-		return;
-	if (keep(s, &k, &told)) {
-		buf_printf(&told, "`etcdscope %s` opens %s again", k.path.p, pronoun(k.commands));
+	if (keep(s, &k, &reasons)) {
+		put_subject(&told, k.commands);
+		buf_printf(&told, "kept: `etcdscope %s` opens %s again", k.path.p,
+			   pronoun(k.commands));
 		put_other_branches(&told, &k, s->player);
 	} else {
+		put_subject(&told, player_typed(s->player));
+		buf_printf(&told, "not written: %s", reasons.p);
 		s->journal_stays = true;
 		journal_put_recovery(s->journal, &told);
 	}
 	message_put(buf_bytes(&told));
 	kept_free(&k);
 	buf_free(&told);
+	buf_free(&reasons);
 }

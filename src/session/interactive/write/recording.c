@@ -227,8 +227,9 @@ static void put_kept(const struct session *s, struct buf *message)
 	if (is_same_history(s))
 		buf_printf(message, "; it holds %zu of %zu commands", r->commands,
 			   player_commands(s->player));
-	else
-		buf_printf(message, "; it holds %zu commands of an earlier state", r->commands);
+	else /* the file that could not be written may be the copy */
+		buf_printf(message, "; %s holds %zu commands of an earlier state", r->path.p,
+			   r->commands);
 }
 
 void session_update_recording(struct session *s)
