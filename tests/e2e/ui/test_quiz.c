@@ -108,12 +108,24 @@ static void pgdn_can_step_everywhere(void **state)
 	stop(s);
 }
 
+static void notes_omit_a_password(void **state)
+{
+	struct seen *s = start(80, 30, demo5);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":user add kim\rhunter2\rhunter2\r");
+	press(s, "set notes on\rback\r");
+	assert_shows(s, "\n > user add kim");
+	assert_false(shows(s, "hunter2"));
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(a_step_has_two_halves),
-	    cmocka_unit_test(it_names_the_command),
-	    cmocka_unit_test(notes_show_what_comes),
+	    cmocka_unit_test(a_step_has_two_halves),	cmocka_unit_test(it_names_the_command),
+	    cmocka_unit_test(notes_show_what_comes),	cmocka_unit_test(notes_omit_a_password),
 	    cmocka_unit_test(pgdn_can_step_everywhere),
 	};
 
