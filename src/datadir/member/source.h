@@ -39,8 +39,8 @@ struct source {
 	bool is_packed;		/* from an archive or a compressed file */
 	bool lost_rows; /* as index.lost_rows, or found with the WAL; it outlasts a replay */
 	struct lost_buckets lost; /* likewise, as backend.lost */
-	VEC(struct revision)
-	corrupt_rows;	   /* puts that no WAL entry has, ascending; outlasts a replay */
+	/* The puts that no WAL entry has, in ascending order.  They outlast a replay. */
+	VEC(struct revision) corrupt_rows;
 	bool lacks_access; /* a file or directory could not be read */
 	bool verified;
 	bool discards_settled; /* by wal_discarded_settle */
