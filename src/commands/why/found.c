@@ -270,28 +270,64 @@ static const struct row *changed_since(const struct mvcc *m, struct key_range r,
 	return newest && newest->main > rev ? newest : NULL;
 }
 
-const struct row *why_missed_change(const struct question *q, int64_t revision)
+/* A compaction removes a deleted key's tombstone, so only the count of keys shows the deletion.  A
+ * response has that count whatever the read's limit and filters are. */
+static bool has_lost_keys(const struct mvcc *m, struct key_range r, const struct response *read)
+{
+	struct row_list now = {0};
+
+	if (m->compact_rev <= read->header.revision)
+		return false;
+	mvcc_range(m, r, 0, 1, &now);
+	vec_free(&now.rows);
+	return now.count < read->range.count;
+}
+
+bool why_is_stale(const struct question *q, const struct response *read)
 {
 	const struct range_request *r = &q->c->req->range;
 
 	if (!r->serializable || r->revision > 0)
-		return NULL;
-	return changed_since(&why_newest_member(q)->store, r->range, revision);
+		return false;
+	const struct mvcc *newest = &why_newest_member(q)->store;
+
+	return changed_since(newest, r->range, read->header.revision) ||
+	       has_lost_keys(newest, r->range, read);
+}
+
+/* Names a key that the read found and the store lacks, if the response has one. */
+static void put_lost_key(struct buf *out, const struct mvcc *m, const struct range_response *found)
+{
+	for (size_t i = 0; i < found->n && i < SEARCH_MAX; i++) {
+		if (!mvcc_get(m, row_key(found->kvs[i]), 0)) {
+			why_put_key(out, row_key(found->kvs[i]));
+			return;
+		}
+	}
+	buf_puts(out, "a key in the read's range");
 }
 
 bool why_stale(struct buf *out, const struct question *q)
 {
-	int64_t rev = q->c->response->header.revision;
-	const struct row *row = why_missed_change(q, rev);
+	const struct response *read = q->c->response;
 
-	if (!row)
+	if (!why_is_stale(q, read))
 		return false;
+	const struct mvcc *newest = &why_newest_member(q)->store;
+	const struct row *row =
+	    changed_since(newest, q->c->req->range.range, read->header.revision);
+
 	buf_printf(out, "S%u served a stale read from its own store, at revision %" PRId64 ": ",
-		   q->m->number, rev);
-	why_put_key(out, row_key(row));
-	buf_printf(
-	    out, " was %s at revision %" PRId64 ". Without --consistency=s a read is never stale.",
-	    row_is_tombstone(row) ? "deleted" : "last written", row->main);
+		   q->m->number, read->header.revision);
+	if (row) {
+		why_put_key(out, row_key(row));
+		buf_printf(out, " was %s at revision %" PRId64,
+			   row_is_tombstone(row) ? "deleted" : "last written", row->main);
+	} else {
+		put_lost_key(out, newest, &read->range);
+		buf_puts(out, " was deleted at a later revision");
+	}
+	buf_puts(out, ". Without --consistency=s a read is never stale.");
 	return true;
 }
 

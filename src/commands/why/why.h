@@ -90,9 +90,9 @@ bool why_entry_is_done(const struct world *w, const struct call *c);
 /* Appends the first compare of a txn that failed and, if `advises`, what that means for the
  * client. */
 void why_failed_compare(struct buf *out, const struct question *q, bool advises);
-/* Returns a change in the range of a serializable read that the read has missed, or NULL.  `revision`
- * is that of its response.  The row is in the store of why_newest_member. */
-const struct row *why_missed_change(const struct question *q, int64_t revision);
+/* Whether q's call is a serializable read whose range has changed, in the store of why_newest_member,
+ * since the revision of its response.  `read` is that response, which may still be in flight. */
+bool why_is_stale(const struct question *q, const struct response *read);
 /* Appends that a serializable read was stale, and a newer change that it missed.  Returns false,
  * and appends nothing, if it finds no such change. */
 bool why_stale(struct buf *out, const struct question *q);

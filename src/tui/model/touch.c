@@ -176,15 +176,16 @@ static void read_rejection(const struct reader *r, const struct request *q, enum
 	r->t->rejected = r->t->remark[0];
 }
 
-static void remark_if_stale(const struct reader *r, const struct call *call, int64_t revision)
+static void remark_if_stale(const struct reader *r, const struct call *call,
+			    const struct response *response)
 {
 	const struct shell *sh = player_shell(r->p);
 	struct question q = why_question(sh, call);
 	/* A later command of the step may have made the change. */
-	bool is_superseded =
-	    r->store->current_rev != revision && call->command != sh->account.command.start.number;
+	bool is_superseded = r->store->current_rev != response->header.revision &&
+			     call->command != sh->account.command.start.number;
 
-	if (is_superseded || !why_missed_change(&q, revision))
+	if (is_superseded || !why_is_stale(&q, response))
 		return;
 	snprintf(r->t->remark, TOUCH_TEXT, "stale: the cluster is at revision %" PRId64,
 		 why_newest_member(&q)->store.current_rev);
@@ -216,7 +217,7 @@ static void read_call(const struct reader *r, const struct call *call)
 			 "file rewritten: %" PRId64 " bytes before, %" PRId64 " now",
 			 response->size_before_defrag, world_member(r->w, call->at)->file_size);
 	if (!response->error && q->kind == REQ_RANGE)
-		remark_if_stale(r, call, response->header.revision);
+		remark_if_stale(r, call, response);
 }
 
 /* ---- the trace ---- */

@@ -184,6 +184,53 @@ static void the_stale_mark_and_the_story_agree(void **state)
 	rig_close(&r);
 }
 
+static void a_read_is_stale_also_after_the_deletion_was_compacted(void **state)
+{
+	static const struct {
+		const char *read;
+		const char *deleted; /* NULL: the read is not stale */
+	} cases[] = {{"get k2", "\"k2\""},
+		     {"get leased", "\"leased\""},
+		     {"get k --prefix --keys-only", "\"k2\""},
+		     {"get k --prefix --limit=1", "a key in the read's range"},
+		     {"get k --prefix --count-only -w fields", "a key in the read's range"},
+		     {"get k1", NULL},
+		     {"get never", NULL},
+		     {"get k2 --rev=3", NULL},
+		     {"get s --prefix --limit=1", NULL},
+		     {"get s --prefix --count-only -w fields", NULL}};
+	struct buf text = {0}, expected = {0};
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r,
+		      "new --etcd=3.6; put k1 1; put k2 1; put s1 1; put s2 1; lease grant 2; "
+		      "put leased 1 --lease=1; partition S3; del k2; wait 4; put z 1; compact 9");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		buf_clear(&text);
+		buf_printf(&text, "%s --endpoints=S3 --consistency=s", cases[i].read);
+		rig_type(&r, buf_str(&text));
+		const char *screen = rig_draw(&r, 120, 36);
+
+		buf_clear(&text);
+		commentary_put(&r.s, &text);
+		if (!cases[i].deleted) {
+			assert_lacks(screen, "stale: the cluster");
+			assert_lacks(buf_str(&text), "a stale read");
+			continue;
+		}
+		buf_clear(&expected);
+		buf_printf(&expected, "at revision 6: %s was deleted at a later revision.",
+			   cases[i].deleted);
+		assert_contains(screen, "stale: the cluster is at revision 9");
+		assert_contains(buf_str(&text), buf_str(&expected));
+	}
+	buf_free(&expected);
+	buf_free(&text);
+	rig_close(&r);
+}
+
 static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **state)
 {
 	struct rig r;
@@ -212,6 +259,7 @@ int main(void)
 	    cmocka_unit_test(long_keys_with_one_ending_have_different_labels),
 	    cmocka_unit_test(a_stopped_lease_and_a_lost_session_are_named),
 	    cmocka_unit_test(the_stale_mark_and_the_story_agree),
+	    cmocka_unit_test(a_read_is_stale_also_after_the_deletion_was_compacted),
 	    cmocka_unit_test(the_count_of_confirmations_is_that_of_the_entry_at_its_arrow),
 	    cmocka_unit_test(terms_1_and_2_differ_for_everybody),
 	};
