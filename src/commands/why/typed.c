@@ -86,7 +86,7 @@ static const char *const meanings[CAUSE_KIND_COUNT] = {
 	"the member first, or use `defrag` with --endpoints instead of --data-dir.",
     [CAUSE_NO_LEADER_ENDPOINT] =
 	"Only the leader can hand over, and no member in --endpoints was the leader. `endpoint "
-	"status --cluster` shows which one is.",
+	"status --cluster` shows the leader, if there is one.",
     [CAUSE_ACTIVE_ALARM] = "From etcd 3.5, an endpoint is unhealthy while any member has an alarm. "
 			   "`alarm list` shows the alarms.",
 };
