@@ -89,7 +89,8 @@ static void put_denial(struct buf *out, const struct call *c)
 {
 	buf_printf(out, " was rejected with \"%s\": ", response_error_text(c->response));
 	if (c->response->error == ERR_USER_EMPTY) {
-		buf_puts(out, "authentication was enabled, and it had no credentials (--user). ");
+		buf_puts(out, "it had no auth token. A simulated client gets one only if it "
+			      "starts with --user while authentication is on. ");
 		return;
 	}
 	text_safe(out, c->req->user, false);

@@ -226,6 +226,31 @@ static void put_invalid_change(struct buf *out, const struct question *q)
 			      "enabled: run `auth disable` first.");
 }
 
+/* Whether the call's command is known to have tried to log in while authentication was off. */
+static bool logged_in_too_early(const struct question *q)
+{
+	for (size_t i = 0; i < ACCOUNT_FAILURES && q->account->failures[i]; i++) {
+		const struct call *c = q->account->failures[i];
+
+		if (c->command == q->c->command && c->response->error == ERR_AUTH_NOT_ENABLED)
+			return true;
+	}
+	return false;
+}
+
+static void put_no_user(struct buf *out, const struct question *q, const struct auth *a)
+{
+	if (logged_in_too_early(q)) {
+		buf_puts(out,
+			 "The command started before `auth enable`, so its --user got no auth "
+			 "token. A simulated client does not log in again: repeat the command.");
+		return;
+	}
+	buf_puts(out, "Authentication is enabled, and the request had no credentials: add "
+		      "--user=NAME:PASSWORD.");
+	put_names(out, a, false);
+}
+
 void why_not_allowed(struct buf *out, const struct question *q)
 {
 	const struct auth *a = &q->m->auth;
@@ -242,9 +267,7 @@ void why_not_allowed(struct buf *out, const struct question *q)
 		}
 		/* fallthrough */
 	case ERR_MAINTENANCE_NO_USER:
-		buf_puts(out, "Authentication is enabled, and the request had no credentials: add "
-			      "--user=NAME:PASSWORD.");
-		put_names(out, a, false);
+		put_no_user(out, q, a);
 		break;
 	case ERR_AUTH_FAILED:
 		put_login(out, q);
