@@ -26,7 +26,8 @@ struct transcript_rows {
 };
 
 /* Appends the rows of a reply.  Lines are wrapped, but those of a table stay whole and may be too
- * wide.  If is_zoomed is set they are wrapped too, and a boxed table continues below itself.  If `tight` is set, blank lines are left out. */
+ * wide.  If is_zoomed is set they are wrapped too, and a boxed table continues below itself.
+ * If `tight` is set, blank lines are left out. */
 void rows_add_reply(struct transcript_rows *rows, struct output reply, bool tight);
 /* Appends the rows of the exchanges first ..  first + n - 1, oldest first.  The replies of earlier
  * steps are cut to a few rows. */
