@@ -25,18 +25,6 @@ static unsigned number_of(const char *name)
 	return 0;
 }
 
-/* The newest that was made for the member and that nobody has started from. */
-static const struct data_dir *newest_dir(const struct world *w, unsigned m)
-{
-	const struct data_dir *newest = NULL;
-
-	for (size_t i = 0; i < w->dirs.n; i++)
-		if (!w->dirs.v[i].cluster && !w->dirs.v[i].unfinished &&
-		    number_of(w->dirs.v[i].member_name) == m)
-			newest = &w->dirs.v[i];
-	return newest;
-}
-
 static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned m,
 					struct bytes name)
 {
@@ -93,7 +81,6 @@ static bool may_start(struct shell *s, struct job *j, unsigned m)
 
 static void start_added(struct shell *s, struct job *j, unsigned m)
 {
-	sim_admit_successor(s->w, m); /* the old process may have ended later than its `kill` */
 	if (!may_start(s, j, m) || sim_start(s->w, m))
 		return;
 	bool was_removed = world_member(s->w, m)->disk.left_over == LEFT_BY_REMOVAL;
@@ -112,7 +99,7 @@ static unsigned read_member(struct shell *s, struct job *j, struct bytes name)
 	for (unsigned n = 1; n <= MEMBERS_MAX && !m; n++) {
 		if (!bytes_is(name, member_name(n)))
 			continue;
-		return newest_dir(s->w, n) ? n : command_reject_non_member(s, j, n);
+		return world_unused_dir(s->w, n) ? n : command_reject_non_member(s, j, n);
 	}
 	return m ? m : command_need_member(s, j, name);
 }
@@ -131,7 +118,7 @@ static void start_run(struct shell *s, struct job *j, const struct parsed *p)
 		may_start(s, j, m);
 		return;
 	}
-	d = name.n ? named_dir(s, j, m, name) : newest_dir(s->w, m);
+	d = name.n ? named_dir(s, j, m, name) : world_unused_dir(s->w, m);
 	if (j->failed)
 		return;
 	if (d)

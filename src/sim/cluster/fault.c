@@ -151,5 +151,6 @@ void sim_resume_member(struct world *w, unsigned member)
 	if (m->kill_at == KILL_WHEN_RESUMED) {
 		m->kill_at = 0;
 		process_terminate(w, m);
+		roster_admit_successors(w);
 	}
 }

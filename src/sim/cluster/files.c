@@ -21,6 +21,17 @@ const struct data_dir *world_dir(const struct world *w, struct bytes name)
 	return NULL;
 }
 
+const struct data_dir *world_unused_dir(const struct world *w, unsigned member)
+{
+	const struct data_dir *newest = NULL;
+
+	for (size_t i = 0; i < w->dirs.n; i++)
+		if (!w->dirs.v[i].cluster && !w->dirs.v[i].unfinished &&
+		    strcmp(w->dirs.v[i].member_name, member_name(member)) == 0)
+			newest = &w->dirs.v[i];
+	return newest;
+}
+
 void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,
 		    uint32_t cluster)
 {

@@ -10,6 +10,9 @@
 
 const struct world_file *world_file(const struct world *w, struct bytes name);
 const struct data_dir *world_dir(const struct world *w, struct bytes name);
+/* Returns the newest directory that was restored with the member's name and that nobody has started
+ * from; NULL if there is none. */
+const struct data_dir *world_unused_dir(const struct world *w, unsigned member);
 
 /* Puts a snapshot under a name; what was there is replaced.  It was taken from `cluster`. */
 void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,

@@ -226,6 +226,9 @@ void roster_replace(struct world *w, struct member *m, enum successor who);
 void roster_reach(struct world *w, unsigned number);
 /* An entry has been applied: it may have added a member. */
 void roster_learn(struct world *w, const struct member *m, const struct entry *e);
+/* Replaces each member that has a successor and whose process has ended.  Pointers to those members
+ * become invalid. */
+void roster_admit_successors(struct world *w);
 int64_t roster_next_stop(const struct world *w);
 /* Keeps the member's store in w->former_stores if a backup exists and no newer store is kept. */
 void roster_remember_store(struct world *w, const struct member *m);

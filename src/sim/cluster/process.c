@@ -123,7 +123,7 @@ void sim_kill(struct world *w, unsigned member, enum kill_how how, enum kill_poi
 	} else {
 		process_die(w, m, how);
 	}
-	sim_admit_successor(w, member);
+	roster_admit_successors(w);
 }
 
 void process_run_stop(struct world *w)

@@ -113,6 +113,7 @@ void sim_restart_alone(struct world *w, unsigned member)
 			    (unsigned long long)last - discarded + 1,
 			    (unsigned long long)last - discarded, (unsigned long long)discarded);
 	m->cluster = w->cluster = ++w->nclusters;
+	w->lossy = lost ? w->cluster : w->lossy;
 	if (lost)
 		observe_fault_format(w, FAULT_FORCE_NEW_CLUSTER, member,
 				     "%" PRIu64 " discarded, %" PRId64 " forgotten", discarded,

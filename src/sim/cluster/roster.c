@@ -178,11 +178,20 @@ bool roster_is_removed(const struct world *w, const struct member *m)
 	return false;
 }
 
-/* Nobody runs there, or will again: also where a member was removed while it was down. */
+/* Members that were wiped and have booted again keep nothing of an earlier restore. */
+static bool descends_from_restore(const struct world *w, uint32_t cluster)
+{
+	return cluster != w->booted && world_restored_between(w, 0, cluster);
+}
+
+/* Nobody runs there, or will again: also where a member was removed while it was down.  One that was
+ * removed before its start frees its number only after a restore: released scripts rely on that. */
 static bool is_free(const struct world *w, unsigned number)
 {
 	const struct member *m = number <= w->nmembers ? world_member(w, number) : NULL;
 
+	if (m && m->condition == MEMBER_UNSTARTED)
+		return descends_from_restore(w, m->cluster) && roster_is_removed(w, m);
 	return !m || m->condition == MEMBER_ABSENT || m->condition == MEMBER_REMOVED ||
 	       (m->condition == MEMBER_DOWN && roster_is_removed(w, m));
 }
@@ -236,12 +245,6 @@ static void place(struct world *w, unsigned number, uint64_t id, uint32_t cluste
 }
 
 /* ---- members that have lost everything ---- */
-
-/* Members that were wiped and have booted again keep nothing of an earlier restore. */
-static bool descends_from_restore(const struct world *w, uint32_t cluster)
-{
-	return cluster != w->booted && world_restored_between(w, 0, cluster);
-}
 
 bool roster_is_first(const struct world *w, unsigned member)
 {
@@ -300,7 +303,7 @@ static uint32_t cluster_of_wiped(struct world *w)
 		       m->condition != MEMBER_ABSENT && m->condition != MEMBER_UNSTARTED;
 	}
 	if (!begun)
-		w->booted = ++w->nclusters;
+		w->lossy = w->booted = ++w->nclusters;
 	if (!old)
 		w->cluster = w->booted;
 	return w->booted;
@@ -338,27 +341,30 @@ static void admit(struct world *w, unsigned number, const struct request *add, u
 	    .publishes = w->publish};
 }
 
-static bool is_successor_removed(const struct world *w, const struct peer *p)
+bool sim_has_successor(const struct world *w, unsigned member)
 {
-	for (unsigned i = 0; i < w->nmembers; i++)
+	const struct peer *p = &w->peers[member - 1];
+
+	for (unsigned i = 0; p->successor && i < w->nmembers; i++)
 		if (w->members[i]->cluster == p->successor_cluster &&
 		    membership_is_removed(&w->members[i]->membership, p->successor->member.id))
-			return true;
-	return false;
+			return false;
+	return p->successor != NULL;
 }
 
-void sim_admit_successor(struct world *w, unsigned member)
+void roster_admit_successors(struct world *w)
 {
-	struct peer *p = &w->peers[member - 1];
+	for (unsigned member = 1; member <= w->nmembers; member++) {
+		struct peer *p = &w->peers[member - 1];
 
-	if (!p->successor || member_alive(world_member(w, member)))
-		return;
-	if (is_successor_removed(w, p)) {
+		if (!p->successor || member_alive(world_member(w, member)))
+			continue;
+		if (sim_has_successor(w, member)) {
+			roster_remember_store(w, world_member(w, member));
+			admit(w, member, p->successor, p->successor_cluster);
+		}
 		p->successor = NULL;
-		return;
 	}
-	roster_remember_store(w, world_member(w, member));
-	admit(w, member, p->successor, p->successor_cluster);
 }
 
 /* Whether `old` belongs to what the restore of this cluster has replaced.  That is still so after it
@@ -395,7 +401,7 @@ void roster_learn(struct world *w, const struct member *m, const struct entry *e
 	    is_replaced_by(w, world_member(w, number), m->cluster)) {
 		w->peers[number - 1].successor = add;
 		w->peers[number - 1].successor_cluster = m->cluster;
-		sim_admit_successor(w, number);
+		roster_admit_successors(w);
 		return;
 	}
 	number = world_member_with_id(w, add->member.id) ? 0 : number_for(w, add);

@@ -389,6 +389,8 @@ static inline void end_event(struct world *w, unsigned member)
 		stages_note_reads(w, m);
 	if (m && m->kill_at == KILL_WHEN_FOLLOWER)
 		die_as_follower(w, m);
+	if (w->dirs.n)
+		roster_admit_successors(w);
 	if (w->npaused)
 		pause_hold_arrivals(w);
 	if (w->news.n)

@@ -112,6 +112,9 @@ enum kill_point {
 	KILL_APPLY,
 	KILL_REPLY
 };
+/* Ends the member's process, now or at the kill point.  A successor (sim_has_successor) then
+ * replaces the member, and pointers to the old one become invalid.  An event or sim_resume_member
+ * that ends the process does the same. */
 void sim_kill(struct world *w, unsigned member, enum kill_how how, enum kill_point at);
 /* "fsync"; "" for KILL_NOW. */
 const char *kill_point_name(enum kill_point at);
@@ -143,9 +146,9 @@ struct disk_change {
 const char *sim_disk_why_not(const struct world *w, unsigned member, const struct disk_change *c);
 /* Does it; false: it cannot be done, and *why says why.  One damage at a time. */
 bool sim_disk(struct world *w, unsigned member, const struct disk_change *c, const char **why);
-/* If a restored cluster has added a member at this one's peer URL and this one's process has ended,
- * gives the number to the new member.  Pointers to the old member then become invalid. */
-void sim_admit_successor(struct world *w, unsigned member);
+/* Whether a restored cluster has added a member at this one's peer URL, which gets the number when
+ * this one's process has ended. */
+bool sim_has_successor(const struct world *w, unsigned member);
 /* Starts a member that was added; false: it has been started before, or there is none of that
  * number. */
 bool sim_start(struct world *w, unsigned member);
