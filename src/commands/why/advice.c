@@ -46,6 +46,15 @@ bool why_can_succeed_now(const struct shell *s, const struct call *c)
 	       !w->cut[LINK_CLIENT][member] && !w->cut[member][LINK_CLIENT];
 }
 
+/* Whether the change of the membership was rejected for want of this voter, among others. */
+static bool was_missing(const struct call *c, unsigned member)
+{
+	const struct response *r = c->response;
+
+	return (r->error == ERR_UNHEALTHY || r->error == ERR_NOT_ENOUGH_STARTED) &&
+	       r->voters.missing >> member & 1;
+}
+
 /* A dead voter counts towards the quorum that `member add` needs. */
 static void put_removal(struct buf *out, const struct shell *s, const struct call *c)
 {
@@ -54,10 +63,21 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 	if (c && c->req->kind == REQ_MEMBER_ADD && c->ending == ENDED_BY_RESPONSE &&
 	    faults->n == 1 && !address_is_endpoint(faults->v->address) && sim_has_leader(s->w) &&
 	    (faults->v->kind == ACTIVE_CRASH || faults->v->kind == ACTIVE_UNSTARTED) &&
-	    !world_member(s->w, faults->v->address)->raft &&
+	    !world_member(s->w, faults->v->address)->raft && was_missing(c, faults->v->address) &&
 	    !quorum_obstacle(s->w, world_leader(s->w)).kind)
 		buf_printf(out, "To replace S%u, run `member remove S%u` first. ",
 			   faults->v->address, faults->v->address);
+}
+
+/* Whether the last command was rejected only because voters had connected too recently. */
+static bool came_too_early(const struct shell *s, const struct call *c)
+{
+	if (!c || !c->response || c->response->error != ERR_UNHEALTHY ||
+	    c->command != s->account.command.start.number)
+		return false;
+	const struct voter_check *v = &c->response->voters;
+
+	return v->recent && v->present + (size_t)__builtin_popcount(v->recent) >= v->needed;
 }
 
 void why_put_recovery(struct buf *out, const struct shell *s)
@@ -89,6 +109,8 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 	} else if (promised_member(s, c)) {
 		why_put_recovery(out, s);
 		buf_puts(out, "a new request can succeed. ");
+	} else if (came_too_early(s, c)) {
+		buf_puts(out, "After `wait 6`, repeat the command. ");
 	} else {
 		put_removal(out, s, c);
 		why_put_undo(out, s);

@@ -159,7 +159,7 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 
 	for (size_t i = 0; i < a->faults.n; i++) {
 		const struct active_fault *f = &a->faults.v[i];
-		bool is_new = f->command && !is_named_by(f, named);
+		bool is_new = f->command && !f->is_obsolete && !is_named_by(f, named);
 
 		for (size_t k = 0; k < count; k++)
 			is_new &= shown[k] != f->command;

@@ -2,6 +2,8 @@
 
 #include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/files.h"
+#include "sim/cluster/sim.h"
 
 /* A wiped member panics at each start, while its leader takes it to have the lost entries. */
 static bool has_failed_after_wipe(const struct member *m)
@@ -66,6 +68,30 @@ static uint64_t setting_of(const struct world *w, struct active_fault f)
 	return is_end && f.address ? member_setting(w, f.kind, world_member(w, f.address)) : 0;
 }
 
+/* Whether a restore has replaced the member's cluster, and nothing of that cluster runs. */
+static bool is_abandoned(const struct world *w, const struct member *m)
+{
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->raft && w->members[i]->cluster == m->cluster)
+			return false;
+	return world_is_left_behind(w, m);
+}
+
+/* Whether it is the crash of an abandoned member whose peer URL the restored cluster does not list. */
+static bool is_obsolete(const struct world *w, struct active_fault f)
+{
+	if (f.kind != ACTIVE_CRASH || address_is_endpoint(f.address) ||
+	    !is_abandoned(w, world_member(w, f.address)))
+		return false;
+	const struct membership *listed = &most_applied_member(w)->membership;
+
+	for (size_t i = 0; i < listed->n; i++)
+		if (listed->members[i].peer_url &&
+		    member_with_peer_url(listed->members[i].peer_url) == f.address)
+			return false;
+	return true;
+}
+
 /* Returns the fault as the old list has it, or else as one that `command` has made. */
 static struct active_fault with_origin(const struct active_faults *old, struct active_fault f,
 				       const char *command)
@@ -105,6 +131,7 @@ void active_faults_update(struct active_faults *faults, const struct world *w, c
 		if (count_made_by(origin, found.v, found.n) <
 		    count_made_by(origin, faults->v, faults->n))
 			found.v[i].is_remainder = true;
+		found.v[i].is_obsolete = is_obsolete(w, found.v[i]);
 	}
 	faults->n = found.n;
 	faults->v =
@@ -118,13 +145,17 @@ void active_faults_add_client(struct active_faults *faults, struct ended_client 
 	faults->clients[0] = client;
 }
 
-/* Whether a restore has replaced the member's cluster, and nothing of that cluster runs. */
-static bool is_abandoned(const struct world *w, const struct member *m)
+/* Whether the member is down and has an unused restored directory.  One that is older than the
+ * restore of the member's own cluster was a discarded attempt. */
+static bool awaits_start(const struct world *w, unsigned address)
 {
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (w->members[i]->raft && w->members[i]->cluster == m->cluster)
+	const struct member *m = address_is_endpoint(address) ? NULL : world_member(w, address);
+	const struct data_dir *d = m && !m->raft ? world_unused_dir(w, address) : NULL;
+
+	for (const struct data_dir *later = d; d && later < w->dirs.v + w->dirs.n; later++)
+		if (later->cluster && later->cluster == m->cluster)
 			return false;
-	return world_is_left_behind(w, m);
+	return d != NULL;
 }
 
 static bool can_restart(const struct world *w, unsigned address)
@@ -133,7 +164,18 @@ static bool can_restart(const struct world *w, unsigned address)
 		return true;
 	const struct member *m = world_member(w, address);
 
-	return m->condition == MEMBER_DOWN && !is_damaged(m) && !is_abandoned(w, m);
+	return m->condition == MEMBER_DOWN && !is_damaged(m) && !is_abandoned(w, m) &&
+	       !awaits_start(w, address);
+}
+
+/* Returns the kind whose command undoes the fault; ACTIVE_DAMAGE if no command does. */
+static enum active_kind undone_as(const struct world *w, const struct active_fault *f)
+{
+	if (f->kind == ACTIVE_CRASH && !can_restart(w, f->address))
+		return awaits_start(w, f->address) ? ACTIVE_UNSTARTED : ACTIVE_DAMAGE;
+	if (f->kind == ACTIVE_PAUSE && sim_has_successor(w, f->address))
+		return ACTIVE_DAMAGE;
+	return f->kind;
 }
 
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w)
@@ -165,24 +207,24 @@ size_t active_faults_put_undo(struct buf *out, const struct active_faults *fault
 	    [ACTIVE_MEMBER_LINK] = {"net", " --reset", NO_NAME},
 	    [ACTIVE_CLIENT_LINK] = {"net client", " --reset", NO_NAME},
 	};
-	const struct active_fault *last = NULL;
+	enum active_kind last = ACTIVE_DAMAGE;
 	size_t count = 0;
 
 	for (size_t i = 0; i < faults->n; i++) {
-		const struct active_fault *f = &faults->v[i];
+		enum active_kind kind = undone_as(w, &faults->v[i]);
 
-		if (!undo[f->kind].verb || (f->kind == ACTIVE_CRASH && !can_restart(w, f->address)))
+		if (!undo[kind].verb)
 			continue;
-		if (!last || last->kind != f->kind || undo[f->kind].takes == ONE_NAME) {
+		if (kind != last || undo[kind].takes == ONE_NAME) {
 			if (count++)
-				buf_printf(out, "%s`, ", undo[last->kind].flag);
-			buf_printf(out, "`%s", undo[f->kind].verb);
+				buf_printf(out, "%s`, ", undo[last].flag);
+			buf_printf(out, "`%s", undo[kind].verb);
 		}
-		if (undo[f->kind].takes != NO_NAME)
-			buf_printf(out, " %s", address_name(f->address));
-		last = f;
+		if (undo[kind].takes != NO_NAME)
+			buf_printf(out, " %s", address_name(faults->v[i].address));
+		last = kind;
 	}
-	if (last)
-		buf_printf(out, "%s`", undo[last->kind].flag);
+	if (count)
+		buf_printf(out, "%s`", undo[last].flag);
 	return count;
 }
