@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -54,16 +55,23 @@ static void restore_alone(struct shell *s, unsigned member, const char *source)
 	assert_int_not_equal(s->w->dirs.v[dir].cluster, 0);
 }
 
+/* Restores a directory from which `start` then starts the member. */
+static void prepare_one_of_three(struct shell *s, unsigned member, const char *source)
+{
+	run(s,
+	    "etcdutl snapshot restore %s --data-dir=d%zu --name=S%u "
+	    "--initial-advertise-peer-urls=" PEER_URL " --initial-cluster=" ALL_THREE,
+	    source, s->w->dirs.n, member, member);
+}
+
 static void restore_as_one_of_three(struct shell *s, unsigned member, const char *source)
 {
-	struct buf flags = {0};
+	size_t dir = s->w->dirs.n;
 
-	buf_printf(&flags,
-		   "%s --name=S%u --initial-advertise-peer-urls=" PEER_URL
-		   " --initial-cluster=" ALL_THREE,
-		   source, member, member);
-	restore_alone(s, member, buf_str(&flags));
-	buf_free(&flags);
+	run(s, "kill S%u", member);
+	prepare_one_of_three(s, member, source);
+	run(s, "start S%u", member);
+	assert_int_not_equal(s->w->dirs.v[dir].cluster, 0);
 }
 
 static void restore_all(struct shell *s, const char *first, const char *second, const char *third)
@@ -170,6 +178,54 @@ static void a_member_that_was_added_and_removed_takes_no_place(void **state)
 	say(s, "wait 8");
 	assert_string_equal(say(s, "put b 2 --endpoints=S2"), "OK\n");
 	finish(s);
+}
+
+static void a_member_that_never_started_frees_its_number(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kill S2 S3");
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 8");
+	add_member(s, 2, "--learner");
+	say(s, "member remove S2");
+	assert_contains(add_member(s, 2, "--learner"), " to cluster ");
+	assert_int_equal(s->w->nmembers, 3);
+	assert_contains(say(s, "start S2"), "S2 still has the old cluster's data");
+	say(s, "disk S2 --wipe");
+	say(s, "start S2");
+	say(s, "wait 3");
+	assert_contains(say(s, "member promote S2"), "promoted");
+	finish(s);
+}
+
+/* S1 leads the old cluster, and S3 follows it. */
+static void a_process_that_ends_late_gives_up_its_place(void **state)
+{
+	static const struct {
+		unsigned member;
+		const char *commands[3];
+	} cases[] = {
+	    {1, {"kill S1 --term"}},
+	    {1, {"kill S1 --at=apply", "put z 1 --endpoints=S1"}},
+	    {3, {"pause S3", "kill S3 --term", "resume S3"}},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct shell *s = backed_up(3);
+
+		restore_alone(s, 2, "b.db");
+		say(s, "wait 8");
+		add_member(s, cases[i].member, "");
+		for (size_t k = 0; k < 3 && cases[i].commands[k]; k++)
+			say(s, cases[i].commands[k]);
+		assert_int_equal(world_member(s->w, cases[i].member)->condition, MEMBER_UNSTARTED);
+		say(s, "put x 1 --endpoints=S2");
+		assert_lacks(say(s, "why"), "`restart S");
+		finish(s);
+	}
 }
 
 static void a_voter_of_the_restore_takes_no_place(void **state)
@@ -365,6 +421,71 @@ static void a_replaced_cluster_is_not_to_be_restarted(void **state)
 	finish(s);
 }
 
+static void a_member_that_is_added_too_early_needs_only_a_wait(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kill S1 S2 S3");
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 5");
+	add_member(s, 2, "");
+	say(s, "disk S2 --wipe");
+	say(s, "start S2");
+	say(s, "wait 3");
+	assert_contains(add_member(s, 3, ""), "unhealthy cluster");
+	const char *answer = say(s, "why");
+
+	assert_contains(answer, "After `wait 6`, repeat the command.");
+	assert_lacks(answer, "In force");
+	assert_lacks(answer, "member remove");
+	say(s, "wait 6");
+	assert_contains(add_member(s, 3, ""), " to cluster ");
+	assert_lacks(say(s, "why"), "member remove");
+	finish(s);
+}
+
+static void an_old_process_at_an_added_url_is_no_remedy(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 8");
+	add_member(s, 2, "");
+	say(s, "pause S2");
+	say(s, "put x 1 --endpoints=S1");
+	assert_lacks(say(s, "why"), "resume S2");
+	finish(s);
+}
+
+static void a_restored_directory_is_to_be_started(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "put b 2");
+	say(s, "kill S1 S2 S3");
+	for (int attempt = 0; attempt < 2; attempt++) /* the first is never used */
+		for (unsigned member = 1; member <= 3; member++)
+			prepare_one_of_three(s, member, "b.db");
+	say(s, "put q 1");
+	assert_contains(say(s, "why"), "with `start S1`, `start S2`, `start S3`.");
+	say(s, "start S1");
+	say(s, "restart S2");
+	say(s, "wait 8");
+	say(s, "put q 1");
+	assert_contains(say(s, "why"), "with `start S3`.");
+	say(s, "start S3");
+	say(s, "wait 8");
+	assert_string_equal(say(s, "put q 1"), "OK\n");
+	assert_string_equal(say(s, "get b"), "");
+	say(s, "kill S3");
+	say(s, "put q 2 --endpoints=S1");
+	assert_contains(say(s, "why"), "`restart S3`");
+	finish(s);
+}
+
 /* ---- Kubernetes ---- */
 
 static const char stale_note[] = "from before a restore";
@@ -374,6 +495,24 @@ static void restart_components(struct shell *s, const char *names)
 	assert_string_equal(run(s, "kill %s", names), "");
 	assert_string_equal(run(s, "restart %s", names), "");
 	say(s, "wait 20");
+}
+
+/* Types the commands of the note until `why` has none.  Returns the number of restarts. */
+static unsigned follow_stale_notes(struct shell *s)
+{
+	enum { MOST = 10 };
+	unsigned count = 0;
+
+	for (const char *note; (note = strstr(say(s, "why"), "note: type ")); count++) {
+		char kill[64], restart[64];
+
+		assert_true(count < MOST);
+		assert_int_equal(sscanf(note, "note: type `%63[^`]` and `%63[^`]`", kill, restart),
+				 2);
+		assert_string_equal(say(s, kill), "");
+		assert_string_equal(say(s, restart), "");
+	}
+	return count;
 }
 
 static void a_cache_is_stale_until_it_lists_again(void **state)
@@ -391,14 +530,40 @@ static void a_cache_is_stale_until_it_lists_again(void **state)
 	say(s, "wait 60");
 	assert_lacks(say(s, "kubectl get deployments"), "blue");
 	assert_contains(say(s, "why"), "apiserver-1 caches pods from before a restore");
-	restart_components(s, "apiserver controller-manager scheduler-1 scheduler-2 kubelet-1");
+	assert_true(follow_stale_notes(s) > 1);
+	say(s, "wait 20");
 	assert_contains(say(s, "kubectl get deployments"), "blue");
 	assert_lacks(say(s, "why"), stale_note);
 	say(s, "kill S1");
 	say(s, "restart S1 --force-new-cluster");
 	say(s, "wait 10");
-	assert_lacks(say(s, "why"), stale_note);
+	assert_lacks(say(s, "why"), " caches ");
 	finish(s);
+}
+
+static void a_cache_is_stale_when_a_new_cluster_has_lost_data(void **state)
+{
+	(void)state;
+	for (int wipes = 0; wipes < 2; wipes++) {
+		struct shell *s = backed_up(3);
+
+		say(s, "kube on --nodes=1");
+		say(s, "partition S3");
+		say(s, "kubectl create deployment blue --image=nginx");
+		say(s, "wait 30");
+		say(s, "kill S1 S2 S3");
+		say(s, "heal");
+		for (unsigned member = 1; wipes && member <= 3; member++)
+			run(s, "disk S%u --wipe", member);
+		say(s, wipes ? "restart S1 S2 S3" : "restart S3 --force-new-cluster");
+		say(s, "wait 12");
+		assert_contains(say(s, "why"),
+				"apiserver-1 caches pods from before etcd lost data");
+		follow_stale_notes(s);
+		say(s, "wait 20");
+		assert_lacks(say(s, "why"), " caches ");
+		finish(s);
+	}
 }
 
 static void an_informer_stays_stale_when_only_its_server_restarts(void **state)
@@ -502,6 +667,8 @@ int main(void)
 	    cmocka_unit_test(a_restored_member_grows_to_three),
 	    cmocka_unit_test(an_added_member_needs_a_wiped_disk),
 	    cmocka_unit_test(a_member_that_was_added_and_removed_takes_no_place),
+	    cmocka_unit_test(a_member_that_never_started_frees_its_number),
+	    cmocka_unit_test(a_process_that_ends_late_gives_up_its_place),
 	    cmocka_unit_test(a_voter_of_the_restore_takes_no_place),
 	    cmocka_unit_test(a_replayed_entry_adds_no_member),
 	    cmocka_unit_test(restores_with_the_same_flags_give_two_clusters),
@@ -512,7 +679,11 @@ int main(void)
 	    cmocka_unit_test(the_other_members_are_still_checked),
 	    cmocka_unit_test(a_wiped_member_that_panics_is_not_to_be_restarted),
 	    cmocka_unit_test(a_replaced_cluster_is_not_to_be_restarted),
+	    cmocka_unit_test(a_member_that_is_added_too_early_needs_only_a_wait),
+	    cmocka_unit_test(an_old_process_at_an_added_url_is_no_remedy),
+	    cmocka_unit_test(a_restored_directory_is_to_be_started),
 	    cmocka_unit_test(a_cache_is_stale_until_it_lists_again),
+	    cmocka_unit_test(a_cache_is_stale_when_a_new_cluster_has_lost_data),
 	    cmocka_unit_test(an_informer_stays_stale_when_only_its_server_restarts),
 	    cmocka_unit_test(a_cache_is_stale_only_if_its_server_uses_the_restored_cluster),
 	    cmocka_unit_test(random_partial_restores_raise_no_alarm),

@@ -3,8 +3,6 @@
  */
 #include "kube/components/view.h"
 
-#include <inttypes.h>
-
 #include "kube/apiserver/apiserver.h"
 #include "kube/components/programs.h"
 
@@ -19,8 +17,10 @@ static struct informer cache_in(const struct process *p, enum kind kind)
 
 static bool is_stale(const struct world *w, const struct plane *plane, struct informer cache)
 {
-	return cache.revision && cache.cluster < plane->cluster &&
-	       world_restored_between(w, cache.cluster, plane->cluster);
+	if (!cache.revision || cache.cluster >= plane->cluster)
+		return false;
+	return world_restored_between(w, cache.cluster, plane->cluster) ||
+	       (cache.cluster < w->lossy && w->lossy <= plane->cluster);
 }
 
 /* 0 if the cluster has no member any more. */
@@ -43,14 +43,17 @@ static bool find_in(const struct world *w, const struct process *p, struct kube_
 	for (unsigned i = 0; i < CACHED_KINDS; i++) {
 		enum kind kind = (PODS + i) % CACHED_KINDS; /* Pods are the clearest example */
 		struct informer cache = cache_in(p, kind);
-		if (is_stale(w, plane, cache)) {
-			*out = (struct kube_stale_cache){.owner = p->name,
-							 .plural = kind_resource(kind)->plural,
-							 .revision = cache.revision,
-							 .store_revision =
-							     newest_revision(w, plane->cluster)};
-			return true;
-		}
+
+		if (!is_stale(w, plane, cache))
+			continue;
+		*out = (struct kube_stale_cache){
+		    .owner = p->name,
+		    .plural = kind_resource(kind)->plural,
+		    .process = p->parent ? plane->processes.v[p->parent].name : p->name,
+		    .is_of_restore = world_restored_between(w, cache.cluster, plane->cluster),
+		    .revision = cache.revision,
+		    .store_revision = newest_revision(w, plane->cluster)};
+		return true;
 	}
 	return false;
 }
@@ -73,11 +76,10 @@ void kube_put_stale_cache_note(struct buf *out, const struct world *w)
 
 	if (!kube_find_stale_cache(w, &c))
 		return;
+	buf_printf(out, "note: %s caches %s from before %s\n", c.owner, c.plural,
+		   kube_stale_since(&c));
 	buf_printf(out,
-		   "note: %s caches %s from before a restore: revision %" PRId64 ", etcd %" PRId64
-		   "\n",
-		   c.owner, c.plural, c.revision, c.store_revision);
-	buf_puts(
-	    out,
-	    "note: restart all components, or restore with --bump-revision --mark-compacted\n");
+		   "note: type `kill %s` and `restart %s`, or restore with --bump-revision "
+		   "--mark-compacted\n",
+		   c.process, c.process);
 }

@@ -25,14 +25,21 @@ const char *kube_reason(const struct world *w, int64_t revision);
 /* Whether only the kubelets are simulated, for a real control plane. */
 bool kube_has_only_kubelets(const struct world *w);
 
-/* A cache that was filled before a restore that took etcd back to earlier revisions. */
+/* A cache that was filled before etcd went back to earlier revisions. */
 struct kube_stale_cache {
 	const char *owner, *plural; /* "apiserver-1", "pods" */
+	const char *process;	    /* whose restart reloads it: the owner, or its manager */
+	bool is_of_restore;	    /* otherwise --force-new-cluster or wiped disks lost the data */
 	int64_t revision, store_revision;
 };
+/* Returns the words that follow "from before". */
+static inline const char *kube_stale_since(const struct kube_stale_cache *c)
+{
+	return c->is_of_restore ? "a restore" : "etcd lost data";
+}
 /* Finds such a cache, preferably of an API server.  Returns false if there is none. */
 bool kube_find_stale_cache(const struct world *w, struct kube_stale_cache *out);
-/* Appends advisory notes with both revisions and the fix, if there is such a cache. */
+/* Appends advisory notes that name it and the fix, if there is such a cache. */
 void kube_put_stale_cache_note(struct buf *out, const struct world *w);
 
 /* The watch caches of one kind of object. */

@@ -43,9 +43,13 @@ static bool draw_stale_cache(const struct scene *s, struct canvas *c, int x, int
 	if (!kube_find_stale_cache(s->w, &cache))
 		return false;
 	canvas_puts(c, x + 1, y, STYLE_ERROR, "STALE");
-	canvas_printf(c, x + MARGIN, y, STYLE_ERROR,
-		      "%s caches %s at revision %" PRId64 "; restored etcd is at %" PRId64,
-		      cache.owner, cache.plural, cache.revision, cache.store_revision);
+	if (cache.is_of_restore && cache.revision > cache.store_revision)
+		canvas_printf(c, x + MARGIN, y, STYLE_ERROR,
+			      "%s caches %s at revision %" PRId64 "; restored etcd is at %" PRId64,
+			      cache.owner, cache.plural, cache.revision, cache.store_revision);
+	else
+		canvas_printf(c, x + MARGIN, y, STYLE_ERROR, "%s caches %s from before %s",
+			      cache.owner, cache.plural, kube_stale_since(&cache));
 	return true;
 }
 
