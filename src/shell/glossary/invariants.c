@@ -67,8 +67,8 @@ static const struct word words[] = {
     {.names = {"known damage"},
      .brief = "an invariant violation due to corruption you injected",
      .meaning = "If corruption that you injected with `disk` violates an invariant, `check` labels "
-		"the violation \"known damage\". Such a violation does "
-		"not stop a script."},
+		"the violation \"known damage\". It does the same for members of one cluster that "
+		"were restored from different databases. Such a violation does not stop a script."},
 };
 
 const struct glossary_section glossary_invariants = {

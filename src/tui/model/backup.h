@@ -22,8 +22,8 @@ struct backup_gap {
 
 /* Returns true if the simulation has a saved snapshot file. */
 bool backup_exists(const struct world *w);
-/* Fills b by comparing the backup with m's store or, if m was restored, with the stores that the restore replaced.
- * Returns false, and leaves b unchanged, if there is no backup that concerns m. */
+/* Fills b by comparing the backup with m's store or, if m was restored, with the stores that the
+ * restore replaced.  Returns false, and leaves b unchanged, if no backup concerns m. */
 bool backup_gap_read(struct backup_gap *b, const struct world *w, const struct member *m);
 
 #endif

@@ -72,6 +72,11 @@ static void story_tells_of_separate_clusters(void **state)
 	     "separate clusters"},
 	    {RESTORE_S1_ALONE ADD_S2, "added S2", "S4"},
 	    {RESTORE_S1_ALONE ADD_S2, "With 1 of 2 voters running", NULL},
+	    {RESTORE(1) RESTORE(2) "get a --endpoints=S3", "separate clusters. `whatif`", NULL},
+	    {"informer a &; kill S2; etcdutl snapshot restore b.db --data-dir=d; start S2 "
+	     "--data-dir=d; wait 8; member add S1 --peer-urls=http://127.0.0.1:12380; kill S1 "
+	     "--term; wait 8",
+	     "w1 has no connection", "moved w1"},
 	};
 
 	(void)state;
@@ -93,12 +98,27 @@ static void the_title_says_when_there_is_no_quorum(void **state)
 	expect_each(cases, sizeof cases / sizeof *cases);
 }
 
+static void kubernetes_shows_what_a_restore_has_left(void **state)
+{
+	static const struct expectation cases[] = {
+	    {"kube on --nodes=1; " RESTORE_S1_ALONE, "not a member", "S1 ▲S2"},
+	    /* etcd's revision has overtaken the cache's. */
+	    {"kube on --nodes=1; snapshot save b.db; wait 20; kill S2 S3; " RESTORE_S1_ALONE
+	     "wait 60",
+	     "caches pods from before a restore", "restored etcd is at"},
+	};
+
+	(void)state;
+	expect_each(cases, sizeof cases / sizeof *cases);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_bar_is_true_of_the_shown_store),
 	    cmocka_unit_test(story_tells_of_separate_clusters),
 	    cmocka_unit_test(the_title_says_when_there_is_no_quorum),
+	    cmocka_unit_test(kubernetes_shows_what_a_restore_has_left),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

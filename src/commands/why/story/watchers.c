@@ -46,7 +46,7 @@ static bool has_moved(const struct watch_client *k, uint64_t start_event)
 
 static bool was_moved_by_simulator(const struct watch_client *k, uint64_t start_event)
 {
-	return has_moved(k, start_event) && k->left_running_member;
+	return has_moved(k, start_event) && k->left_running_member && watch_address(k);
 }
 
 static bool has_moved_by_itself(const struct watch_client *k, uint64_t start_event)

@@ -14,7 +14,8 @@ enum { MEMBERS_IN_A_ROW = 3 };
 static bool members_are_healthy(const struct world *w)
 {
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (w->members[i]->condition != MEMBER_UP || member_has_disk_fault(w->members[i]))
+		if (w->members[i]->condition != MEMBER_UP || member_has_disk_fault(w->members[i]) ||
+		    w->members[i]->cluster != w->members[0]->cluster)
 			return false;
 	return world_leader(w) && !w->faulty;
 }

@@ -173,7 +173,8 @@ static void write_outcome(const struct scene *s, struct buf *out)
 	if (is_of_step && sh->account.command.error.text.n && !is_continued) {
 		buf_puts(out, "! ");
 		write_narrative(s, out);
-		narrative_put_separate_clusters(out, s->w);
+		if (narrative_put_separate_clusters(out, s->w))
+			buf_putc(out, ' ');
 		put_whatif_hint(s, out);
 	} else if (is_unfinished) {
 		event_story_write(out, s->p);
