@@ -291,7 +291,6 @@ static void roster(struct digest *d, const struct world *w)
 	digest_add(d, w->cluster);
 	digest_add(d, w->nclusters);
 	digest_add(d, w->booted);
-	digest_add(d, w->lossy);
 	digest_add(d, w->publish);
 }
 
