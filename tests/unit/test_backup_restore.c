@@ -432,6 +432,8 @@ static void a_member_that_is_added_too_early_needs_only_a_wait(void **state)
 	add_member(s, 2, "");
 	say(s, "disk S2 --wipe");
 	say(s, "start S2");
+	assert_contains(add_member(s, 3, ""), "not enough started members");
+	assert_contains(say(s, "why"), "After `wait 6`, repeat the command.");
 	say(s, "wait 3");
 	assert_contains(add_member(s, 3, ""), "unhealthy cluster");
 	const char *answer = say(s, "why");
@@ -469,9 +471,9 @@ static void a_restored_directory_is_to_be_started(void **state)
 	for (int attempt = 0; attempt < 2; attempt++) /* the first is never used */
 		for (unsigned member = 1; member <= 3; member++)
 			prepare_one_of_three(s, member, "b.db");
-	say(s, "put q 1");
-	assert_contains(say(s, "why"), "with `start S1`, `start S2`, `start S3`.");
 	say(s, "start S1");
+	say(s, "put q 1");
+	assert_contains(say(s, "why"), "with `start S2`, `start S3`.");
 	say(s, "restart S2");
 	say(s, "wait 8");
 	say(s, "put q 1");
@@ -484,6 +486,26 @@ static void a_restored_directory_is_to_be_started(void **state)
 	say(s, "put q 2 --endpoints=S1");
 	assert_contains(say(s, "why"), "`restart S3`");
 	finish(s);
+}
+
+/* Starting such a directory would split the cluster, or discard what was written after the backup. */
+static void a_restore_that_has_not_begun_is_not_advised(void **state)
+{
+	static const char *const killed[] = {"S2 S3", "S1 S2 S3"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof killed / sizeof *killed; i++) {
+		struct shell *s = backed_up(3);
+
+		prepare_one_of_three(s, 2, "b.db");
+		run(s, "kill %s", killed[i]);
+		say(s, "put q 1");
+		const char *answer = say(s, "why");
+
+		assert_contains(answer, "S2 S3` and `wait 3`");
+		assert_lacks(answer, "`start");
+		finish(s);
+	}
 }
 
 /* ---- Kubernetes ---- */
@@ -682,6 +704,7 @@ int main(void)
 	    cmocka_unit_test(a_member_that_is_added_too_early_needs_only_a_wait),
 	    cmocka_unit_test(an_old_process_at_an_added_url_is_no_remedy),
 	    cmocka_unit_test(a_restored_directory_is_to_be_started),
+	    cmocka_unit_test(a_restore_that_has_not_begun_is_not_advised),
 	    cmocka_unit_test(a_cache_is_stale_until_it_lists_again),
 	    cmocka_unit_test(a_cache_is_stale_when_a_new_cluster_has_lost_data),
 	    cmocka_unit_test(an_informer_stays_stale_when_only_its_server_restarts),

@@ -69,15 +69,31 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 			   faults->v->address, faults->v->address);
 }
 
-/* Whether the last command was rejected only because voters had connected too recently. */
+/* Counts the members of the set that run and reach the leader. */
+static size_t count_connected(const struct world *w, uint16_t members)
+{
+	unsigned leader = world_leader(w);
+	size_t count = 0;
+
+	for (unsigned i = 1; leader && i <= w->nmembers; i++)
+		count += (members >> i & 1) && world_member(w, i)->condition == MEMBER_UP &&
+			 !w->cut[leader][i] && !w->cut[i][leader];
+	return count;
+}
+
+/* Whether the last command was rejected only because voters had started or connected too recently. */
 static bool came_too_early(const struct shell *s, const struct call *c)
 {
-	if (!c || !c->response || c->response->error != ERR_UNHEALTHY ||
-	    c->command != s->account.command.start.number)
+	if (!c || !c->response || c->command != s->account.command.start.number)
 		return false;
 	const struct voter_check *v = &c->response->voters;
+	size_t late = 0;
 
-	return v->recent && v->present + (size_t)__builtin_popcount(v->recent) >= v->needed;
+	if (c->response->error == ERR_UNHEALTHY)
+		late = (size_t)__builtin_popcount(v->recent);
+	else if (c->response->error == ERR_NOT_ENOUGH_STARTED)
+		late = count_connected(s->w, v->missing);
+	return late && v->present + late >= v->needed;
 }
 
 void why_put_recovery(struct buf *out, const struct shell *s)

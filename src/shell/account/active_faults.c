@@ -145,17 +145,14 @@ void active_faults_add_client(struct active_faults *faults, struct ended_client 
 	faults->clients[0] = client;
 }
 
-/* Whether the member is down and has an unused restored directory.  One that is older than the
- * restore of the member's own cluster was a discarded attempt. */
+/* Whether the member is down, and has a restored directory with which it would join the newest cluster.
+ * A directory that begins a cluster may be only a trial, and starting it would discard the member's data. */
 static bool awaits_start(const struct world *w, unsigned address)
 {
 	const struct member *m = address_is_endpoint(address) ? NULL : world_member(w, address);
 	const struct data_dir *d = m && !m->raft ? world_unused_dir(w, address) : NULL;
 
-	for (const struct data_dir *later = d; d && later < w->dirs.v + w->dirs.n; later++)
-		if (later->cluster && later->cluster == m->cluster)
-			return false;
-	return d != NULL;
+	return d && m->cluster != w->cluster && world_cluster_of_dir(w, d) == w->cluster;
 }
 
 static bool can_restart(const struct world *w, unsigned address)

@@ -32,6 +32,17 @@ const struct data_dir *world_unused_dir(const struct world *w, unsigned member)
 	return newest;
 }
 
+uint32_t world_cluster_of_dir(const struct world *w, const struct data_dir *d)
+{
+	for (size_t i = 0; i < w->dirs.n; i++) {
+		const struct data_dir *other = &w->dirs.v[i];
+		if (other->cluster && other->batch == d->batch &&
+		    other->origin->cluster_id == d->origin->cluster_id)
+			return other->cluster;
+	}
+	return 0;
+}
+
 void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,
 		    uint32_t cluster)
 {

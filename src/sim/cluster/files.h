@@ -13,6 +13,8 @@ const struct data_dir *world_dir(const struct world *w, struct bytes name);
 /* Returns the newest directory that was restored with the member's name and that nobody has started
  * from; NULL if there is none. */
 const struct data_dir *world_unused_dir(const struct world *w, unsigned member);
+/* Returns the cluster that a member joins if it starts from d; 0 if it would begin a new one. */
+uint32_t world_cluster_of_dir(const struct world *w, const struct data_dir *d);
 
 /* Puts a snapshot under a name; what was there is replaced.  It was taken from `cluster`. */
 void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,

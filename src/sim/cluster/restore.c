@@ -27,18 +27,6 @@ static int64_t forgotten(const struct world *w, int64_t rev)
 	return newest > rev ? newest - rev : 0;
 }
 
-/* The number of the cluster that the directory belongs to; 0: no member of it has started yet. */
-static uint32_t begun(const struct world *w, const struct data_dir *d)
-{
-	for (size_t i = 0; i < w->dirs.n; i++) {
-		const struct data_dir *other = &w->dirs.v[i];
-		if (other->cluster && other->batch == d->batch &&
-		    other->origin->cluster_id == d->origin->cluster_id)
-			return other->cluster;
-	}
-	return 0;
-}
-
 static bool have_same_database(const struct world *w, const struct data_dir *a,
 			       const struct data_dir *b)
 {
@@ -71,7 +59,7 @@ static void put_in_place(struct world *w, unsigned number, const struct data_dir
 void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir)
 {
 	struct data_dir *d = &w->dirs.v[dir - w->dirs.v];
-	uint32_t cluster = begun(w, d);
+	uint32_t cluster = world_cluster_of_dir(w, d);
 	int64_t rev = d->image->store.current_rev, lost = forgotten(w, rev);
 
 	for (unsigned i = 0; i < w->nmembers; i++)
