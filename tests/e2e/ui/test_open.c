@@ -188,6 +188,9 @@ static void test_all_warnings_of_a_rescue_are_shown(void **state)
 	assert_drawn(&b, 80, 24, "/service/pg/leader");
 	assert_drawn(&b, 80, 24, "the authentication settings are lost");
 	assert_drawn(&b, 80, 30, "Snapshot saved");
+	browser_run(&b, buf_bytes(&line));
+	assert_drawn(&b, 80, 24, "rescued.db exists");
+	assert_drawn(&b, 80, 24, "/service/pg/leader");
 	buf_free(&line);
 	end(&b);
 }

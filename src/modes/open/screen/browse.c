@@ -83,15 +83,52 @@ static void add_news(struct browser *b)
 	inspector_news(b->in, &b->notice);
 }
 
-/* Without output there is no page. */
+/* Can the foot of a screen of 80 columns show all of the notice? */
+static bool notice_fits(struct bytes notice)
+{
+	enum { BYTES_PER_LINE = 70 }; /* lines are folded between words */
+	struct bytes line;
+	size_t lines = 0;
+
+	while (bytes_split(&notice, '\n', &line))
+		lines += (line.n + BYTES_PER_LINE - 1) / BYTES_PER_LINE;
+	return lines <= NOTICE_LINES;
+}
+
+/* No tab lists a command's warnings, so long ones go above its output, where they can be scrolled.  The
+ * reason for a rejection is the notice's last line, and also stays at the foot. */
+static void move_long_notice(struct browser *b, struct bytes title, bool is_rejected)
+{
+	bool ends_with_error = b->overlay.ends_with_error;
+	struct bytes last = {0};
+	struct buf text = {0};
+
+	if (notice_fits(buf_bytes(&b->notice)))
+		return;
+	for (struct bytes rest = buf_bytes(&b->notice), line; bytes_split(&rest, '\n', &line);)
+		last = line.n ? line : last;
+	buf_printf(&text, "%s\n%s", b->notice.p, buf_str(&b->overlay.text));
+	page_set(&b->overlay, title, buf_bytes(&text));
+	b->overlay.ends_with_error = ends_with_error;
+	buf_clear(&text);
+	if (is_rejected)
+		buf_put_bytes(&text, last);
+	buf_free(&b->notice);
+	b->notice = text;
+}
+
+/* Without output or a long notice there is no page. */
 static void run_into(struct browser *b, struct page *p, struct bytes line)
 {
 	struct collector c = {.b = b};
+	enum inspect_result result =
+	    inspector_run(b->in, line, (struct inspector_output){collect, &c}, &b->notice);
 
-	b->quit = inspector_run(b->in, line, (struct inspector_output){collect, &c}, &b->notice) ==
-		  INSPECT_QUIT;
+	b->quit = result == INSPECT_QUIT;
 	page_set(p, c.text.n ? line : BYTES(""), buf_bytes(&c.text));
 	p->ends_with_error = !c.cut && output_is_error(b->in->last_kind);
+	if (p == &b->overlay)
+		move_long_notice(b, line, result == INSPECT_REFUSED);
 	if (c.cut)
 		buf_printf(
 		    &b->notice,
@@ -134,31 +171,6 @@ void browser_work(struct browser *b)
 		buf_clear(&b->notice); /* the lanes show where each database ends */
 }
 
-/* Can the foot of a screen of 80 columns show all of the notice? */
-static bool notice_fits(struct bytes notice)
-{
-	enum { BYTES_PER_LINE = 70 }; /* lines are folded between words */
-	struct bytes line;
-	size_t lines = 0;
-
-	while (bytes_split(&notice, '\n', &line))
-		lines += (line.n + BYTES_PER_LINE - 1) / BYTES_PER_LINE;
-	return lines <= NOTICE_LINES;
-}
-
-/* No tab lists a command's warnings, so long ones go above its output, where they can be scrolled. */
-static void move_long_notice(struct browser *b, struct bytes title)
-{
-	bool ends_with_error = b->overlay.ends_with_error;
-
-	if (!b->overlay.title.n || notice_fits(buf_bytes(&b->notice)))
-		return;
-	buf_printf(&b->notice, "\n%s", buf_str(&b->overlay.text));
-	page_set(&b->overlay, title, buf_bytes(&b->notice));
-	b->overlay.ends_with_error = ends_with_error;
-	buf_clear(&b->notice);
-}
-
 void browser_query(struct browser *b, struct bytes line)
 {
 	struct inspector *in = b->in;
@@ -174,7 +186,6 @@ void browser_query(struct browser *b, struct bytes line)
 		return;
 	}
 	run_into(b, &b->overlay, line);
-	move_long_notice(b, line);
 	for (size_t i = 0; i < in->n; i++)
 		b->ready = b->ready && in->sources[i]->ready;
 	list_follow_index(b);
