@@ -117,6 +117,7 @@ struct kubectl {
 	int64_t deadline_ms;	/* the time at which waits and watches end; 0: never */
 	int64_t first_revision; /* of a raw watch */
 	bool (*is_met)(struct kubectl *k, const cJSON *object); /* the condition of targets_await */
+	bool awaits_deletion; /* that condition is `wait --for=delete` */
 
 	/* Unsimulated features of all objects, and of those written. */
 	boundary_gaps gaps_seen, gaps_written;

@@ -296,7 +296,7 @@ static bool has_finalizer(const cJSON *object, const char *name)
 }
 
 /* Records, for `why`, who must act next on an object that does not yet meet the condition. */
-static void note_awaited(struct error_cause *cause, const cJSON *object)
+static void note_awaited(struct error_cause *cause, const cJSON *object, bool awaits_deletion)
 {
 	bool has_pods =
 	    tree_is(object, "kind", "Deployment") || tree_is(object, "kind", "ReplicaSet");
@@ -304,11 +304,13 @@ static void note_awaited(struct error_cause *cause, const cJSON *object)
 	bool lacks_pods = has_pods && tree_int(object, "status.availableReplicas") <
 					  tree_int(object, "status.replicas");
 
+	cause->awaits_scheduler = false;
 	if (tree_get(object, "metadata.deletionTimestamp")) {
 		cause->awaits_controller = tree_is(object, "kind", "Namespace") ||
 					   has_finalizer(object, "foregroundDeletion") ||
 					   has_finalizer(object, "orphan");
-		cause->awaits_scheduler = false;
+	} else if (awaits_deletion) { /* controllers delete only what has an owner */
+		cause->awaits_controller = tree_first(object, "metadata.ownerReferences") != NULL;
 	} else {
 		cause->awaits_controller = has_pods || tree_is(object, "kind", "Node");
 		cause->awaits_scheduler = is_unbound || lacks_pods;
@@ -319,7 +321,7 @@ static bool meets_condition(struct kubectl *k, const cJSON *object)
 {
 	bool is_met = k->is_met(k, object);
 
-	note_awaited(&k->cause, is_met ? NULL : object);
+	note_awaited(&k->cause, is_met ? NULL : object, k->awaits_deletion);
 	return is_met;
 }
 

@@ -44,6 +44,7 @@ static void await_target(struct kubectl *k)
 	targets_set_deadline(k, "timeout", 30000);
 	if (kubectl_number(k, "timeout", -1) == 0)
 		k->deadline_ms = 1; /* it looks once */
+	k->awaits_deletion = for_delete(k);
 	targets_await(k, is_met);
 }
 
