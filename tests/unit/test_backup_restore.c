@@ -455,6 +455,8 @@ static void an_old_process_at_an_added_url_is_no_remedy(void **state)
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 8");
 	add_member(s, 2, "");
+	assert_contains(add_member(s, 3, ""), "not enough started members");
+	assert_lacks(say(s, "why"), "`wait 6`");
 	say(s, "pause S2");
 	say(s, "put x 1 --endpoints=S1");
 	assert_lacks(say(s, "why"), "resume S2");

@@ -309,7 +309,8 @@ static void note_awaited(struct error_cause *cause, const cJSON *object, bool aw
 		cause->awaits_controller = tree_is(object, "kind", "Namespace") ||
 					   has_finalizer(object, "foregroundDeletion") ||
 					   has_finalizer(object, "orphan");
-	} else if (awaits_deletion) { /* controllers delete only what has an owner */
+	} else if (awaits_deletion) {
+		/* A terminating namespace needs a controller too, but the object does not show that. */
 		cause->awaits_controller = tree_first(object, "metadata.ownerReferences") != NULL;
 	} else {
 		cause->awaits_controller = has_pods || tree_is(object, "kind", "Node");

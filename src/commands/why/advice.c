@@ -69,15 +69,21 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 			   faults->v->address, faults->v->address);
 }
 
-/* Counts the members of the set that run and reach the leader. */
-static size_t count_connected(const struct world *w, uint16_t members)
+/* Counts the members of the set that run in the leader's cluster; 0 if a fault may hold them up. */
+static size_t count_starting(const struct shell *s, uint16_t members)
 {
-	unsigned leader = world_leader(w);
+	unsigned leader = world_leader(s->w);
 	size_t count = 0;
 
-	for (unsigned i = 1; leader && i <= w->nmembers; i++)
-		count += (members >> i & 1) && world_member(w, i)->condition == MEMBER_UP &&
-			 !w->cut[leader][i] && !w->cut[i][leader];
+	for (size_t i = 0; i < s->account.faults.n; i++)
+		if (!s->account.faults.v[i].is_obsolete)
+			return 0;
+	for (unsigned i = 1; leader && i <= s->w->nmembers; i++) {
+		const struct member *m = world_member(s->w, i);
+
+		count += (members >> i & 1) && m->condition == MEMBER_UP &&
+			 m->cluster == world_member(s->w, leader)->cluster;
+	}
 	return count;
 }
 
@@ -92,7 +98,7 @@ static bool came_too_early(const struct shell *s, const struct call *c)
 	if (c->response->error == ERR_UNHEALTHY)
 		late = (size_t)__builtin_popcount(v->recent);
 	else if (c->response->error == ERR_NOT_ENOUGH_STARTED)
-		late = count_connected(s->w, v->missing);
+		late = count_starting(s, v->missing);
 	return late && v->present + late >= v->needed;
 }
 
