@@ -447,6 +447,19 @@ static void a_member_that_is_added_too_early_needs_only_a_wait(void **state)
 	finish(s);
 }
 
+static void a_wait_is_not_advised_under_a_fault(void **state)
+{
+	struct shell *s = backed_up(1);
+
+	(void)state;
+	add_member(s, 2, "");
+	say(s, "start S2");
+	say(s, "pause S2");
+	assert_contains(add_member(s, 3, ""), "unhealthy cluster");
+	assert_contains(say(s, "why"), "Next: Undo the faults with `resume S2`.");
+	finish(s);
+}
+
 static void an_old_process_at_an_added_url_is_no_remedy(void **state)
 {
 	struct shell *s = backed_up(3);
@@ -704,6 +717,7 @@ int main(void)
 	    cmocka_unit_test(a_wiped_member_that_panics_is_not_to_be_restarted),
 	    cmocka_unit_test(a_replaced_cluster_is_not_to_be_restarted),
 	    cmocka_unit_test(a_member_that_is_added_too_early_needs_only_a_wait),
+	    cmocka_unit_test(a_wait_is_not_advised_under_a_fault),
 	    cmocka_unit_test(an_old_process_at_an_added_url_is_no_remedy),
 	    cmocka_unit_test(a_restored_directory_is_to_be_started),
 	    cmocka_unit_test(a_restore_that_has_not_begun_is_not_advised),

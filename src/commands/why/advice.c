@@ -69,20 +69,25 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 			   faults->v->address, faults->v->address);
 }
 
-/* Counts the members of the set that run in the leader's cluster; 0 if a fault may hold them up. */
-static size_t count_starting(const struct shell *s, uint16_t members)
+static bool has_relevant_fault(const struct active_faults *faults)
 {
-	unsigned leader = world_leader(s->w);
+	for (size_t i = 0; i < faults->n; i++)
+		if (!faults->v[i].is_obsolete)
+			return true;
+	return false;
+}
+
+/* Counts the members of the set that run in the leader's cluster. */
+static size_t count_starting(const struct world *w, uint16_t members)
+{
+	unsigned leader = world_leader(w);
 	size_t count = 0;
 
-	for (size_t i = 0; i < s->account.faults.n; i++)
-		if (!s->account.faults.v[i].is_obsolete)
-			return 0;
-	for (unsigned i = 1; leader && i <= s->w->nmembers; i++) {
-		const struct member *m = world_member(s->w, i);
+	for (unsigned i = 1; leader && i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
 
 		count += (members >> i & 1) && m->condition == MEMBER_UP &&
-			 m->cluster == world_member(s->w, leader)->cluster;
+			 m->cluster == world_member(w, leader)->cluster;
 	}
 	return count;
 }
@@ -90,7 +95,8 @@ static size_t count_starting(const struct shell *s, uint16_t members)
 /* Whether the last command was rejected only because voters had started or connected too recently. */
 static bool came_too_early(const struct shell *s, const struct call *c)
 {
-	if (!c || !c->response || c->command != s->account.command.start.number)
+	if (!c || !c->response || c->command != s->account.command.start.number ||
+	    has_relevant_fault(&s->account.faults))
 		return false;
 	const struct voter_check *v = &c->response->voters;
 	size_t late = 0;
@@ -98,7 +104,7 @@ static bool came_too_early(const struct shell *s, const struct call *c)
 	if (c->response->error == ERR_UNHEALTHY)
 		late = (size_t)__builtin_popcount(v->recent);
 	else if (c->response->error == ERR_NOT_ENOUGH_STARTED)
-		late = count_starting(s, v->missing);
+		late = count_starting(s->w, v->missing);
 	return late && v->present + late >= v->needed;
 }
 
