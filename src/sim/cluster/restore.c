@@ -6,6 +6,7 @@
 #include <inttypes.h>
 
 #include "etcd/server/database.h"
+#include "sim/cluster/files.h"
 
 static int64_t newest_revision(const struct world *w)
 {
