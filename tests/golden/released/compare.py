@@ -4,10 +4,11 @@
 usage: compare.py PROGRAM RELEASE
 
 RELEASE.tar.gz beside this file is a `git archive` of that commit.  Each line that `run --verify` reports must be listed with a reason in
-tests/golden/corrected, and each listed line must still differ.
+tests/golden/corrected, and each listed line must still differ.  A script that today's tree has unchanged is left to its own test.
 """
 
 import collections
+import os
 import pathlib
 import subprocess
 import sys
@@ -16,6 +17,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]  # scripts name tests/fixtures
+VERIFIED = "demos", "demos/incidents", "tests/golden/scripts", "tests/golden/cluster", "tests/golden/incidents"
 NOTES = ": note: ran line", "etcdscope: still running"  # of a transcript; on a busy machine
 
 
@@ -64,13 +66,22 @@ def problems(program, path, listed):
     return (diff or [done.stdout]) + ["(exit status %d, %d lines listed) %s" % (done.returncode, len(listed), done.stderr)]
 
 
+def is_verified_elsewhere(name, path):
+    """Whether the file is unchanged in today's tree, where `demo/verify` or `golden/` verifies it."""
+    today = ROOT / name
+    return os.path.dirname(name) in VERIFIED and today.is_file() and today.read_bytes() == path.read_bytes()
+
+
 def main(program, release):
     listed, failed = corrections(release), 0
     with tarfile.open(HERE / (release + ".tar.gz")) as archive, tempfile.TemporaryDirectory() as directory:
         archive.extractall(directory)
         names = sorted({member.name for member in archive if member.isfile()} | set(listed))
         for name in names:
-            found = problems(pathlib.Path(program).resolve(), pathlib.Path(directory, name), listed.get(name, []))
+            path = pathlib.Path(directory, name)
+            if name not in listed and is_verified_elsewhere(name, path):
+                continue
+            found = problems(pathlib.Path(program).resolve(), path, listed.get(name, []))
             if found:
                 failed += 1
                 print(release + ":" + name, *found, "", sep="\n")
