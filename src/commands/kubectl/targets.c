@@ -4,6 +4,7 @@
 #include "commands/kubectl/manifest.h"
 #include "kube/object/object.h"
 #include "sim/cluster/world.h"
+#include "kube/machinery/meta.h"
 
 #define NOT_ONE_NAME "arguments in resource/name form must have a single resource and name"
 
@@ -290,11 +291,6 @@ static void await_again(struct kubectl *k)
 	targets_await(k, k->is_met);
 }
 
-static bool has_finalizer(const cJSON *object, const char *name)
-{
-	return tree_find(object, "metadata.finalizers", "", name) != NULL;
-}
-
 /* Records, for `why`, who must act next on an object that does not yet meet the condition. */
 static void note_awaited(struct error_cause *cause, const cJSON *object, bool awaits_deletion)
 {
@@ -307,8 +303,8 @@ static void note_awaited(struct error_cause *cause, const cJSON *object, bool aw
 	cause->awaits_scheduler = false;
 	if (tree_get(object, "metadata.deletionTimestamp")) {
 		cause->awaits_controller = tree_is(object, "kind", "Namespace") ||
-					   has_finalizer(object, "foregroundDeletion") ||
-					   has_finalizer(object, "orphan");
+					   meta_has_finalizer(object, "foregroundDeletion") ||
+					   meta_has_finalizer(object, "orphan");
 	} else if (awaits_deletion) {
 		/* A terminating namespace needs a controller too, but the object does not show that. */
 		cause->awaits_controller = tree_first(object, "metadata.ownerReferences") != NULL;

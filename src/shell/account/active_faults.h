@@ -57,9 +57,9 @@ void active_faults_add_client(struct active_faults *faults, struct ended_client 
  * success. */
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w);
 /* Appends the commands that undo the faults in force, as in "`restart S2 S3`, `heal`", and returns
- * the number of commands.  A member with an unused restored directory gets `start`.  It skips
- * corruption, crashes that `restart` cannot undo, a paused member that has a successor, and the
- * members of a cluster that a restore has replaced and of which nothing runs. */
+ * the number of commands.  A member whose restored directory would join the newest cluster gets
+ * `start`.  It skips corruption, crashes that `restart` cannot undo, a paused member that has a
+ * successor, and the members of a cluster that a restore has replaced and of which nothing runs. */
 size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,
 			      const struct world *w);
 
