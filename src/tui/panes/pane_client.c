@@ -71,7 +71,8 @@ static void draw_text(struct canvas *c, struct rect r, enum style st, struct out
 	buf_free(&shown);
 }
 
-/* Returns true if it has cut a line of the step's output. */
+/* Returns true if a row of the step is cut.  The end of a long command does not count, because the
+ * zoomed pane may cut it too. */
 static bool draw_row(struct canvas *c, struct rect r, const struct transcript_rows *rows, size_t i)
 {
 	const struct transcript_row *row = &rows->list.v[i];
@@ -87,8 +88,9 @@ static bool draw_row(struct canvas *c, struct rect r, const struct transcript_ro
 	else if (row->kind == ROW_OF_WIDE_TABLE)
 		indent = 1;
 	draw_text(c, (struct rect){r.x + indent, r.y, r.w - indent, 1}, st, text);
-	return row->kind == ROW_OF_WIDE_TABLE && !row->earlier &&
-	       canvas_width(c, text.text) > r.w - indent;
+	if (row->earlier || row->kind == ROW_OF_COMMAND_CONTINUED)
+		return false;
+	return row->is_cut || canvas_width(c, text.text) > r.w - indent;
 }
 
 /* ---- a reply that does not fit ---- */
@@ -161,7 +163,7 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 /* What has been drawn of the transcript. */
 struct drawn {
 	int rows;
-	bool is_too_wide; /* a line of the step's output was cut */
+	bool is_too_wide; /* a row of the step was cut */
 };
 
 /* Draws the rows from `top` on in r, which includes the indent.  The last row counts what does not
@@ -349,9 +351,11 @@ static void put_steps_of_selection(struct buf *out, const struct scene *s)
 	}
 }
 
-/* "etcdctl asks S1" */
-static void put_parties(struct buf *out, const struct scene *s)
+/* "etcdctl asks S1", or "asks S1" if the title has few columns. */
+static void put_parties(struct buf *out, const struct scene *s, int columns)
 {
+	enum { NAMED_COLUMNS = sizeof "- CLIENT etcdctl asks S1,S2,S3 -" - 1 };
+	bool is_narrow = s->l.columns < COLUMNS_STANDARD || columns < NAMED_COLUMNS;
 	const struct call *k = s->call;
 
 	if (s->selection.kind && s->selection.kind != SELECT_MEMBER)
@@ -366,7 +370,7 @@ static void put_parties(struct buf *out, const struct scene *s)
 		put_watch_request(out, s);
 	if (!k || s->strip.kind == STRIP_WATCH) /* a watch's only call is to authenticate */
 		return;
-	if (strcmp(k->client, DEFAULT_CLIENT) != 0 || s->l.columns >= COLUMNS_STANDARD) {
+	if (strcmp(k->client, DEFAULT_CLIENT) != 0 || !is_narrow) {
 		text_safe(out, bytes_of(k->client), false);
 		buf_putc(out, ' ');
 	}
@@ -376,8 +380,21 @@ static void put_parties(struct buf *out, const struct scene *s)
 		buf_printf(out, ", served by S%u", k->at);
 }
 
-static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r, bool failed,
-			      bool is_too_wide)
+/* Draws the keys that zoom at the right end of the title.  Returns the columns that they take. */
+static int draw_zoom_keys(const struct scene *s, struct canvas *c, struct rect r)
+{
+	int y = s->l.title[PANE_CLIENT], end = r.x + r.w;
+	struct buf text = {0};
+
+	buf_printf(&text, " " MARK_OMITTED " wider%s ", zoom_hint(s, PANE_CLIENT).text);
+	canvas_fill(c, (struct rect){end - 1, y, 1, 1}, STYLE_RULE, GLYPH_RULE);
+	int x = canvas_puts_right(c, end - 1, y, STYLE_NORMAL, buf_str(&text));
+
+	buf_free(&text);
+	return end - x;
+}
+
+static void draw_client_title(const struct scene *s, struct canvas *c, struct rect r, bool failed)
 {
 	const struct call *k = s->call && s->call->response ? s->call : NULL;
 	struct buf left = {0}, right = {0};
@@ -386,10 +403,7 @@ static void draw_client_title(const struct scene *s, struct canvas *c, struct re
 		draw_title(s, c, &client_pane, r.x, r.w, "", "");
 		return;
 	}
-	put_parties(&left, s);
-	if (is_too_wide && s->v->live)
-		buf_printf(&left, "%s" MARK_OMITTED " wider%s", left.n ? "  " : "",
-			   zoom_hint(s, PANE_CLIENT).text);
+	put_parties(&left, s, r.w);
 	int room = title_room(c, &client_pane, buf_str(&left));
 	if (failed)
 		title_add(&right, room, "exit %d", max_int(player_shell(s->p)->exit_status, 1));
@@ -483,7 +497,7 @@ static struct drawn draw_shortened(const struct scene *s, struct canvas *c, stru
 	struct rect below = {r.x, r.y + first.rows, r.w, r.h - first.rows};
 	struct drawn reply = draw_reply(s, c, below, exchange_reply(&t->list.v[0]));
 
-	return (struct drawn){first.rows + reply.rows, reply.is_too_wide};
+	return (struct drawn){first.rows + reply.rows, first.is_too_wide || reply.is_too_wide};
 }
 
 static struct drawn draw_transcript(const struct scene *s, struct canvas *c, struct rect r,
@@ -545,8 +559,13 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	else
 		is_too_wide = draw_transcript(s, c, r, &t).is_too_wide;
 	canvas_clip(c, before);
-	if (titled)
-		draw_client_title(s, c, r, failed, is_too_wide);
+	if (titled) {
+		int keys = is_too_wide && s->v->live ? draw_zoom_keys(s, c, r) : 0;
+		struct canvas rest = canvas_window(c, 0, c->columns - keys);
+
+		r.w -= keys;
+		draw_client_title(s, &rest, r, failed);
+	}
 	transcript_free(&t);
 }
 

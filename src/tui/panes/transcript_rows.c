@@ -278,6 +278,7 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 				pack(rows, t, n, 1);
 				buf_puts(&rows->text, " …");
 				rows->list.v[rows->list.n - 1].length += strlen(" …");
+				rows->list.v[rows->list.n - 1].is_cut = true;
 			}
 			return false;
 		}

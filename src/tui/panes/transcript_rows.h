@@ -9,6 +9,7 @@ enum row_kind { ROW_OF_COMMAND, ROW_OF_COMMAND_CONTINUED, ROW_OF_REPLY, ROW_OF_W
 struct transcript_row {
 	enum row_kind kind;
 	bool earlier;	   /* the row belongs to an earlier step */
+	bool is_cut;	   /* it has only the first line of a reply */
 	size_t at, length; /* its bytes within transcript_rows.text */
 };
 

@@ -55,17 +55,33 @@ static void draw_micro(const struct scene *s, struct canvas *c)
 	buf_free(&b);
 }
 
-/* With Kubernetes a low screen has no row for the strip, but kubectl leaves CLIENT's title empty. */
+/* Returns the first part of CLIENT's title that has no text, after the pane's name. */
+static struct rect gap_in_title(const struct layout *l, const struct canvas *c)
+{
+	struct rect title = layout_pane_area(l, PANE_CLIENT), gap = {title.x + 1, title.y, 0, 1};
+	int end = title.x + title.w;
+
+	while (gap.x < end && canvas_at(c, gap.x, gap.y)->style != STYLE_RULE)
+		gap.x++;
+	while (gap.x + gap.w < end && canvas_at(c, gap.x + gap.w, gap.y)->style == STYLE_RULE)
+		gap.w++;
+	return gap;
+}
+
+/* With Kubernetes a low screen has no row for the strip, but kubectl leaves room in CLIENT's title. */
 static void draw_strip_in_title(const struct scene *s, struct canvas *c)
 {
-	enum { AFTER_NAME = sizeof "- CLIENT " - 1, EXIT_STATUS = sizeof " exit 1 -" - 1 };
-	int y = s->l.title[PANE_CLIENT], width = strip_columns(&s->strip, c) + 1;
-	int room = c->columns - AFTER_NAME - (player_shell(s->p)->exit_status ? EXIT_STATUS : 0);
-
-	if (y < 0 || s->call || s->strip.kind == STRIP_NONE || width > room)
+	if (s->l.title[PANE_CLIENT] < 0 || s->call || s->strip.kind == STRIP_NONE)
 		return;
-	canvas_fill(c, (struct rect){AFTER_NAME, y, width, 1}, STYLE_NORMAL, ' ');
-	draw_strip(&s->strip, c, AFTER_NAME, y);
+	struct rect gap = gap_in_title(&s->l, c);
+	int width = strip_columns(&s->strip, c) + 1;
+
+	if (width > gap.w)
+		return;
+	struct canvas window = canvas_window(c, gap.x, gap.w);
+
+	canvas_fill(&window, (struct rect){0, gap.y, width, 1}, STYLE_NORMAL, ' ');
+	draw_strip(&s->strip, &window, 0, gap.y);
 }
 
 /* All that a page lies over. */

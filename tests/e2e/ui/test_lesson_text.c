@@ -1,4 +1,5 @@
-/* Every step of every lesson shows its whole text, in one column and in two. */
+/* Every step of every lesson shows its whole text, in one column and in two.  Where CLIENT cuts a
+ * row, its title names the keys that show the rest. */
 #include "support.h"
 
 #include <ctype.h>
@@ -53,6 +54,38 @@ static void assert_shown_whole(struct rig *r, struct bytes text)
 	buf_free(&expected);
 }
 
+/* Rows of earlier steps, which are dimmed, and continued commands, which are indented, do not count. */
+static bool is_cut_row(const struct cell *row, int columns)
+{
+	enum { ELLIPSIS = 0x2026, CONTINUED_INDENT = 5 };
+	int first = 0, last = columns - 1;
+
+	while (first < last && row[first].code == ' ')
+		first++;
+	while (last > first && row[last].code == ' ')
+		last--;
+	return first < CONTINUED_INDENT && row[last].code == ELLIPSIS &&
+	       row[last].style != STYLE_HINT;
+}
+
+static bool client_has_cut_row(const struct rig *r)
+{
+	struct rect body = r->s.l.body[PANE_CLIENT];
+
+	for (int y = body.y; y < body.y + body.h; y++)
+		if (is_cut_row(canvas_at(&r->c, r->s.l.origin[PANE_CLIENT], y), body.w))
+			return true;
+	return false;
+}
+
+static void assert_zoom_named_if_cut(const struct rig *r)
+{
+	if (shown_whatif(r->p, &r->v) || client_has_cut_row(r) == rig_shows(r, "… wider (1 z)"))
+		return;
+	fputs(buf_str(&r->picture), stderr);
+	fail_msg("CLIENT's title and rows disagree about whether a row is cut");
+}
+
 /* `below` is the question or answer that follows the text. */
 static void check_screens(struct rig *r, struct bytes text, const char *below)
 {
@@ -60,6 +93,7 @@ static void check_screens(struct rig *r, struct bytes text, const char *below)
 		rig_draw(r, sizes[i].columns, sizes[i].rows);
 		assert_shown_whole(r, text);
 		assert_shown_whole(r, bytes_of(below));
+		assert_zoom_named_if_cut(r);
 	}
 }
 

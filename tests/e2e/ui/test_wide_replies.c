@@ -156,6 +156,47 @@ static void the_title_names_the_zoom_only_while_a_line_is_cut(void **state)
 	rig_close(&r);
 }
 
+static void assert_client_title(struct rig *r, int columns, int rows, const char *part)
+{
+	rig_draw(r, columns, rows);
+	assert_contains(rig_row(r, r->s.l.title[PANE_CLIENT]), part);
+}
+
+static void the_path_strip_covers_nothing_in_the_title(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 26);
+	assert_true(player_step(r.p));
+	assert_client_title(&r, 80, 24, "WRITE kubectl√ append√");
+	assert_client_title(&r, 80, 24, "… wider (1 z)");
+	assert_client_title(&r, 60, 24, "… wider (1 z)");
+	r.v.focus = PANE_CLIENT;
+	r.v.zoom = true;
+	assert_client_title(&r, 80, 22, "ZOOMED");
+	rig_close(&r);
+}
+
+static void a_narrow_title_keeps_the_member_and_the_zoom_keys(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r, "member list -w table");
+	assert_client_title(&r, 40, 24, "asks S1");
+	assert_client_title(&r, 40, 24, "… wider (1 z)");
+	rig_type(&r, "as a-client-with-a-long-name member list -w table");
+	assert_client_title(&r, 50, 24, "… wider (1 z)");
+	rig_close(&r);
+	rig_open_demo(&r, 12);
+	assert_true(player_step(r.p));
+	assert_client_title(&r, 132, 30, "CLIENT asks S1 ─");
+	assert_client_title(&r, 132, 30, "… wider (1 z)");
+	rig_close(&r);
+}
+
 static void expect_parts(const char *table_text, const char *first, const char *second)
 {
 	struct boxed_table table = boxed_table_at((struct output){.text = bytes_of(table_text)});
@@ -183,6 +224,8 @@ int main(void)
 	    cmocka_unit_test(every_word_of_a_long_or_wide_reply_is_shown),
 	    cmocka_unit_test(a_search_and_a_new_command_set_the_first_row),
 	    cmocka_unit_test(the_title_names_the_zoom_only_while_a_line_is_cut),
+	    cmocka_unit_test(the_path_strip_covers_nothing_in_the_title),
+	    cmocka_unit_test(a_narrow_title_keeps_the_member_and_the_zoom_keys),
 	    cmocka_unit_test(a_table_is_divided_between_characters),
 	};
 
