@@ -14,19 +14,34 @@ static bool has_unapplied_conf_changes(const struct raft *r)
 	return false;
 }
 
+enum campaign_obstacle raft_campaign_obstacle(const struct raft *r)
+{
+	if (r->state == STATE_LEADER)
+		return NO_CAMPAIGN_AS_LEADER;
+	if (!raft_promotable(r)) {
+		if (r->is_learner)
+			return NO_CAMPAIGN_AS_LEARNER;
+		return r->log.snapshot ? NO_CAMPAIGN_SNAPSHOT_PENDING : NO_CAMPAIGN_AS_NON_VOTER;
+	}
+	return has_unapplied_conf_changes(r) ? NO_CAMPAIGN_CONF_CHANGE_PENDING : CAMPAIGN_ALLOWED;
+}
+
 void raft_hup(struct raft *r, enum campaign_type t)
 {
-	if (r->state == STATE_LEADER) {
+	switch (raft_campaign_obstacle(r)) {
+	case CAMPAIGN_ALLOWED:
+		break;
+	case NO_CAMPAIGN_AS_LEADER:
 		LOG_LINE(&r->logger, LOG_DEBUG, ID64 " ignoring MsgHup because already leader",
 			 r->cfg.id);
 		return;
-	}
-	if (!raft_promotable(r)) {
+	case NO_CAMPAIGN_AS_LEARNER:
+	case NO_CAMPAIGN_AS_NON_VOTER:
+	case NO_CAMPAIGN_SNAPSHOT_PENDING:
 		LOG_LINE(&r->logger, LOG_WARN, ID64 " is unpromotable and can not campaign",
 			 r->cfg.id);
 		return;
-	}
-	if (has_unapplied_conf_changes(r)) {
+	case NO_CAMPAIGN_CONF_CHANGE_PENDING:
 		LOG_LINE(&r->logger, LOG_WARN,
 			 ID64 " cannot campaign at term " U64 " since there are still pending"
 			      " configuration changes to apply",

@@ -206,6 +206,17 @@ enum raft_state raft_role(const struct raft *r);
 uint64_t raft_term(const struct raft *r);
 uint64_t raft_vote(const struct raft *r);
 uint64_t raft_lead(const struct raft *r);
+/* Why a member starts no election when its election timeout expires. */
+enum campaign_obstacle {
+	CAMPAIGN_ALLOWED,
+	NO_CAMPAIGN_AS_LEADER,
+	NO_CAMPAIGN_AS_LEARNER,
+	NO_CAMPAIGN_AS_NON_VOTER,	/* nor a learner, in its own configuration */
+	NO_CAMPAIGN_SNAPSHOT_PENDING,	/* it has received one, and has not yet stored it */
+	NO_CAMPAIGN_CONF_CHANGE_PENDING /* one is committed, but not applied */
+};
+/* Returns why raft_campaign would do nothing. */
+enum campaign_obstacle raft_campaign_obstacle(const struct raft *r);
 /* Why a member does not grant a vote or a pre-vote. */
 enum vote_denial {
 	VOTE_NOT_DENIED,

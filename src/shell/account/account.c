@@ -315,6 +315,9 @@ static void read_record(struct account *a, const struct world *w, const struct t
 	case TRACE_TRUNCATE:
 		note(a, EFFECT_TRUNCATION, r);
 		return;
+	case TRACE_NO_CAMPAIGN:
+		note(a, EFFECT_NO_CAMPAIGN, r);
+		return;
 	case TRACE_COMPACTION:
 		read_compaction(a, r);
 		return;

@@ -27,6 +27,7 @@ enum effect_kind {
 	EFFECT_COMPACTION,  /* TRACE_COMPACTION, by the first member */
 	EFFECT_ELECTION,    /* TRACE_ROLE of a new leader */
 	EFFECT_STEP_DOWN,   /* TRACE_ROLE of a leader that has become a follower */
+	EFFECT_NO_CAMPAIGN, /* TRACE_NO_CAMPAIGN */
 	EFFECT_EXIT,	    /* TRACE_FAULT that ends a member's process */
 	EFFECT_START,	    /* TRACE_FAULT that starts one */
 	EFFECT_LINKS,	    /* TRACE_FAULT that cuts or repairs links */

@@ -471,6 +471,7 @@ void sim_timeout(struct world *w, unsigned member)
 		return;
 	struct server_env env = sim_env(w);
 	struct observed before = observe_before(m);
+	observe_campaign_obstacle(w, m);
 	server_campaign(m, &env);
 	changed(w, m, &before);
 }

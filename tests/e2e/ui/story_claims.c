@@ -868,6 +868,14 @@ static bool was_in_later_term(const struct claim *c)
 	return false;
 }
 
+static bool keeps_its_term_and_role(const struct claim *c)
+{
+	const struct member *before = world_member(c->f->before, (unsigned)c->n[1]);
+
+	return server_term(before) == server_term(member(c, 1)) &&
+	       raft_role(before->raft) == raft_role(member(c, 1)->raft);
+}
+
 static bool has_no_candidate(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
@@ -1241,6 +1249,7 @@ static const struct {
     {"S" N "[S0-9, and]* refused: a member votes only for a log", has_newer_log_than_another},
     {"S" N "[S0-9, and]* refused: a member votes once per term", has_voted_or_has_leader},
     {"S" N "[S0-9, and]* did not vote: the request was for a past term", was_in_later_term},
+    {"S" N " started no election", keeps_its_term_and_role},
     {"No running member is a candidate", has_no_candidate},
     {"Entry " N " is neither in a log nor in flight()", entry_is_pending},
     {"S" N " was the leader and will stop", is_removed},

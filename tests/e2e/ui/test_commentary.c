@@ -256,7 +256,6 @@ static void a_command_without_a_request_has_a_sentence(void **state)
 	     "S2 is a pre-candidate in term 1 and has not won. S1 and S3 ignored",
 	     NULL},
 	    {{"partition S3", "timeout S3"}, "S3 is a pre-candidate", "ignore"},
-	    {{"timeout S1"}, "No running member is a candidate", NULL},
 	    {{"watch a", "put b 1", "progress"}, "w1 last heard of revision 2", NULL},
 	    {{"grpc-proxy start", "grpc-proxy start"}, "P2 is a proxy", "P1"},
 	    {{"put a 1", "snapshot save s.db", "put a 2", "snapshot restore s.db --data-dir=d"},
@@ -288,10 +287,36 @@ static void a_timeout_tells_why_each_voter_denied_its_vote(void **state)
 	      "timeout S3"},
 	     "S1 and S2 did not vote: the request was for a past term",
 	     "refused"},
-	    {{"member add S4 --learner --peer-urls=http://127.0.0.1:42380", "start S4", "wait 1",
-	      "kill S1", "timeout S4"},
-	     "No running member is a candidate",
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+#define ADD_S4 "member add S4 --peer-urls=http://127.0.0.1:42380"
+
+/* The conditions are those of hup and promotable in etcd-io/raft. */
+static void a_timeout_tells_why_no_election_started(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"timeout S1"}, "S1 started no election: it is a leader", NULL},
+	    {{ADD_S4 " --learner", "start S4", "wait 1", "kill S1", "timeout S4"},
+	     "S4 started no election: it is a learner",
 	     "a member "},
+	    {{"new --etcd=3.6", "wait 6", ADD_S4, "partition S4", "start S4", "timeout S4"},
+	     "S4 started no election: it is not a voter",
+	     "learner"},
+	    {{"new --etcd=3.6", "disk S2 --delay=3s", ADD_S4 " --learner", "timeout S2"},
+	     "S2 started no election: it must first apply a committed membership change",
+	     NULL},
+	    {{"new --etcd=3.6", "disk S2 --delay=3s", ADD_S4 " --learner", "timeout S2", "wait 3.1",
+	      "timeout S2"},
+	     "S2 is a pre-candidate",
+	     "started no election"},
+	    {{"new --snapshot-count=2 --snapshot-catchup-entries=1", "kill S3", "put a 1",
+	      "put a 2", "disk S3 --delay=2s", "restart S3", "wait 0.5", "timeout S3"},
+	     "S3 started no election: it must first store the leader's snapshot",
+	     NULL},
 	};
 
 	(void)state;
@@ -621,6 +646,7 @@ int main(void)
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
 	    cmocka_unit_test(a_command_without_a_request_has_a_sentence),
 	    cmocka_unit_test(a_timeout_tells_why_each_voter_denied_its_vote),
+	    cmocka_unit_test(a_timeout_tells_why_no_election_started),
 	    cmocka_unit_test(the_story_of_offline_commands_and_of_entries_without_keys),
 	    cmocka_unit_test(the_title_of_a_lock_shows_its_characters),
 	    cmocka_unit_test(kine_and_the_proxy_are_not_described_as_members),

@@ -36,10 +36,28 @@ static void tell_vote_denials(struct narrator *n)
 	}
 }
 
+static void tell_campaign_obstacle(struct narrator *n, const struct trace_record *r)
+{
+	static const char *const causes[] = {
+	    [NO_CAMPAIGN_AS_LEADER] = "it is a leader",
+	    [NO_CAMPAIGN_AS_LEARNER] = "it is a learner",
+	    [NO_CAMPAIGN_AS_NON_VOTER] = "it is not a voter in the configuration that it knows",
+	    [NO_CAMPAIGN_SNAPSHOT_PENDING] = "it must first store the leader's snapshot",
+	    [NO_CAMPAIGN_CONF_CHANGE_PENDING] =
+		"it must first apply a committed membership change"};
+
+	buf_printf(n->out, "S%u started no election: %s. ", r->member, causes[r->obstacle]);
+}
+
 static void tell_timeout(struct narrator *n)
 {
+	const struct trace_record *no_campaign = account_effect(n->account, EFFECT_NO_CAMPAIGN);
 	bool any = false;
 
+	if (no_campaign) {
+		tell_campaign_obstacle(n, no_campaign);
+		return;
+	}
 	if (account_effect(n->account, EFFECT_ELECTION))
 		return;
 	for (unsigned i = 1; i <= n->w->nmembers; i++) {

@@ -251,6 +251,15 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 		r->msg.denial = (uint8_t)raft_vote_denial(world_member(w, member)->raft, m);
 }
 
+void observe_campaign_obstacle(struct world *w, const struct member *m)
+{
+	enum campaign_obstacle obstacle = raft_campaign_obstacle(m->raft);
+
+	if (obstacle != CAMPAIGN_ALLOWED)
+		record(w, TRACE_UNTOLD, .kind = TRACE_NO_CAMPAIGN, .member = (uint8_t)m->number,
+		       .obstacle = obstacle);
+}
+
 void observe_read_quorum(struct world *w, const struct member *m, unsigned peer,
 			 size_t reads_before)
 {

@@ -67,6 +67,8 @@ void observe_truncate(struct world *w, struct member *m, const struct message *m
  * than `reads_before` unconfirmed ones. */
 void observe_read_quorum(struct world *w, const struct member *m, unsigned peer,
 			 size_t reads_before);
+/* Records what, if anything, keeps the member from starting an election now. */
+void observe_campaign_obstacle(struct world *w, const struct member *m);
 /* Records a fault or a repair.  `member` and `peer` may be 0. */
 void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace_fault fault);
 /* Records a fault that has only a text, which is static, in the heap, or NULL. */

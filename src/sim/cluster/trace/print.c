@@ -32,6 +32,7 @@ static const char *const kind_names[] = {
     [TRACE_HARD_STATE] = "state",
     [TRACE_WATCH_REQUEST] = "watch request",
     [TRACE_COMPACTION] = "compaction",
+    [TRACE_NO_CAMPAIGN] = "no campaign",
     [TRACE_READ_QUORUM] = "read quorum",
 };
 
@@ -385,6 +386,7 @@ static void put_details(struct trace_line *out, const struct trace_record *r)
 	case TRACE_TICK:
 	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION:
+	case TRACE_NO_CAMPAIGN:
 	case TRACE_READ_QUORUM:
 		break;
 	case TRACE_HARD_STATE:

@@ -45,6 +45,7 @@ enum trace_kind {
 	/* Made with the story, but never printed. */
 	TRACE_WATCH_REQUEST, /* watch: a client asks to watch from `revision` (0: from now) */
 	TRACE_COMPACTION,    /* compaction: a member has compacted its store */
+	TRACE_NO_CAMPAIGN,   /* obstacle: a forced election timeout has started no election */
 	TRACE_READ_QUORUM    /* peer's heartbeat response completes the quorum of a ReadIndex */
 };
 
@@ -204,6 +205,7 @@ struct trace_record {
 		struct hard_state hard_state;
 		const struct compaction_sample *compaction;
 		struct trace_msg msg;
+		enum campaign_obstacle obstacle;
 	};
 };
 

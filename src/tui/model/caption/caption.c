@@ -46,6 +46,7 @@ static enum caption_rank describe(struct caption *c)
 		return caption_log_line(c);
 	case TRACE_TICK:
 	case TRACE_HARD_STATE:
+	case TRACE_NO_CAMPAIGN:
 	case TRACE_COMPACTION: /* its apply tells it */
 		break;
 	}
