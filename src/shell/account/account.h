@@ -102,6 +102,14 @@ struct client_result {
 	uint64_t call;	    /* CLIENT_FAILED: the request that its error is about; 0: none */
 };
 
+/* Which message of a vote or a pre-vote was lost on its way to a running member. */
+enum vote_loss {
+	VOTE_REQUEST_CUT_OFF, /* the request, on a cut link */
+	VOTE_REQUEST_LOST,    /* the request, for another reason */
+	VOTE_RESPONSE_LOST,
+	VOTE_LOSS_COUNT
+};
+
 /* What has happened since the latest command began. */
 struct command_account {
 	struct command_start start; /* row is NULL before the first command */
@@ -126,6 +134,8 @@ struct command_account {
 	struct deliveries deliveries;
 	/* The members that have denied a vote or a pre-vote, for each reason; bit i is S(i). */
 	uint16_t vote_deniers[VOTE_DENIAL_COUNT];
+	uint16_t
+	    lost_votes[VOTE_LOSS_COUNT]; /* likewise, the members whose vote the network lost */
 	struct effect effects[EFFECT_KIND_COUNT];
 };
 

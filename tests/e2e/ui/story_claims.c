@@ -876,6 +876,12 @@ static bool keeps_its_term_and_role(const struct claim *c)
 	       raft_role(before->raft) == raft_role(member(c, 1)->raft);
 }
 
+/* A member also drops the messages of one that it has removed. */
+static bool can_miss_a_vote_request(const struct claim *c)
+{
+	return is_disconnected(c) || member(c, 2)->membership.nremoved;
+}
+
 static bool has_no_candidate(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
@@ -1249,6 +1255,9 @@ static const struct {
     {"S" N "[S0-9, and]* refused: a member votes only for a log", has_newer_log_than_another},
     {"S" N "[S0-9, and]* refused: a member votes once per term", has_voted_or_has_leader},
     {"S" N "[S0-9, and]* did not vote: the request was for a past term", was_in_later_term},
+    {"()S" N "[S0-9, and]* (did not get the vote request: the link is cut|sent a response that)",
+     member_has_faulty_link},
+    {"()S" N "[S0-9, and]* did not get the vote request$", can_miss_a_vote_request},
     {"S" N " started no election", keeps_its_term_and_role},
     {"No running member is a candidate", has_no_candidate},
     {"Entry " N " is neither in a log nor in flight()", entry_is_pending},

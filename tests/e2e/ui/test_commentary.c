@@ -277,7 +277,8 @@ static void a_timeout_tells_why_each_voter_denied_its_vote(void **state)
 	     "S3 became the leader",
 	     "ignored"},
 	    {{"partition S3", "put a 1", "kill S1 S2", "heal", "restart S1 S2", "timeout S3"},
-	     "S1 and S2 refused: a member votes only for a log",
+	     "S1 and S2 refused: a member votes only for a log at least as up to date as its own. "
+	     "No running member is a candidate",
 	     "check-quorum"},
 	    {{"new --pre-vote=off --check-quorum=off", "partition S3", "timeout S2", "heal",
 	      "timeout S3"},
@@ -287,6 +288,29 @@ static void a_timeout_tells_why_each_voter_denied_its_vote(void **state)
 	      "timeout S3"},
 	     "S1 and S2 did not vote: the request was for a past term",
 	     "refused"},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
+static void a_timeout_tells_which_votes_were_lost(void **state)
+{
+	static const struct session_case cases[] = {
+	    {{"new --etcd=3.6 --check-quorum=off", "partition S2", "timeout S2"},
+	     "S1 and S3 did not get the vote request: the link is cut",
+	     "response"},
+	    {{"new --members=5", "partition S4,S5", "timeout S5"},
+	     "S1, S2 and S3 did not get the vote request: the link is cut",
+	     "S4 did not"},
+	    {{"new --check-quorum=off", "cut S1 S2 --oneway", "cut S3 S2 --oneway", "timeout S2"},
+	     "S1 and S3 sent a response that did not arrive",
+	     "did not get"},
+	    {{"partition S3", "member remove S3", "heal", "timeout S3"},
+	     "S1 and S2 did not get the vote request.",
+	     "is cut"},
+	    {{"kill S1", "timeout S3"}, "S2 ignored", "did not get"},
+	    {{"net --delay=10ms", "timeout S2"}, "are in flight", "did not get"},
 	};
 
 	(void)state;
@@ -646,6 +670,7 @@ int main(void)
 	    cmocka_unit_test(each_fault_has_a_sentence_of_its_own),
 	    cmocka_unit_test(a_command_without_a_request_has_a_sentence),
 	    cmocka_unit_test(a_timeout_tells_why_each_voter_denied_its_vote),
+	    cmocka_unit_test(a_timeout_tells_which_votes_were_lost),
 	    cmocka_unit_test(a_timeout_tells_why_no_election_started),
 	    cmocka_unit_test(the_story_of_offline_commands_and_of_entries_without_keys),
 	    cmocka_unit_test(the_title_of_a_lock_shows_its_characters),

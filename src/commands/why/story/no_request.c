@@ -14,6 +14,26 @@ static bool is_candidate(const struct member *m)
 	       (raft_role(m->raft) == STATE_CANDIDATE || raft_role(m->raft) == STATE_PRE_CANDIDATE);
 }
 
+/* Says nothing if `members` is empty. */
+static void put_voters(struct buf *out, uint16_t members, const char *predicate)
+{
+	if (!members)
+		return;
+	put_member_list(out, members);
+	buf_printf(out, " %s. ", predicate);
+}
+
+static void tell_lost_votes(struct narrator *n)
+{
+	static const char *const predicates[VOTE_LOSS_COUNT] = {
+	    [VOTE_REQUEST_CUT_OFF] = "did not get the vote request: the link is cut",
+	    [VOTE_REQUEST_LOST] = "did not get the vote request",
+	    [VOTE_RESPONSE_LOST] = "sent a response that did not arrive"};
+
+	for (int loss = 0; loss < VOTE_LOSS_COUNT; loss++)
+		put_voters(n->out, n->account->command.lost_votes[loss], predicates[loss]);
+}
+
 static void tell_vote_denials(struct narrator *n)
 {
 	static const char *const predicates[VOTE_DENIAL_COUNT] = {
@@ -26,22 +46,17 @@ static void tell_vote_denials(struct narrator *n)
 		"that term's leader",
 	    [VOTE_DENIED_BY_LOG] =
 		"refused: a member votes only for a log at least as up to date as its own"};
-	const uint16_t *deniers = n->account->command.vote_deniers;
 
-	for (int denial = VOTE_DENIED_BY_LEASE; denial < VOTE_DENIAL_COUNT; denial++) {
-		if (!deniers[denial])
-			continue;
-		put_member_list(n->out, deniers[denial]);
-		buf_printf(n->out, " %s. ", predicates[denial]);
-	}
+	for (int denial = VOTE_DENIED_BY_LEASE; denial < VOTE_DENIAL_COUNT; denial++)
+		put_voters(n->out, n->account->command.vote_deniers[denial], predicates[denial]);
 }
 
 static void tell_campaign_obstacle(struct narrator *n, const struct trace_record *r)
 {
 	static const char *const causes[] = {
 	    [NO_CAMPAIGN_AS_LEADER] = "it is a leader",
-	    [NO_CAMPAIGN_AS_LEARNER] = "it is a learner",
-	    [NO_CAMPAIGN_AS_NON_VOTER] = "it is not a voter in the configuration that it knows",
+	    [NO_CAMPAIGN_AS_LEARNER] = "it is a learner in its own configuration",
+	    [NO_CAMPAIGN_AS_NON_VOTER] = "it is not a voter in its own configuration",
 	    [NO_CAMPAIGN_SNAPSHOT_PENDING] = "it must first store the leader's snapshot",
 	    [NO_CAMPAIGN_CONF_CHANGE_PENDING] =
 		"it must first apply a committed membership change"};
@@ -70,6 +85,7 @@ static void tell_timeout(struct narrator *n)
 		any = true;
 	}
 	tell_vote_denials(n);
+	tell_lost_votes(n);
 	if (!any)
 		buf_puts(n->out, "No running member is a candidate. ");
 }
