@@ -2,9 +2,9 @@
 
 #include "commands/kubectl/filter.h"
 #include "commands/kubectl/manifest.h"
+#include "kube/machinery/meta.h"
 #include "kube/object/object.h"
 #include "sim/cluster/world.h"
-#include "kube/machinery/meta.h"
 
 #define NOT_ONE_NAME "arguments in resource/name form must have a single resource and name"
 
