@@ -144,7 +144,7 @@ void output_put_line(struct buf *text, struct output_marker *marker, struct outp
 	output_mark_field(marker, text->n, OUTPUT_PLAIN);
 	for (struct output field; output_next_field(&line, &field);) {
 		if (escapes)
-			text_safe(text, field.text, true);
+			text_safe(text, field.text, false);
 		else
 			buf_put_bytes(text, field.text);
 		output_mark_field(marker, text->n, output_part_at(field, 0).field);

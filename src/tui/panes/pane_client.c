@@ -71,8 +71,7 @@ static void draw_text(struct canvas *c, struct rect r, enum style st, struct out
 	buf_free(&shown);
 }
 
-/* Returns true if a row of the step is cut.  The end of a long command does not count, because the
- * zoomed pane may cut it too. */
+/* Returns true if the row cuts a reply of the step. */
 static bool draw_row(struct canvas *c, struct rect r, const struct transcript_rows *rows, size_t i)
 {
 	const struct transcript_row *row = &rows->list.v[i];
@@ -88,9 +87,7 @@ static bool draw_row(struct canvas *c, struct rect r, const struct transcript_ro
 	else if (row->kind == ROW_OF_WIDE_TABLE)
 		indent = 1;
 	draw_text(c, (struct rect){r.x + indent, r.y, r.w - indent, 1}, st, text);
-	if (row->earlier || row->kind == ROW_OF_COMMAND_CONTINUED)
-		return false;
-	return row->is_cut || canvas_width(c, text.text) > r.w - indent;
+	return row->cuts_reply && !row->earlier;
 }
 
 /* ---- a reply that does not fit ---- */
@@ -163,7 +160,7 @@ static bool draw_condensed(const struct scene *s, struct canvas *c, struct rect 
 /* What has been drawn of the transcript. */
 struct drawn {
 	int rows;
-	bool is_too_wide; /* a row of the step was cut */
+	bool is_too_wide; /* a row has cut a reply of the step */
 };
 
 /* Draws the rows from `top` on in r, which includes the indent.  The last row counts what does not

@@ -28,6 +28,18 @@ static bool fits(const struct transcript_rows *rows, struct bytes text)
 	return canvas_width(rows->measure, text) <= rows->columns;
 }
 
+static struct transcript_row *last_row(struct transcript_rows *rows)
+{
+	return &rows->list.v[rows->list.n - 1];
+}
+
+static void add_wide_table_line(struct transcript_rows *rows, struct output line)
+{
+	add_output_row(rows, ROW_OF_WIDE_TABLE, line);
+	last_row(rows)->cuts_reply =
+	    canvas_width(rows->measure, line.text) > rows->columns + WIDE_TABLE_GAIN;
+}
+
 static void add_wrapped_line(struct transcript_rows *rows, struct output line)
 {
 	struct buf whole = {0}, brief = {0};
@@ -99,7 +111,7 @@ void rows_add_reply(struct transcript_rows *rows, struct output reply, bool tigh
 		if (!line.text.n && tight)
 			continue;
 		if (table > rows->columns && stays_whole(rows, line.text, table))
-			add_output_row(rows, ROW_OF_WIDE_TABLE, line);
+			add_wide_table_line(rows, line);
 		else
 			add_reply_line(rows, line);
 	}
@@ -130,9 +142,13 @@ static void add_command(struct transcript_rows *rows, struct output command)
 void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t, size_t first,
 			size_t n)
 {
+	bool is_zoomed = rows->is_zoomed;
+
 	for (size_t i = first + n; i-- > first;) {
 		size_t start = rows->list.n;
 
+		/* The first rows of a folded table would look like a table of fewer columns. */
+		rows->is_zoomed = is_zoomed && i < t->current;
 		add_command(rows, exchange_command(&t->list.v[i]));
 		size_t limit = rows->list.n + EARLIER_REPLY_ROWS;
 		rows_add_reply(rows, exchange_reply(&t->list.v[i]), !rows->scrolls);
@@ -145,6 +161,7 @@ void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t
 		while (start < rows->list.n)
 			rows->list.v[start++].earlier = true;
 	}
+	rows->is_zoomed = is_zoomed;
 }
 
 /* Is the line a key that the command names? */
@@ -181,37 +198,45 @@ static void put_inline(struct buf *out, struct output_parts *parts, const struct
 	}
 }
 
+static void add_packed_row(struct transcript_rows *rows, struct output row, bool ends_in_reply)
+{
+	add_output_row(rows, ROW_OF_COMMAND, row);
+	last_row(rows)->cuts_reply = ends_in_reply && !fits(rows, row.text);
+}
+
 /* Packs the n newest exchanges, the newest with that many lines of its reply.  Returns false if the newest had to be cut. */
 static bool pack(struct transcript_rows *rows, const struct transcript *t, size_t n,
 		 size_t newest_lines)
 {
 	struct buf line = {0}, condensed = {0}, shown = {0};
 	struct output_parts of_line = {0}, of_condensed = {0}, of_shown = {0};
-	bool whole = true;
+	bool whole = true, ends_in_reply = false;
 
 	rows->list.n = 0;
 	for (size_t i = n; i-- > 0;) {
 		if (line.n && !rows->joins_commands) {
-			add_output_row(rows, ROW_OF_COMMAND, output_of(&shown, &of_shown));
+			add_packed_row(rows, output_of(&shown, &of_shown), ends_in_reply);
 			buf_clear(&line);
 		}
+		size_t lines = i ? SIZE_MAX : newest_lines;
 		bool joins = line.n > 0;
 
 		buf_puts(&line, joins ? "; " : n < t->current && i + 1 == n ? "…; " : "");
-		put_inline(&line, &of_line, &t->list.v[i], i ? SIZE_MAX : newest_lines);
+		put_inline(&line, &of_line, &t->list.v[i], lines);
 		whole =
 		    condense(&condensed, &of_condensed, output_of(&line, &of_line), rows->columns);
 		if (!whole && joins) {
-			add_output_row(rows, ROW_OF_COMMAND, output_of(&shown, &of_shown));
+			add_packed_row(rows, output_of(&shown, &of_shown), ends_in_reply);
 			buf_clear(&line);
-			put_inline(&line, &of_line, &t->list.v[i], i ? SIZE_MAX : newest_lines);
+			put_inline(&line, &of_line, &t->list.v[i], lines);
 			whole = condense(&condensed, &of_condensed, output_of(&line, &of_line),
 					 rows->columns);
 		}
 		buf_clear(&shown);
 		output_append(&shown, &of_shown, output_of(&condensed, &of_condensed));
+		ends_in_reply = lines && t->list.v[i].reply.n;
 	}
-	add_output_row(rows, ROW_OF_COMMAND, output_of(&shown, &of_shown));
+	add_packed_row(rows, output_of(&shown, &of_shown), ends_in_reply);
 	buf_free(&line);
 	buf_free(&condensed);
 	buf_free(&shown);
@@ -277,8 +302,8 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 			if ((int)rows->list.n > h) {
 				pack(rows, t, n, 1);
 				buf_puts(&rows->text, " …");
-				rows->list.v[rows->list.n - 1].length += strlen(" …");
-				rows->list.v[rows->list.n - 1].is_cut = true;
+				last_row(rows)->length += strlen(" …");
+				last_row(rows)->cuts_reply = true;
 			}
 			return false;
 		}

@@ -9,7 +9,7 @@ enum row_kind { ROW_OF_COMMAND, ROW_OF_COMMAND_CONTINUED, ROW_OF_REPLY, ROW_OF_W
 struct transcript_row {
 	enum row_kind kind;
 	bool earlier;	   /* the row belongs to an earlier step */
-	bool is_cut;	   /* it has only the first line of a reply */
+	bool cuts_reply;   /* it is too wide to show a reply's end, or omits its further lines */
 	size_t at, length; /* its bytes within transcript_rows.text */
 };
 
@@ -18,7 +18,7 @@ struct transcript_rows {
 	const struct canvas *measure;
 	bool shortens_keys;  /* keys lose their common prefix in a command that needs wrapping */
 	bool joins_commands; /* rows_pack_step may place several commands in one row */
-	bool is_zoomed;	     /* no line of a reply is cut or condensed */
+	bool is_zoomed;	     /* no line of the step's replies is cut or condensed */
 	bool scrolls;	     /* rows_add_exchanges keeps the blank lines of replies */
 	int columns;	     /* the width available for a row's text */
 	VEC(struct transcript_row) list;

@@ -71,12 +71,14 @@ static struct rect gap_in_title(const struct layout *l, const struct canvas *c)
 /* With Kubernetes a low screen has no row for the strip, but kubectl leaves room in CLIENT's title. */
 static void draw_strip_in_title(const struct scene *s, struct canvas *c)
 {
+	enum { SHORTEST_STRIP = 28 }; /* columns for its title and the current station */
+
 	if (s->l.title[PANE_CLIENT] < 0 || s->call || s->strip.kind == STRIP_NONE)
 		return;
 	struct rect gap = gap_in_title(&s->l, c);
 	int width = strip_columns(&s->strip, c) + 1;
 
-	if (width > gap.w)
+	if (gap.w < min_int(width, SHORTEST_STRIP))
 		return;
 	struct canvas window = canvas_window(c, gap.x, gap.w);
 

@@ -1,5 +1,5 @@
 /* Every step of every lesson shows its whole text, in one column and in two.  Where CLIENT cuts a
- * row, its title names the keys that show the rest. */
+ * reply, its title names the keys that show the rest. */
 #include "support.h"
 
 #include <ctype.h>
@@ -54,36 +54,42 @@ static void assert_shown_whole(struct rig *r, struct bytes text)
 	buf_free(&expected);
 }
 
-/* Rows of earlier steps, which are dimmed, and continued commands, which are indented, do not count. */
-static bool is_cut_row(const struct cell *row, int columns)
+/* In ascending order.  The arrow before a reply may itself be cut off. */
+enum cut { CUT_NOTHING, CUT_COMMAND_OR_REPLY, CUT_REPLY };
+
+/* The rows of earlier steps, which are dimmed, do not count. */
+static enum cut cut_of_row(const struct cell *row, int columns)
 {
-	enum { ELLIPSIS = 0x2026, CONTINUED_INDENT = 5 };
+	enum { ELLIPSIS = 0x2026, ARROW = 0x2192, CONTINUED_INDENT = 5 };
 	int first = 0, last = columns - 1;
 
 	while (first < last && row[first].code == ' ')
 		first++;
 	while (last > first && row[last].code == ' ')
 		last--;
-	return first < CONTINUED_INDENT && row[last].code == ELLIPSIS &&
-	       row[last].style != STYLE_HINT;
-}
-
-static bool client_has_cut_row(const struct rig *r)
-{
-	struct rect body = r->s.l.body[PANE_CLIENT];
-
-	for (int y = body.y; y < body.y + body.h; y++)
-		if (is_cut_row(canvas_at(&r->c, r->s.l.origin[PANE_CLIENT], y), body.w))
-			return true;
-	return false;
+	if (row[last].code != ELLIPSIS || row[last].style == STYLE_HINT)
+		return CUT_NOTHING;
+	for (int x = first; x < last; x++)
+		if (row[x].code == ARROW)
+			return CUT_REPLY;
+	return row[first].code == '>' || first >= CONTINUED_INDENT ? CUT_COMMAND_OR_REPLY
+								   : CUT_REPLY;
 }
 
 static void assert_zoom_named_if_cut(const struct rig *r)
 {
-	if (shown_whatif(r->p, &r->v) || client_has_cut_row(r) == rig_shows(r, "… wider (1 z)"))
-		return;
-	fputs(buf_str(&r->picture), stderr);
-	fail_msg("CLIENT's title and rows disagree about whether a row is cut");
+	struct rect body = r->s.l.body[PANE_CLIENT];
+	enum cut worst = CUT_NOTHING;
+
+	for (int y = body.y; y < body.y + body.h && !shown_whatif(r->p, &r->v); y++) {
+		enum cut cut = cut_of_row(canvas_at(&r->c, r->s.l.origin[PANE_CLIENT], y), body.w);
+
+		worst = cut > worst ? cut : worst;
+	}
+	if (worst == CUT_REPLY)
+		assert_contains(buf_str(&r->picture), "… wider (1 z)");
+	else if (worst == CUT_NOTHING)
+		assert_lacks(buf_str(&r->picture), "… wider (1 z)");
 }
 
 /* `below` is the question or answer that follows the text. */

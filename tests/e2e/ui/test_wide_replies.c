@@ -156,6 +156,52 @@ static void the_title_names_the_zoom_only_while_a_line_is_cut(void **state)
 	rig_close(&r);
 }
 
+static void the_zoom_marks_the_cut_lines_of_an_earlier_table(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "new --etcd=3.6; " STATUS_TABLE "; put a 1");
+	r.v.focus = PANE_CLIENT;
+	r.v.zoom = true;
+	assert_contains(rig_draw(&r, 80, 24), "-…\n");
+	assert_lacks(buf_str(&r.picture), "-+\n");
+	assert_lacks(buf_str(&r.picture), "wider");
+	rig_close(&r);
+}
+
+static void a_long_command_alone_does_not_name_the_zoom(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r,
+		 "put a-key-that-is-longer-than-the-pane-is-wide and-a-value-that-is-just-as-long");
+	assert_contains(rig_draw(&r, 40, 24), "…\n   OK");
+	assert_lacks(buf_str(&r.picture), "wider");
+	rig_close(&r);
+}
+
+static void tabs_are_measured_as_they_are_drawn(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(
+	    &r,
+	    "put row "
+	    "\"alice\\tengineering\\tberlin\\t2024-01-15\\tactive\\talice@example.com\\tid=4711\"");
+	rig_type(&r, "get row");
+	r.v.focus = PANE_CLIENT;
+	r.v.zoom = true;
+	assert_contains(rig_draw(&r, 80, 24), "alice\\x09engineering");
+	assert_contains(buf_str(&r.picture), "09id=4711\n");
+	rig_close(&r);
+}
+
 static void assert_client_title(struct rig *r, int columns, int rows, const char *part)
 {
 	rig_draw(r, columns, rows);
@@ -172,6 +218,7 @@ static void the_path_strip_covers_nothing_in_the_title(void **state)
 	assert_client_title(&r, 80, 24, "WRITE kubectl√ append√");
 	assert_client_title(&r, 80, 24, "… wider (1 z)");
 	assert_client_title(&r, 60, 24, "… wider (1 z)");
+	assert_client_title(&r, 60, 24, "►WATCH◄");
 	r.v.focus = PANE_CLIENT;
 	r.v.zoom = true;
 	assert_client_title(&r, 80, 22, "ZOOMED");
@@ -190,8 +237,9 @@ static void a_narrow_title_keeps_the_member_and_the_zoom_keys(void **state)
 	rig_type(&r, "as a-client-with-a-long-name member list -w table");
 	assert_client_title(&r, 50, 24, "… wider (1 z)");
 	rig_close(&r);
-	rig_open_demo(&r, 12);
-	assert_true(player_step(r.p));
+	rig_open_demo(&r, -12);
+	for (int step = 1; step <= 3; step++)
+		assert_true(player_step(r.p));
 	assert_client_title(&r, 132, 30, "CLIENT asks S1 ─");
 	assert_client_title(&r, 132, 30, "… wider (1 z)");
 	rig_close(&r);
@@ -224,6 +272,9 @@ int main(void)
 	    cmocka_unit_test(every_word_of_a_long_or_wide_reply_is_shown),
 	    cmocka_unit_test(a_search_and_a_new_command_set_the_first_row),
 	    cmocka_unit_test(the_title_names_the_zoom_only_while_a_line_is_cut),
+	    cmocka_unit_test(the_zoom_marks_the_cut_lines_of_an_earlier_table),
+	    cmocka_unit_test(a_long_command_alone_does_not_name_the_zoom),
+	    cmocka_unit_test(tabs_are_measured_as_they_are_drawn),
 	    cmocka_unit_test(the_path_strip_covers_nothing_in_the_title),
 	    cmocka_unit_test(a_narrow_title_keeps_the_member_and_the_zoom_keys),
 	    cmocka_unit_test(a_table_is_divided_between_characters),
