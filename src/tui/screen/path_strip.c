@@ -23,18 +23,6 @@ static int first_shown(const struct strip *strip, const int *width, int room)
 	return from;
 }
 
-int strip_columns(const struct strip *strip, const struct canvas *c)
-{
-	struct buf text = {0};
-
-	buf_puts(&text, strip->title);
-	for (int i = 0; i < strip->n; i++)
-		station_put(&text, &strip->stations[i]);
-	int columns = canvas_width(c, buf_bytes(&text)) + strip->n;
-	buf_free(&text);
-	return columns;
-}
-
 void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 {
 	static const enum style styles[] = {[STATION_AHEAD] = STYLE_HINT,
@@ -55,12 +43,13 @@ void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 	bool roomy = x + 2 + span_width(width, 0, last, 2) + last - strip->current <= c->columns;
 	int gap = roomy && strip->kind != STRIP_KUBE ? 2 : 1;
 	int from = first_shown(strip, width, c->columns - x - gap);
+	canvas_fill(c, (struct rect){x, y, gap, 1}, STYLE_NORMAL, ' ');
 	x = canvas_puts(c, x + gap, y, STYLE_HINT, from ? MARK_OMITTED " " : "");
 	for (int i = from; i <= last; i++) {
 		enum style st = styles[strip->stations[i].state];
 
 		if (i > strip->current && x + width[i] + (i < last ? ELLIPSIS : 0) > c->columns) {
-			canvas_puts(c, x, y, STYLE_HINT, MARK_OMITTED);
+			canvas_puts(c, x, y, STYLE_HINT, MARK_OMITTED " ");
 			break;
 		}
 		x = canvas_text(c, x, y, st, 0,

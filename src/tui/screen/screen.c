@@ -76,14 +76,10 @@ static void draw_strip_in_title(const struct scene *s, struct canvas *c)
 	if (s->l.title[PANE_CLIENT] < 0 || s->call || s->strip.kind == STRIP_NONE)
 		return;
 	struct rect gap = gap_in_title(&s->l, c);
-	int width = strip_columns(&s->strip, c) + 1;
-
-	if (gap.w < min_int(width, SHORTEST_STRIP))
-		return;
 	struct canvas window = canvas_window(c, gap.x, gap.w);
 
-	canvas_fill(&window, (struct rect){0, gap.y, width, 1}, STYLE_NORMAL, ' ');
-	draw_strip(&s->strip, &window, 0, gap.y);
+	if (gap.w >= SHORTEST_STRIP)
+		draw_strip(&s->strip, &window, 0, gap.y);
 }
 
 /* All that a page lies over. */

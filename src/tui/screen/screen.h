@@ -32,8 +32,6 @@ void draw_header(const struct scene *s, struct canvas *c, int y);
 void draw_counters(const struct scene *s, struct canvas *c, int y);
 /* Draws the strip from (x, y) on.  An ellipsis replaces the stations that do not fit. */
 void draw_strip(const struct strip *strip, struct canvas *c, int x, int y);
-/* Returns the width of the whole strip, with its stations one column apart. */
-int strip_columns(const struct strip *strip, const struct canvas *c);
 /* Draws the key bar in row y, unless y is negative or the view is not interactive. */
 void draw_keys(const struct scene *s, struct canvas *c, int y);
 /* Draws the prompt in row y, unless y is negative.  While the user types, it also draws the line
