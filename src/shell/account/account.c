@@ -295,30 +295,16 @@ static void read_fault(struct account *a, const struct trace_record *r)
 
 /* ---- reading ---- */
 
-static void read_loss(uint16_t lost_votes[VOTE_LOSS_COUNT], const struct trace_record *r)
-{
-	enum vote_loss of_request = r->msg.link_is_cut ? VOTE_REQUEST_CUT_OFF : VOTE_REQUEST_LOST;
-
-	if (r->msg.peer_is_down)
-		return;
-	if (r->msg.type == MSG_VOTE || r->msg.type == MSG_PRE_VOTE)
-		lost_votes[of_request] |= (uint16_t)(1U << r->peer);
-	else if (r->msg.type == MSG_VOTE_RESP || r->msg.type == MSG_PRE_VOTE_RESP)
-		lost_votes[VOTE_RESPONSE_LOST] |= (uint16_t)(1U << r->member);
-}
-
 static void read_record(struct account *a, const struct world *w, const struct trace_record *r)
 {
 	switch ((enum trace_kind)r->kind) {
 	case TRACE_REPLY:
 		read_reply(a, w, &r->reply);
 		return;
+	case TRACE_SEND:
 	case TRACE_RECV:
-		if (r->msg.denial)
-			a->command.vote_deniers[r->msg.denial] |= (uint16_t)(1U << r->member);
-		return;
 	case TRACE_LOST:
-		read_loss(a->command.lost_votes, r);
+		vote_round_read(&a->command.votes, r);
 		return;
 	case TRACE_EVENT:
 		if (is_users_watcher(w, r->delivery.watcher))

@@ -12,6 +12,7 @@
 #include "shell/account/active_faults.h"
 #include "shell/account/error_cause.h"
 #include "shell/account/lease_history.h"
+#include "shell/account/vote_round.h"
 #include "sim/cluster/world.h"
 
 struct command_row;
@@ -102,14 +103,6 @@ struct client_result {
 	uint64_t call;	    /* CLIENT_FAILED: the request that its error is about; 0: none */
 };
 
-/* Which message of a vote or a pre-vote was lost on its way to a running member. */
-enum vote_loss {
-	VOTE_REQUEST_CUT_OFF, /* the request, on a cut link */
-	VOTE_REQUEST_LOST,    /* the request, for another reason */
-	VOTE_RESPONSE_LOST,
-	VOTE_LOSS_COUNT
-};
-
 /* What has happened since the latest command began. */
 struct command_account {
 	struct command_start start; /* row is NULL before the first command */
@@ -132,10 +125,7 @@ struct command_account {
 	struct command_error error;	     /* its text is in the world's heap */
 	const struct client_result *results; /* newest first */
 	struct deliveries deliveries;
-	/* The members that have denied a vote or a pre-vote, for each reason; bit i is S(i). */
-	uint16_t vote_deniers[VOTE_DENIAL_COUNT];
-	uint16_t
-	    lost_votes[VOTE_LOSS_COUNT]; /* likewise, the members whose vote the network lost */
+	struct vote_round votes;
 	struct effect effects[EFFECT_KIND_COUNT];
 };
 

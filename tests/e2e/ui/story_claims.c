@@ -876,10 +876,9 @@ static bool keeps_its_term_and_role(const struct claim *c)
 	       raft_role(before->raft) == raft_role(member(c, 1)->raft);
 }
 
-/* A member also drops the messages of one that it has removed. */
-static bool can_miss_a_vote_request(const struct claim *c)
+static bool has_removed_a_member(const struct claim *c)
 {
-	return is_disconnected(c) || member(c, 2)->membership.nremoved;
+	return member(c, 1)->membership.nremoved > 0;
 }
 
 static bool has_no_candidate(const struct claim *c)
@@ -1257,7 +1256,8 @@ static const struct {
     {"S" N "[S0-9, and]* did not vote: the request was for a past term", was_in_later_term},
     {"()S" N "[S0-9, and]* (did not get the vote request: the link is cut|sent a response that)",
      member_has_faulty_link},
-    {"()S" N "[S0-9, and]* did not get the vote request$", can_miss_a_vote_request},
+    {"()S" N "[S0-9, and]* did not get the vote request$", is_disconnected},
+    {"S" N "[S0-9, and]* rejected the connection: the candidate was removed", has_removed_a_member},
     {"S" N " started no election", keeps_its_term_and_role},
     {"No running member is a candidate", has_no_candidate},
     {"Entry " N " is neither in a log nor in flight()", entry_is_pending},

@@ -307,8 +307,12 @@ static void a_timeout_tells_which_votes_were_lost(void **state)
 	     "S1 and S3 sent a response that did not arrive",
 	     "did not get"},
 	    {{"partition S3", "member remove S3", "heal", "timeout S3"},
-	     "S1 and S2 did not get the vote request.",
+	     "S1 and S2 rejected the connection: the candidate was removed",
 	     "is cut"},
+	    /* S3 misses the pre-vote, but gets the vote request. */
+	    {{"new --members=5 --check-quorum=off --seed=6", "net --loss=30%", "timeout S2"},
+	     "S1, S4 and S5 did not get the vote request. S3 sent a response",
+	     NULL},
 	    {{"kill S1", "timeout S3"}, "S2 ignored", "did not get"},
 	    {{"net --delay=10ms", "timeout S2"}, "are in flight", "did not get"},
 	};

@@ -27,11 +27,12 @@ static void tell_lost_votes(struct narrator *n)
 {
 	static const char *const predicates[VOTE_LOSS_COUNT] = {
 	    [VOTE_REQUEST_CUT_OFF] = "did not get the vote request: the link is cut",
+	    [VOTE_REQUEST_TURNED_AWAY] = "rejected the connection: the candidate was removed",
 	    [VOTE_REQUEST_LOST] = "did not get the vote request",
 	    [VOTE_RESPONSE_LOST] = "sent a response that did not arrive"};
 
 	for (int loss = 0; loss < VOTE_LOSS_COUNT; loss++)
-		put_voters(n->out, n->account->command.lost_votes[loss], predicates[loss]);
+		put_voters(n->out, n->account->command.votes.lost[loss], predicates[loss]);
 }
 
 static void tell_vote_denials(struct narrator *n)
@@ -48,7 +49,7 @@ static void tell_vote_denials(struct narrator *n)
 		"refused: a member votes only for a log at least as up to date as its own"};
 
 	for (int denial = VOTE_DENIED_BY_LEASE; denial < VOTE_DENIAL_COUNT; denial++)
-		put_voters(n->out, n->account->command.vote_deniers[denial], predicates[denial]);
+		put_voters(n->out, n->account->command.votes.denied[denial], predicates[denial]);
 }
 
 static void tell_campaign_obstacle(struct narrator *n, const struct trace_record *r)

@@ -246,6 +246,9 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 	r->msg.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
 	r->msg.link_is_cut = lost && w->cut[member][peer];
 	r->msg.peer_is_down = kind == TRACE_LOST && !member_alive(world_member(w, peer));
+	r->msg.sender_is_removed =
+	    kind == TRACE_LOST &&
+	    roster_has_removed(w, world_member(w, peer), world_member(w, member));
 	r->msg.denial = VOTE_NOT_DENIED;
 	if (kind == TRACE_RECV && (m->type == MSG_VOTE || m->type == MSG_PRE_VOTE))
 		r->msg.denial = (uint8_t)raft_vote_denial(world_member(w, member)->raft, m);

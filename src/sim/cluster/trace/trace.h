@@ -27,7 +27,7 @@ enum trace_kind {
 	TRACE_FSYNC,	/* fsync: the WAL is durable */
 	TRACE_SEND,	/* msg: to peer */
 	TRACE_RECV,	/* msg: from peer */
-	TRACE_LOST,	/* msg: to peer; the link is cut, or the peer is down */
+	TRACE_LOST,	/* msg: to peer; the network lost it, or the peer did not take it */
 	TRACE_COMMIT,	/* commit */
 	TRACE_APPLY,	/* apply */
 	TRACE_REPLY,	/* reply: a call ends */
@@ -85,8 +85,9 @@ struct trace_msg {
 	bool reject, has_context;
 	bool repairs; /* sent by a leader that has committed the entries already */
 	bool link_is_cut;
-	bool peer_is_down; /* TRACE_LOST only */
-	uint8_t denial;	   /* enum vote_denial; set in the TRACE_RECV of a vote request */
+	bool peer_is_down;	/* TRACE_LOST only */
+	bool sender_is_removed; /* TRACE_LOST only: by the membership that the peer knows */
+	uint8_t denial;		/* enum vote_denial; set in the TRACE_RECV of a vote request */
 	uint64_t term, index, log_term, commit, hint;
 	uint64_t first, last; /* entries; first > last: none */
 };

@@ -1,0 +1,31 @@
+#include "shell/account/vote_round.h"
+
+static enum vote_loss loss_of_request(const struct trace_msg *m)
+{
+	if (m->link_is_cut)
+		return VOTE_REQUEST_CUT_OFF;
+	return m->sender_is_removed ? VOTE_REQUEST_TURNED_AWAY : VOTE_REQUEST_LOST;
+}
+
+void vote_round_read(struct vote_round *round, const struct trace_record *r)
+{
+	const struct trace_msg *m = &r->msg;
+	bool is_request = m->type == MSG_VOTE || m->type == MSG_PRE_VOTE;
+
+	if (!is_request && m->type != MSG_VOTE_RESP && m->type != MSG_PRE_VOTE_RESP)
+		return;
+	bool is_pre_vote = m->type == MSG_PRE_VOTE || m->type == MSG_PRE_VOTE_RESP;
+	bool is_at_candidate = is_request != (r->kind == TRACE_RECV);
+	uint8_t candidate = is_at_candidate ? r->member : r->peer;
+	uint16_t voter = (uint16_t)(1U << (is_at_candidate ? r->peer : r->member));
+
+	if (candidate != round->candidate || is_pre_vote != round->is_pre_vote) {
+		if (is_request && r->kind == TRACE_SEND)
+			*round =
+			    (struct vote_round){.candidate = candidate, .is_pre_vote = is_pre_vote};
+	} else if (r->kind == TRACE_RECV && m->denial) {
+		round->denied[m->denial] |= voter;
+	} else if (r->kind == TRACE_LOST && !m->peer_is_down) {
+		round->lost[is_request ? loss_of_request(m) : VOTE_RESPONSE_LOST] |= voter;
+	}
+}
