@@ -21,9 +21,10 @@ check-headers:
 # a second a file, not ten.  `make lint TIDY_STATES=225000` lets it look as long as it likes.
 TIDY_STATES ?= 20000
 $(call remember,tidy,$(TIDY_STATES))
-# `make lint TIDY_SINCE=COMMIT` analyses only the code that has changed since then: see changed.sh.
+# `make lint TIDY_SINCE=COMMIT` analyses, and checks for macOS, only the code that has changed since then: see changed.sh.
 changed_c = $(shell src/tools/lint/changed.sh $(TIDY_SINCE) $(B)/obj $(all_c) $(fuzzers) || echo $(all_c) $(fuzzers))
-tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(if $(TIDY_SINCE),$(changed_c),$(all_c) $(fuzzers)))
+linted_c := $(if $(TIDY_SINCE),$(changed_c),$(all_c) $(fuzzers))
+tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(linted_c))
 $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
@@ -32,7 +33,7 @@ $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(Q)touch $@
 
 # Only the files that have changed are checked again.  Zig's headers of macOS lack the <util.h> and <utmp.h> of pty.c.
-for_macos = $(filter-out $(web) tests/e2e/ui/pty.c,$(all_c) $(fuzzers))
+for_macos = $(filter-out $(web) tests/e2e/ui/pty.c,$(linted_c))
 $(B)/macos/checked: $(call obj,$(for_macos))
 	$(call say,CHECK,'for macOS')
 	$(Q)CC='$(CC)' src/tools/lint/macos.sh $(@D) $(call quoted,$(es_cppflags) $(llhttp_flags) $(test_cppflags) -std=c11 -Wall) \
@@ -50,7 +51,7 @@ formatted:
 scripts:
 	@src/tools/lint/scripts.sh
 
-static: $(B)/macos/checked scripts layers circles formatted $(tidy)
+static: $(if $(for_macos),$(B)/macos/checked) scripts layers circles formatted $(tidy)
 	$(Q)mandoc -Tlint -W warning $(man)
 # TIDY_SINCE selects by the objects' .d files.
 all-objects: $(call obj,$(all_c) $(fuzzers))
