@@ -293,6 +293,18 @@ static void read_fault(struct account *a, const struct trace_record *r)
 		note(a, EFFECT_OTHER_FAULT, r);
 }
 
+/* ---- elections ---- */
+
+static void read_role(struct account *a, const struct trace_record *r)
+{
+	if (r->role.state == STATE_CANDIDATE) /* its requests may wait for an fsync */
+		vote_round_begin(&a->command.votes, r->member, false);
+	if (r->role.state == STATE_LEADER)
+		note(a, EFFECT_ELECTION, r);
+	else if (r->role.state_before == STATE_LEADER)
+		note(a, EFFECT_STEP_DOWN, r);
+}
+
 /* ---- reading ---- */
 
 static void read_record(struct account *a, const struct world *w, const struct trace_record *r)
@@ -328,10 +340,7 @@ static void read_record(struct account *a, const struct world *w, const struct t
 			return;
 		break;
 	case TRACE_ROLE:
-		if (r->role.state == STATE_LEADER)
-			note(a, EFFECT_ELECTION, r);
-		else if (r->role.state_before == STATE_LEADER)
-			note(a, EFFECT_STEP_DOWN, r);
+		read_role(a, r);
 		break;
 	case TRACE_LEASE:
 		if (r->lease.news == LEASE_RENEWED)

@@ -7,6 +7,17 @@ static enum vote_loss loss_of_request(const struct trace_msg *m)
 	return m->sender_is_removed ? VOTE_REQUEST_TURNED_AWAY : VOTE_REQUEST_LOST;
 }
 
+static bool is_round(const struct vote_round *round, uint8_t candidate, bool is_pre_vote)
+{
+	return round->candidate == candidate && round->is_pre_vote == is_pre_vote;
+}
+
+void vote_round_begin(struct vote_round *round, uint8_t candidate, bool is_pre_vote)
+{
+	if (!is_round(round, candidate, is_pre_vote))
+		*round = (struct vote_round){.candidate = candidate, .is_pre_vote = is_pre_vote};
+}
+
 void vote_round_read(struct vote_round *round, const struct trace_record *r)
 {
 	const struct trace_msg *m = &r->msg;
@@ -19,13 +30,12 @@ void vote_round_read(struct vote_round *round, const struct trace_record *r)
 	uint8_t candidate = is_at_candidate ? r->member : r->peer;
 	uint16_t voter = (uint16_t)(1U << (is_at_candidate ? r->peer : r->member));
 
-	if (candidate != round->candidate || is_pre_vote != round->is_pre_vote) {
-		if (is_request && r->kind == TRACE_SEND)
-			*round =
-			    (struct vote_round){.candidate = candidate, .is_pre_vote = is_pre_vote};
-	} else if (r->kind == TRACE_RECV && m->denial) {
+	if (is_request && r->kind == TRACE_SEND)
+		vote_round_begin(round, candidate, is_pre_vote);
+	if (!is_round(round, candidate, is_pre_vote))
+		return;
+	if (r->kind == TRACE_RECV && m->denial)
 		round->denied[m->denial] |= voter;
-	} else if (r->kind == TRACE_LOST && !m->peer_is_down) {
+	else if (r->kind == TRACE_LOST && !m->peer_is_down)
 		round->lost[is_request ? loss_of_request(m) : VOTE_RESPONSE_LOST] |= voter;
-	}
 }

@@ -21,8 +21,10 @@ struct vote_round {
 	uint16_t lost[VOTE_LOSS_COUNT];
 };
 
-/* Reads a TRACE_SEND, TRACE_RECV or TRACE_LOST.  Sending a request of another candidate or kind
- * starts a new round.  Other messages than those of the round are ignored. */
+/* Forgets the round, unless it is already of that candidate and kind. */
+void vote_round_begin(struct vote_round *round, uint8_t candidate, bool is_pre_vote);
+/* Reads a TRACE_SEND, TRACE_RECV or TRACE_LOST.  Sending a request begins its round.  Messages that
+ * do not belong to the round are ignored. */
 void vote_round_read(struct vote_round *round, const struct trace_record *r);
 
 #endif

@@ -313,6 +313,11 @@ static void a_timeout_tells_which_votes_were_lost(void **state)
 	    {{"new --members=5 --check-quorum=off --seed=6", "net --loss=30%", "timeout S2"},
 	     "S1, S4 and S5 did not get the vote request. S3 sent a response",
 	     NULL},
+	    /* S2 has won that pre-vote, and has not yet sent its vote requests. */
+	    {{"new --members=5 --check-quorum=off --seed=6", "net --loss=30%",
+	      "disk S2 --delay=20ms", "timeout S2"},
+	     "S2 is a candidate in term 2",
+	     "did not get"},
 	    {{"kill S1", "timeout S3"}, "S2 ignored", "did not get"},
 	    {{"net --delay=10ms", "timeout S2"}, "are in flight", "did not get"},
 	};
