@@ -32,12 +32,13 @@ $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 		$(addprefix -Xclang ,-analyzer-config max-nodes=$(TIDY_STATES)) >$@.out 2>&1 || { cat $@.out; exit 1; }
 	$(Q)touch $@
 
-# Only the files that have changed are checked again.  Zig's headers of macOS lack the <util.h> and <utmp.h> of pty.c.
+# After a check of all files, only those that have changed are checked again.
+# Zig's headers of macOS lack the <util.h> and <utmp.h> of pty.c.
 for_macos = $(filter-out $(web) tests/e2e/ui/pty.c,$(linted_c))
 $(B)/macos/checked: $(call obj,$(for_macos))
 	$(call say,CHECK,'for macOS')
 	$(Q)CC='$(CC)' src/tools/lint/macos.sh $(@D) $(call quoted,$(es_cppflags) $(llhttp_flags) $(test_cppflags) -std=c11 -Wall) \
-		$(patsubst $(B)/obj/%.o,%.c,$?); status=$$?; [ $$status = 77 ] || { [ $$status = 0 ] && touch $@; }
+		$(patsubst $(B)/obj/%.o,%.c,$?); status=$$?; [ $$status = 77 ] || { [ $$status = 0 ] && $(if $(TIDY_SINCE),true,touch $@); }
 
 circles: $(call obj,$(src))
 	@sh src/tools/lint/circles.sh $^
