@@ -7,11 +7,21 @@ trap 'rm -rf "$dir"' EXIT
 step() { "$@" >"$dir/log" 2>&1 || { tail -n 20 "$dir/log" && exit 1; }; }
 step git clone -q "file://$(git rev-parse --show-toplevel)" "$dir/clone"
 rm -rf "$dir/clone/tests" "$dir/clone/.ci"
-step ${MAKE:-make} -C "$dir/clone" -j2 CFLAGS=-O0 FAST=no PREFIX="$dir/usr" install
+build=${WORK%/test} && build=${build#"$ROOT"/}
+# If the sources are the same, this build's objects save minutes.
+if [ -z "$(git status --porcelain src Makefile)" ]; then
+	step mkdir -p "$dir/clone/$build/obj"
+	step cp "$build/.flags" "$dir/clone/$build"
+	step cp -R "$build/obj/src" "$dir/clone/$build/obj"
+	grep -rl --include='*.d' '/tests/' "$build/obj/src" && echo 'these sources need a header of tests/' && exit 1
+else
+	export CFLAGS=-O0
+fi
+step ${MAKE:-make} -C "$dir/clone" -j2 B="$build" FAST=no PREFIX="$dir/usr" install
 mv "$dir/clone" "$dir/moved"
 sed '1s/.*/# Demo 3: Installed - and found/' "$dir/moved/demos/03-compaction.scope" >"$dir/usr/share/etcdscope/demos/03-compaction.scope"
 (cd / && "$dir/usr/bin/etcdscope" demo 3 </dev/null) >"$dir/out" 2>&1 || { cat "$dir/out" && exit 1; }
 grep -q '^Demo 3 Installed' "$dir/out" || { head "$dir/out" && exit 1; }
-step ${MAKE:-make} -C "$dir/moved" PREFIX="$dir/usr" uninstall
+step ${MAKE:-make} -C "$dir/moved" B="$build" PREFIX="$dir/usr" uninstall
 left=$(find "$dir/usr" -type f)
 [ -z "$left" ] || { echo "left behind: $left" && exit 1; }
