@@ -95,7 +95,7 @@ selected-programs:
 slow-programs: test-programs
 	@$(deps) slow
 	$(Q)$(MAKE) $(jobs) $(slow_tools)
-	$(Q)$(MAKE) asan-programs page-if-possible
+	$(Q)$(MAKE) $(jobs) page-if-possible asan-programs
 asan-programs:
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds \
 		$(call if_installed,cmocka,build/asan/alone/test_recordings)
