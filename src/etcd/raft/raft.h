@@ -211,9 +211,9 @@ enum campaign_obstacle {
 	CAMPAIGN_ALLOWED,
 	NO_CAMPAIGN_AS_LEADER,
 	NO_CAMPAIGN_AS_LEARNER,
-	NO_CAMPAIGN_AS_NON_VOTER,	/* nor a learner, in its own configuration */
-	NO_CAMPAIGN_SNAPSHOT_PENDING,	/* it has received one, and has not yet stored it */
-	NO_CAMPAIGN_CONF_CHANGE_PENDING /* one is committed, but not applied */
+	NO_CAMPAIGN_AS_NON_VOTER,	/* its own configuration does not list it */
+	NO_CAMPAIGN_SNAPSHOT_PENDING,	/* a received snapshot is not yet stored */
+	NO_CAMPAIGN_CONF_CHANGE_PENDING /* a committed change is not yet applied */
 };
 /* Returns why raft_campaign would do nothing. */
 enum campaign_obstacle raft_campaign_obstacle(const struct raft *r);

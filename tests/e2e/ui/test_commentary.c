@@ -309,7 +309,7 @@ static void a_timeout_tells_which_votes_were_lost(void **state)
 	    {{"partition S3", "member remove S3", "heal", "timeout S3"},
 	     "S1 and S2 rejected the connection: the candidate was removed",
 	     "is cut"},
-	    /* S3 misses the pre-vote, but gets the vote request. */
+	    /* Golden, from this seed's trace: S3 misses the pre-vote, but gets the vote request. */
 	    {{"new --members=5 --check-quorum=off --seed=6", "net --loss=30%", "timeout S2"},
 	     "S1, S4 and S5 did not get the vote request. S3 sent a response",
 	     NULL},
