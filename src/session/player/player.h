@@ -157,6 +157,9 @@ void player_set_hooks(struct player *p, struct shell_hooks hooks, const char *fo
  * Outputs need everything to have run: player_write_all goes ahead for that, and what it ran counts
  * as not run yet. */
 void player_write(const struct player *p, struct buf *out, bool with_output);
+/* Returns the number of inputs in that script.  It lacks the steps of a whatif run that have not run,
+ * once a typed command has changed the run. */
+size_t player_written_inputs(const struct player *p);
 /* Counts the changes that altered lines of that script, instead of appending to it. */
 uint64_t player_rewrites(const struct player *p);
 /* The same of branch i alone, without outputs: the inputs since it left its parent.  Returns how

@@ -210,15 +210,14 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 	}
 }
 
-/* The steps of whatif that have not run are left out once they no longer apply. */
-static size_t written_inputs(const struct player *p)
+size_t player_written_inputs(const struct player *p)
 {
 	return player_has_changed_whatif_run(p) ? branch_fresh(p->b) : p->b->inputs.n;
 }
 
 void player_write(const struct player *p, struct buf *out, bool with_output)
 {
-	write_until(p, written_inputs(p), out, with_output);
+	write_until(p, player_written_inputs(p), out, with_output);
 }
 
 void player_write_so_far(const struct player *p, struct buf *out, bool with_output)
@@ -254,7 +253,7 @@ size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 void player_write_all(struct player *p, struct buf *out)
 {
 	struct player_position at = p->at;
-	size_t fresh = branch_fresh(p->b), n = written_inputs(p);
+	size_t fresh = branch_fresh(p->b), n = player_written_inputs(p);
 	bool all_done = n == 0 || p->b->inputs.v[n - 1]->done;
 
 	p->aside = true;

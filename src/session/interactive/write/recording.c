@@ -37,7 +37,7 @@ static bool is_same_history(const struct session *s)
 bool session_unsaved(const struct session *s)
 {
 	return session_recording(s) &&
-	       (!is_same_history(s) || s->recording.inputs != player_end(s->player).input);
+	       (!is_same_history(s) || s->recording.inputs != player_written_inputs(s->player));
 }
 
 static void warn_once_of_password(struct session *s)
@@ -59,7 +59,7 @@ static bool write_whole(struct session *s, struct buf *err)
 	r->chosen_version = s->chosen_version;
 	r->interrupts = player_interrupts(s->player);
 	r->rewrites = player_rewrites(s->player);
-	r->inputs = player_end(s->player).input;
+	r->inputs = player_written_inputs(s->player);
 	r->commands = player_commands(s->player);
 	r->stamp = files_stamp(r->path.p);
 	r->appended = r->failed = false;
