@@ -5,7 +5,12 @@
 #: make layers circles     find upward dependencies; find cycles between files
 .PHONY: format lint lint-changed lint-files layers circles formatted check-headers scripts static all-objects
 
-all_sources = $(all_c) $(headers) $(wildcard tests/*/*.h tests/*/*/*.h) $(fuzzers)
+# No program of the usual build has these: the stand-ins for serve and connect, and a library that a test preloads on Linux.
+linux_only_c = tests/e2e/cli/over_quota.c
+unlinked_c := $(wildcard src/modes/*/absent.c) $(if $(filter Linux,$(shell uname -s)),$(linux_only_c))
+-include $(patsubst %.o,%.d,$(call obj,$(unlinked_c)))
+linted_c = $(all_c) $(fuzzers) $(filter-out $(all_c),$(unlinked_c))
+all_sources = $(linted_c) $(headers) $(wildcard tests/*/*.h tests/*/*/*.h)
 format:
 	$(Q)clang-format -i $(all_sources)
 
@@ -21,10 +26,9 @@ check-headers:
 # a second a file, not ten.  `make lint TIDY_STATES=225000` lets it look as long as it likes.
 TIDY_STATES ?= 20000
 $(call remember,tidy,$(TIDY_STATES))
-# `make lint TIDY_SINCE=COMMIT` analyses, and checks for macOS, only the code that has changed since then: see changed.sh.
-changed_c = $(shell src/tools/lint/changed.sh $(TIDY_SINCE) $(B)/obj $(all_c) $(fuzzers) || echo $(all_c) $(fuzzers))
-linted_c := $(if $(TIDY_SINCE),$(changed_c),$(all_c) $(fuzzers))
-tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(linted_c))
+# `make lint TIDY_SINCE=COMMIT` analyses only the code that has changed since then: see changed.sh.
+changed_c = $(shell src/tools/lint/changed.sh $(TIDY_SINCE) $(B)/obj $(linted_c) || echo $(linted_c))
+tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(if $(TIDY_SINCE),$(changed_c),$(linted_c)))
 $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
@@ -32,13 +36,12 @@ $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 		$(addprefix -Xclang ,-analyzer-config max-nodes=$(TIDY_STATES)) >$@.out 2>&1 || { cat $@.out; exit 1; }
 	$(Q)touch $@
 
-# After a check of all files, only those that have changed are checked again.
-# Zig's headers of macOS lack the <util.h> and <utmp.h> of pty.c.
-for_macos = $(filter-out $(web) tests/e2e/ui/pty.c,$(linted_c))
+# Only the files that have changed are checked again.  Zig's headers of macOS lack the <util.h> and <utmp.h> of pty.c.
+for_macos = $(filter-out $(web) tests/e2e/ui/pty.c $(linux_only_c),$(linted_c))
 $(B)/macos/checked: $(call obj,$(for_macos))
 	$(call say,CHECK,'for macOS')
 	$(Q)CC='$(CC)' src/tools/lint/macos.sh $(@D) $(call quoted,$(es_cppflags) $(llhttp_flags) $(test_cppflags) -std=c11 -Wall) \
-		$(patsubst $(B)/obj/%.o,%.c,$?); status=$$?; [ $$status = 77 ] || { [ $$status = 0 ] && $(if $(TIDY_SINCE),true,touch $@); }
+		$(patsubst $(B)/obj/%.o,%.c,$?); status=$$?; [ $$status = 77 ] || { [ $$status = 0 ] && touch $@; }
 
 circles: $(call obj,$(src))
 	@sh src/tools/lint/circles.sh $^
@@ -52,10 +55,10 @@ formatted:
 scripts:
 	@src/tools/lint/scripts.sh
 
-static: $(if $(for_macos),$(B)/macos/checked) scripts layers circles formatted $(tidy)
+static: $(B)/macos/checked scripts layers circles formatted $(tidy)
 	$(Q)mandoc -Tlint -W warning $(man)
 # TIDY_SINCE selects by the objects' .d files.
-all-objects: $(call obj,$(all_c) $(fuzzers))
+all-objects: $(call obj,$(linted_c))
 lint:
 	@$(deps) lint
 	$(if $(TIDY_SINCE),$(Q)$(MAKE) -k $(jobs) all-objects)
@@ -69,7 +72,7 @@ lint-changed:
 	$(Q)$(progress) $(MAKE) $(jobs) B=$(quick) TIDY_SINCE= all-objects
 	$(Q)$(MAKE) -k $(jobs) B=$(quick) TIDY_SINCE= layers circles scripts
 	$(Q)$(MAKE) -k $(jobs) TIDY_SINCE= lint-files \
-		to_analyse="$$(src/tools/lint/changed.sh '$(since)' $(quick)/obj $(all_c) $(fuzzers) | xargs)" \
+		to_analyse="$$(src/tools/lint/changed.sh '$(since)' $(quick)/obj $(linted_c) | xargs)" \
 		to_format="$$({ git diff --name-only --relative '$(since)' --; git ls-files --others --exclude-standard; } | grep '\.[ch]$$' | xargs)"
 	$(Q)mandoc -Tlint -W warning $(man)
 lint-files: $(patsubst %.c,$(B)/tidy/%.clean,$(to_analyse))

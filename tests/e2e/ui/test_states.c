@@ -1,7 +1,7 @@
 /* No command crashes or raises an invariant alarm, in whatever state of a session it is typed.
  *
  * The commands are the examples of the command table and the views of `show`, so a new one needs no
- * entry here.  They are also typed in `serve` and `open`.  The slow suites repeat the quick cases under sanitizers.
+ * entry here.  They are also typed in `serve` and `open`.  The slow suites repeat this test on the build with sanitizers.
  */
 #include <stdio.h>
 #include <stdlib.h>
