@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -80,7 +81,7 @@ static bool take_place(const char *temp, const char *target, struct bytes text)
 	return rename(temp, target) == 0;
 }
 
-bool replace_file(const char *path, struct bytes text, struct buf *err)
+static bool replace(const char *path, struct bytes text, struct buf *err)
 {
 	struct buf target = {0}, temp = {0};
 
@@ -105,6 +106,20 @@ bool replace_file(const char *path, struct bytes text, struct buf *err)
 	}
 	buf_free(&target);
 	buf_free(&temp);
+	return ok;
+}
+
+/* SIGHUP waits until the temporary file is gone.  A terminal that closes can cause several, and one may
+ * arrive during the last write of a recording. */
+bool replace_file(const char *path, struct bytes text, struct buf *err)
+{
+	sigset_t hangup, before;
+
+	sigemptyset(&hangup);
+	sigaddset(&hangup, SIGHUP);
+	sigprocmask(SIG_BLOCK, &hangup, &before);
+	bool ok = replace(path, text, err);
+	sigprocmask(SIG_SETMASK, &before, NULL);
 	return ok;
 }
 

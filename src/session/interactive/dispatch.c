@@ -1,5 +1,6 @@
 /* The dispatcher: typed lines, keys and clicks all reach their command's handler here. */
 #include "base/text.h"
+#include "commands/whatif/command.h"
 #include "shell/interpreter/screen_setting.h"
 #include "session/exercise/edit.h"
 #include "session/exercise/notes.h"
@@ -130,6 +131,14 @@ static struct journaled begin_in_journal(struct session *s, const struct command
 	return (struct journaled){true, player_interrupts(s->player)};
 }
 
+/* A restore would run such a whatif to its end, and open its run. */
+static bool is_stopped_whatif(const struct session *s, const struct command_line *l,
+			      struct journaled before)
+{
+	return l->row == &cmd_whatif && player_interrupts(s->player) != before.interrupts &&
+	       player_line_status(s->player) != 0;
+}
+
 static void end_in_journal(struct session *s, const struct command_line *l, struct journaled before,
 			   bool failed)
 {
@@ -139,7 +148,8 @@ static void end_in_journal(struct session *s, const struct command_line *l, stru
 	/* A jump that failed or was stopped has moved, but not to where its line says. */
 	bool fell_short = l->row && l->row->layer == LAYER_PLAYER &&
 			  (failed || player_interrupts(s->player) != before.interrupts);
-	journal_end(s->journal, failed || fell_short, &s->warning);
+	journal_end(s->journal, failed || fell_short || is_stopped_whatif(s, l, before),
+		    &s->warning);
 	if (fell_short)
 		session_write_place(s);
 	session_remember_place(s);

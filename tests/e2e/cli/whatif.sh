@@ -25,6 +25,13 @@ has whole.scope 'restart S1'
 is 'the commands after a typed one' "$(grep -v '^#' changed.scope)" 'kill S2'
 is 'the story of a changed run' "$(grep -c 'wins term' out)" 0
 
+repl 'record played.scope' 'whatif --open=2,1 put a 1' 'put b 2' 'goto end' 'save saved.scope'
+has played.scope 'restart S1'
+is 'the recording of a changed run that was played' "$(cat played.scope)" "$(cat saved.scope)"
+repl 'record left.scope' 'whatif --open=2,1 put a 1' 'put b 2' 'goto end' 'put c 3 -w json' back 'put d 4'
+try run --verify left-1.scope
+is 'its copy after a step back' "$(cat out)" '1 passed, 0 failed'
+
 # Rows keep the numbers of release 803c3f7b, in which a restarted member served before it had caught up.
 printf '%s\n' 'kill S3' 'put a 0' 'restart S3' 'whatif put a 1 --endpoints=S3' >"$work/restart.scope"
 try run "$work/restart.scope"

@@ -24,8 +24,8 @@
  *   ~                      ... that a key made, at the end of free play
  *   .
  *   > pit a                a command begins ...
- *   !                      ... and is not run again: it was rejected, or is a move that was stopped
- *                          (restore.c has an exception for edits)
+ *   !                      ... and is not run again: it was rejected, or is a move or a whatif that
+ *                          was stopped (restore.c has an exception for edits)
  *   #? Which revision?     a line of narration or a question, as a script has it
  *   $ K set "a"            a shell variable was set; `export` if exported, `$ K` alone if unset
  *   < /home/x/y.scope      a script was loaded ...
