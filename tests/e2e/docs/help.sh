@@ -69,9 +69,10 @@ for pair in fsynced:durable revoked:lease publish:URLs batch:bbolt NotReady:tain
 	say "help ${pair%:*}" | grep -q "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
 # A command, then a word of what learners ask about it.
-for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev get:mod_revision 'set etcd:terminal'; do
+for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev get:mod_revision watch:unwatch 'set etcd:terminal'; do
 	say "help ${pair%:*}" | grep -q -e "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
+say help | grep -q 'unwatch w1' || fail 'help does not say how to cancel a watch'
 say 'help lease' | grep -q 'time to live' || fail 'help lease does not define the term'
 for command in put txn 'lease grant' lease kill new save theme; do
 	[ "$(say "$command --help")" = "$(say "help $command")" ] || fail "$command --help differs from help $command"

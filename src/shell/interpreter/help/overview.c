@@ -14,7 +14,7 @@ static const struct {
     {"del", "del /a", "delete a key"},
     {"txn", "txn", "compare, then write, atomically"},
     {"compaction", "compact 3", "delete the history before revision 3"},
-    {"watch", "watch /a", "print every change of a key"},
+    {"watch", "watch /a", "print every change of a key; `unwatch w1` cancels it"},
     {"drop", "drop w1", "disconnect a watcher; `resume w1` reconnects it"},
     {"lease grant", "lease grant 5", "create a lease; `lease keep-alive ID &` renews it"},
     {"wait", "wait 3", "let three seconds pass"},
