@@ -229,8 +229,10 @@ $(place)/etcdscope: $(filter-out %/base/os/program.o,$(program_objects)) $(place
 $(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion
 	$(Q)$< $* $(notdir $(demos:.scope=)) >$@.$$$$ && mv $@.$$$$ $@
 
-# The README's pictures and the pages that it links to keep their relative paths.  Its links to man pages become plain names.
-linked_docs = $(wildcard man/*.svg NEWS.md .github/CONTRIBUTING.md) $(wildcard $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
+# The Markdown pages and their pictures keep their relative paths.  The man pages are installed elsewhere, so their paths become plain names.
+markdown = README.md $(wildcard NEWS.md .github/CONTRIBUTING.md $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
+verbatim_docs = LICENSE NOTICE $(wildcard man/*.svg)
+name_man_pages = sed -e 's|\[\([^]]*\)]([./]*man/[^)]*\.[1-9])|\1|g' -e 's|man \./man/\([a-z-]*\)\.[1-9]|man \1|g'
 
 # WEB=no leaves the page out, even if it has been built.  FAST=yes or no decides whether build/fast is installed; by default it is, if it is current.
 with_page = $(filter-out no,$(or $(WEB),yes))
@@ -262,9 +264,9 @@ install-built: $(place)/etcdscope $(B)/etcdscope.bash $(B)/etcdscope.zsh
 	$(has_users_demos) || $(call install_files,$(data),$(lessons))
 	$(INSTALL) -m 644 $(themes) '$(data)/themes'
 	$(if $(and $(with_page),$(wildcard $(page))),$(INSTALL) -m 644 $(page) '$(data)')
-	sed 's|\[\([^]]*\)](man/[^)]*\.[1-9])|\1|g' README.md >$(place)/README.md
-	$(INSTALL) -m 644 $(place)/README.md '$(DESTDIR)$(docdir)'
-	$(call install_files,$(DESTDIR)$(docdir),LICENSE NOTICE $(linked_docs))
+	for f in $(markdown); do $(call make_directories,'$(DESTDIR)$(docdir)'/$$(dirname $$f)); \
+		$(name_man_pages) $$f >$(place)/page && $(INSTALL) -m 644 $(place)/page '$(DESTDIR)$(docdir)'/$$f || exit 1; done
+	$(call install_files,$(DESTDIR)$(docdir),$(verbatim_docs))
 	$(INSTALL) -m 644 $(B)/etcdscope.bash '$(DESTDIR)$(bashdir)/etcdscope'
 	$(INSTALL) -m 644 $(B)/etcdscope.zsh '$(DESTDIR)$(zshdir)/_etcdscope'
 
@@ -273,7 +275,7 @@ uninstall:
 	for m in $(man); do rm -f '$(DESTDIR)$(mandir)'/man$${m##*.}/$${m##*/} || exit 1; done
 	$(has_users_demos) || $(call remove_files,$(data),$(lessons))
 	$(call remove_files,$(data),$(themes) $(notdir $(page)))
-	$(call remove_files,$(DESTDIR)$(docdir),README.md LICENSE NOTICE $(linked_docs))
+	$(call remove_files,$(DESTDIR)$(docdir),$(markdown) $(verbatim_docs))
 	rmdir '$(data)/demos' '$(data)' '$(DESTDIR)$(docdir)' 2>/dev/null || true
 
 package:

@@ -1,5 +1,6 @@
 # Installing into a folder of its own, using what was installed from somewhere else, and taking it away again.
 set -eu
+. tests/e2e/install/links.inc
 dir=${TMPDIR:-/tmp}/install
 other=build/install-test
 rm -rf "$dir" "$other"
@@ -10,11 +11,7 @@ for file in opt/bin/etcdscope opt/man/man1/etcdscope.1 opt/man/man5/etcdscope-sc
 	usr/local/share/etcdscope/demos/01-write-path.scope opt/doc/LICENSE opt/doc/NOTICE; do
 	[ -f "$dir/$file" ] || { echo "$file was not installed" && exit 1; }
 done
-find "$dir/opt/doc" -name README.md | while read -r page; do
-	for link in $(grep -o ']([^)#:]*[)#]' "$page" | tr -d ']()#'); do
-		[ -e "${page%/*}/$link" ] || { echo "$page links to $link, which was not installed" && exit 1; }
-	done
-done
+check_links "$dir/opt/doc"
 [ "$(ls themes)" = "$(ls "$dir/usr/local/share/etcdscope/themes")" ] || { echo "themes differ" && exit 1; }
 printf 'put /a 1\nget /a\n' | (cd / && "$dir/opt/bin/etcdscope" run -) >"$dir/out"
 printf 'OK\n/a\n1\n' | cmp - "$dir/out"

@@ -1,5 +1,6 @@
 # `make package`: installed with dpkg into a system of its own, the program plays a demo that was installed; removed, it leaves nothing behind.
 set -eu
+. tests/e2e/install/links.inc
 command -v dpkg-shlibdeps >/dev/null || { echo 'dpkg-dev is not installed' && exit 77; }
 package=$(${MAKE:-make} --no-print-directory package FAST=no 2>&1 | tail -n 1) || { echo "$package" && exit 1; }
 package=$(echo "$package" | tail -n 1)
@@ -16,6 +17,7 @@ for file in bin/etcdscope share/man/man1/etcdscope.1.gz share/doc/etcdscope/copy
 	[ -s "$system/usr/$file" ] || { echo "$file is missing" && exit 1; }
 done
 zcat "$system/usr/share/man/man1/etcdscope.1.gz" | grep -q '^.It Pa /usr/share/etcdscope' || { echo 'the manual names another folder' && exit 1; }
+check_links "$system/usr/share/doc/etcdscope"
 
 if unshare -r true 2>/dev/null; then
 	ldd "$system/usr/bin/etcdscope" | grep -o '/[^ ]*' | while read -r library; do
