@@ -15,6 +15,9 @@ const struct data_dir *world_dir(const struct world *w, struct bytes name);
 const struct data_dir *world_unused_dir(const struct world *w, unsigned member);
 /* Returns the cluster that a member joins if it starts from d; 0 if it would begin a new one. */
 uint32_t world_cluster_of_dir(const struct world *w, const struct data_dir *d);
+/* Returns whether the current cluster comes from a restore that has left the member behind.  Unlike
+ * world_is_left_behind, it stays true after the member has been wiped and restarted. */
+bool world_is_replaced(const struct world *w, const struct member *m);
 
 /* Puts a snapshot under a name; what was there is replaced.  It was taken from `cluster`. */
 void sim_write_file(struct world *w, struct bytes name, const struct store_image *image,

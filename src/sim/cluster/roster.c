@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include "etcd/api/version.h"
+#include "sim/cluster/files.h"
 
 /* ---- connections ---- */
 
@@ -376,6 +377,11 @@ static bool is_replaced_by(const struct world *w, const struct member *old, uint
 	return old->cluster < cluster && world_restored_between(w, old->cluster, cluster);
 }
 
+bool world_is_replaced(const struct world *w, const struct member *m)
+{
+	return is_replaced_by(w, m, w->cluster);
+}
+
 /* A member that joins applies old entries again, also those that added members which are long gone. */
 static bool is_first_to_apply(const struct world *w, const struct member *m, const struct entry *e)
 {
@@ -388,12 +394,21 @@ static bool is_first_to_apply(const struct world *w, const struct member *m, con
 	return true;
 }
 
+/* A wiped member that boots again applies one `member add` for each of the first members.  After a
+ * restore, their IDs may be unknown to the current cluster, but they are not new members. */
+static bool is_bootstrap_after_restore(const struct world *w, const struct member *m,
+				       const struct entry *e)
+{
+	return w->booted && m->cluster == w->booted && e->index <= roster_initial_size(w) &&
+	       world_restored_between(w, 0, w->nclusters);
+}
+
 void roster_learn(struct world *w, const struct member *m, const struct entry *e)
 {
 	const struct request *add = e->payload ? e->payload->req : NULL;
 
 	if (!add || add->kind != REQ_MEMBER_ADD || !is_first_to_apply(w, m, e) ||
-	    !membership_find(&m->membership, add->member.id))
+	    !membership_find(&m->membership, add->member.id) || is_bootstrap_after_restore(w, m, e))
 		return;
 	unsigned number = member_with_peer_url(add->member.peer_url);
 
