@@ -70,13 +70,26 @@ static bool may_start(struct shell *s, struct job *j, unsigned m)
 {
 	const struct member *member = world_member(s->w, m);
 
-	if (member->condition == MEMBER_DOWN && member->disk.empty)
+	if (member->condition != MEMBER_DOWN)
+		return member->condition == MEMBER_UNSTARTED ||
+		       command_reject_member_state(s, j, m);
+	if (world_is_replaced(s->w, member))
+		return command_refuse(
+		    s, j,
+		    "S%u is not in the restored cluster: restore it too and give --data-dir if "
+		    "--initial-cluster listed it, or else use `member add`; `restart S%u` starts "
+		    "it %s",
+		    m, m, member->disk.empty ? "without data" : "in the old cluster");
+	if (member->disk.empty)
 		return command_refuse(
 		    s, j,
 		    "S%u has an empty disk: restore a snapshot and give --data-dir, "
 		    "or type `restart S%u` to start it without data",
 		    m, m);
-	return member->condition == MEMBER_UNSTARTED || command_reject_member_state(s, j, m);
+	return command_refuse(s, j,
+			      "S%u is down: `restart S%u` uses its own data, and "
+			      "`start S%u --data-dir=DIR` a new restore",
+			      m, m, m);
 }
 
 static void start_added(struct shell *s, struct job *j, unsigned m)

@@ -127,7 +127,8 @@ static void tell_restore(struct narrator *n)
 	why_put_key(n->out, bytes_of(made->name));
 	buf_printf(n->out,
 		   " is at revision %" PRId64
-		   ". A restore works offline, so it changes no running member. ",
+		   ". To use it, `start` a stopped member with --data-dir: `restart` keeps the "
+		   "member's own data. ",
 		   made->image->store.current_rev);
 }
 
