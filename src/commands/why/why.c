@@ -160,6 +160,8 @@ static void explain_last(const struct shell *s, struct buf *out)
 		why_put_faults(&text, &s->account, (struct obstacle){0});
 		why_put_undo(&text, s);
 	}
+	if (!is_of_last && !is_held)
+		why_put_vacancy(&text, s->w);
 	put_line(out, "", &text);
 	if (e->is_error && !is_of_last)
 		put_explanation(s, out, true);
