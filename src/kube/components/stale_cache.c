@@ -58,11 +58,31 @@ static bool find_in(const struct world *w, const struct process *p, struct kube_
 	return false;
 }
 
+/* After a crash, a member's store lacks its last batch until the WAL is replayed. */
+static bool awaits_replay(const struct world *w, uint32_t cluster)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+		if (m->cluster == cluster && m->applied < m->batch.replay_to)
+			return true;
+	}
+	return false;
+}
+
+/* Whether etcd has reused a revision, or will with its next write. */
+static bool has_lost_writes(const struct world *w, const struct plane *plane)
+{
+	uint64_t newest = (uint64_t)newest_revision(w, plane->cluster);
+	bool is_behind = newest + 1 < plane->writes.end && !awaits_replay(w, plane->cluster);
+
+	return newest && (plane->rewound || is_behind);
+}
+
 bool kube_find_stale_cache(const struct world *w, struct kube_stale_cache *out)
 {
 	const struct plane *plane = kube_plane(w);
 
-	if (!plane || !plane->rewound || !newest_revision(w, plane->cluster))
+	if (!plane || !has_lost_writes(w, plane))
 		return false;
 	for (size_t i = 0; i < plane->processes.n; i++)
 		if (find_in(w, &plane->processes.v[i], out))
