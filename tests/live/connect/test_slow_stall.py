@@ -6,9 +6,10 @@ import subprocess
 import types
 import unittest
 
-from harness import ENVIRONMENT, SeriesCase, end_process, endpoints, until
+from harness import ENVIRONMENT, Case, SeriesCase, end_process, endpoints, until
 from proxies import DelayingRelay, accepts
 from realetcd import free_ports, start_etcd
+from served import Server, need_serve
 
 STALLED = "DEGRADED: m1 does not serve linearizable reads"
 WITH_FSYNC = "--unsafe-no-fsync=false"
@@ -101,6 +102,17 @@ class Stall34(SeriesCase):
         for session in sessions:
             session.expect("Verdict: " + STALLED)
 
+    def test_a_login_that_hangs_names_its_member(self):
+        first, second, _ = members = self.cluster(3, WITH_FSYNC)
+        second.lead(members)
+        for line in "put k served", "user add root:pw", "auth enable":
+            second.ctl(*line.split())
+        self.hang_wal(first)
+        status, text = self.etcdscope("connect", endpoints([first]), "--user=root:pw", lines="get k\n")
+        self.assertEqual(status, 1)
+        self.assertIn("the request was not sent: the login got no response from " + first.url, text)
+        self.assertEqual(self.etcdscope("connect", endpoints(members[1:]), "--user=root:pw", lines="get k\n"), (0, "k\nserved\n"))
+
     def test_an_expired_token_is_not_sent_again(self):
         key = self.directory / "key"
         key.write_text("a key for tests")
@@ -129,6 +141,26 @@ class Stall34(SeriesCase):
 
 class Stall35(Stall34):
     series = "3.5"
+
+
+class Stall36(Case):
+    def test_a_login_that_hangs_names_its_member(self):
+        """Status needs a login here, so no member can be polled without it."""
+        need_serve()
+        script = self.directory / "stall.scope"
+        script.write_text("set etcd 3.6\nuser add root:pw\nuser grant-role root root\nauth enable\n"
+                          "disk S2 --delay=1h\nput k served --user=root:pw\n")
+        server = Server(self.directory, script)
+        self.addCleanup(server.kill)
+        stalled = types.SimpleNamespace(url=server.urls[1])
+        first, third = (DelayingRelay(self, types.SimpleNamespace(port=port), b"", seconds=2)  # so that S2 responds first
+                        for port in server.ports[::2])
+        status, text = self.etcdscope("connect", endpoints([first, stalled, third]), "--user=root:pw", lines="get k\n")
+        self.assertEqual(status, 1)
+        self.assertIn(stalled.url + ": the login got no response", text)
+        for member in first, third:
+            self.assertIn(member.url + ": it waits for the login at another member", text)
+        self.assertEqual(self.etcdscope("connect", endpoints([first, third]), "--user=root:pw", lines="get k\n"), (0, "k\nserved\n"))
 
 
 if __name__ == "__main__":

@@ -97,6 +97,9 @@ static const char *explain_failure(const struct remote *r, const struct remote_m
 		return "the name in the client certificate is not an etcd user: give --user";
 	if (e == ERR_DEADLINE && r->polls_need_token && !r->token && r->login_failure)
 		return r->login_failure;
+	if (e == ERR_DEADLINE && !m->poll.in_doubt && m->channel->spoke_http2 && r->login.stream)
+		return m->channel == r->login.channel ? "the login got no response"
+						      : "it waits for the login at another member";
 	if (e == ERR_DEADLINE && m->channel->dialer.connected && !m->channel->spoke_http2)
 		return "the port accepts connections but does not answer; a member that starts "
 		       "without a quorum does that until it has a leader, and so does a frozen one";
@@ -351,6 +354,26 @@ static void poll_login(struct remote *r)
 	}
 }
 
+const char *remote_why_no_login(const struct remote *r, const char *otherwise)
+{
+	if (r->token)
+		return otherwise;
+	if (r->login_failure)
+		return r->login_failure;
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
+		if (!r->login.in_doubt || m->channel != r->login.channel)
+			continue;
+		struct buf text = {0};
+
+		buf_printf(&text, "the login got no response from %s", m->channel->dialer.url.text);
+		const char *reason = heap_dup_bytes(r->heap, text.p, text.n);
+
+		buf_free(&text);
+		return reason;
+	}
+	return otherwise;
+}
+
 void remote_require_login(struct remote *r, bool (*wait)(void *arg), void *arg)
 {
 	while (!r->logins && r->login.request && !r->fatal.n)
@@ -358,7 +381,7 @@ void remote_require_login(struct remote *r, bool (*wait)(void *arg), void *arg)
 			return;
 	if (r->options->user && !r->logins && !r->fatal.n)
 		buf_printf(&r->fatal, "not logged in: %s",
-			   r->login_failure ? r->login_failure : "the login got no response");
+			   remote_why_no_login(r, "the login got no response"));
 }
 
 /* Returns NULL without a terminal. */

@@ -13,6 +13,9 @@ void remote_turn(struct remote *r, int timeout_ms);
 /* Makes every later turn probe the voters (probe.h).  Blocks until their first probes have ended, which
  * takes at most PROBE_TIMEOUT_MS. */
 void remote_begin_probes(struct remote *r);
+/* Returns why --user has no token: the last login's error, or the member that has not responded to it.
+ * Returns `otherwise` if there is a token, or neither is known.  The text is constant or in the heap. */
+const char *remote_why_no_login(const struct remote *r, const char *otherwise);
 /* remote_open does not wait for the login of --user, so that a lost quorum can be seen.  Call this
  * before reporting success: it waits for an attempt in flight, and sets `fatal` unless a login has
  * succeeded.  wait(arg) must call remote_turn, and returns false to give up. */

@@ -45,11 +45,6 @@ static void note_doubt(struct bridge *b, const struct request *request, bool in_
 			    "may take effect\n");
 }
 
-static const char *why_not_sent(const struct remote *r)
-{
-	return !r->token && r->login_failure ? r->login_failure : "no member was available";
-}
-
 static void cancel_request(struct world *w, void *state, const struct call *c)
 {
 	struct bridge *b = bridge_of(state);
@@ -61,7 +56,7 @@ static void cancel_request(struct world *w, void *state, const struct call *c)
 			continue;
 		if (!call->stream)
 			buf_printf(&b->notes, "note: the request was not sent: %s\n",
-				   why_not_sent(b->remote));
+				   remote_why_no_login(b->remote, "no member was available"));
 		if (!call->stream && (!call->members || access_needed(c->req) != ACCESS_READ))
 			b->lost_request = true;
 		note_doubt(b, c->req, call->in_doubt);
