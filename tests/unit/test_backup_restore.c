@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "../suite/assert_text.h"
+#include "commands/why/story/narrative.h"
 #include "shell_help.h"
 #include "sim/invariants/check.h"
 
@@ -242,6 +243,50 @@ static void a_voter_of_the_restore_takes_no_place(void **state)
 }
 
 /* The new S4 applies the entry that added the removed S4. */
+static void wipe_and_restart(struct shell *s, unsigned member)
+{
+	run(s, "disk S%u --wipe", member);
+	assert_string_equal(run(s, "restart S%u", member), "");
+	say(s, "wait 1");
+}
+
+static void a_wiped_member_that_restarts_adds_no_member(void **state)
+{
+	(void)state;
+	for (int was_wiped_before = 0; was_wiped_before < 2; was_wiped_before++) {
+		struct shell *s = backed_up(3);
+
+		say(s, "put late 1");
+		say(s, "kill S1 S2 S3");
+		if (was_wiped_before) {
+			wipe_and_restart(s, 2);
+			say(s, "kill S2");
+		}
+		restore_alone(s, 1, "b.db");
+		wipe_and_restart(s, 2);
+		assert_int_equal(s->w->nmembers, 3);
+		assert_lacks(say(s, "show members"), "not started");
+		assert_string_equal(say(s, "restart S3 --force-new-cluster"), "");
+		say(s, "wait 3");
+		assert_string_equal(say(s, "get late --endpoints=S3"), "late\n1\n");
+		finish(s);
+	}
+}
+
+static void a_removed_member_is_added_again_without_a_restore(void **state)
+{
+	struct shell *s = backed_up(3);
+	uint64_t old_id = world_member(s->w, 2)->id;
+
+	(void)state;
+	say(s, "member remove S2");
+	say(s, "wait 6");
+	assert_contains(add_member(s, 2, ""), " to cluster ");
+	assert_int_equal(world_member(s->w, 2)->condition, MEMBER_UNSTARTED);
+	assert_int_not_equal(world_member(s->w, 2)->id, old_id);
+	finish(s);
+}
+
 static void a_replayed_entry_adds_no_member(void **state)
 {
 	struct shell *s = backed_up(3);
@@ -282,6 +327,26 @@ static void restores_with_the_same_flags_give_two_clusters(void **state)
 	assert_contains(say(s, "why"), "\nS1 and S2 run in separate clusters.\n");
 	say(s, "kill S1");
 	assert_lacks(say(s, "why"), "separate");
+	finish(s);
+}
+
+/* The power failure leaves the old leader replicating to S3's ID, which a second restore gives S3 again. */
+static void a_death_is_not_reported_across_a_restore(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	restore_all(s, "b.db", "b.db", "b.db");
+	const struct raft *leader = world_member(s->w, 2)->raft;
+	uint64_t old_id = world_member(s->w, 3)->id;
+
+	say(s, "kill S3 --power");
+	restore_as_one_of_three(s, 3, "b.db");
+	assert_int_equal(world_member(s->w, 3)->id, old_id);
+	say(s, "kill S3");
+	assert_int_equal(raft_nprogress(leader), 3);
+	for (size_t i = 0; i < 3; i++)
+		assert_int_equal(raft_progress(leader, i).state, PROGRESS_REPLICATE);
 	finish(s);
 }
 
@@ -523,6 +588,93 @@ static void a_restore_that_has_not_begun_is_not_advised(void **state)
 	}
 }
 
+static void a_restore_and_start_both_name_the_data_dir(void **state)
+{
+	static const char *const names[] = {"",
+					    "--name=m1 --initial-cluster=m1=http://localhost:2380"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		struct shell *s = backed_up(3);
+		struct buf story = {0};
+
+		say(s, "del a");
+		say(s, "kill S1 S2 S3");
+		run(s, "etcdutl snapshot restore b.db --data-dir /var/lib/new %s", names[i]);
+		narrative_put(&story, s, &(struct narrative_display){0});
+		assert_contains(buf_str(&story), "`start` a stopped member with --data-dir");
+		buf_free(&story);
+		assert_contains(say(s, "start S1"), "`start S1 --data-dir=DIR` a new restore");
+		assert_string_equal(say(s, "start S1 --data-dir=/var/lib/new"), "");
+		assert_string_equal(say(s, "get a"), "a\n1\n");
+		finish(s);
+	}
+}
+
+/* Starting from it would lose `new`. */
+static void a_spare_directory_is_not_advised(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kill S1 S2 S3");
+	say(s, "etcdutl snapshot restore b.db --data-dir=spare");
+	restore_alone(s, 1, "b.db");
+	say(s, "wait 3");
+	say(s, "put new 1");
+	say(s, "kill S1");
+	const char *error = say(s, "start S1");
+
+	assert_contains(error, "`restart S1` uses its own data");
+	assert_lacks(error, "spare");
+	assert_lacks(say(s, "timeout S1"), "--data-dir");
+	say(s, "restart S1");
+	assert_string_equal(say(s, "get new"), "new\n1\n");
+	finish(s);
+}
+
+static void a_member_that_was_not_restored_is_to_be_added(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kill S1 S2 S3");
+	restore_alone(s, 1, "b.db");
+	assert_contains(say(s, "start S2"),
+			"`member add`; `restart S2` starts it in the old cluster");
+	say(s, "disk S2 --wipe");
+	assert_contains(say(s, "start S2"), "`member add`; `restart S2` starts it without data");
+	wipe_and_restart(s, 2);
+	say(s, "kill S2");
+	assert_contains(say(s, "start S2"), "`member add`");
+	say(s, "wait 8");
+	assert_contains(add_member(s, 2, ""), " to cluster ");
+	assert_contains(say(s, "start S2"), "`disk S2 --wipe`");
+	say(s, "disk S2 --wipe");
+	say(s, "start S2");
+	assert_string_equal(say(s, "get a --endpoints=S2"), "a\n1\n");
+	assert_int_equal(s->w->nmembers, 3);
+	finish(s);
+}
+
+static void restart_is_still_advised_beside_a_test_restore(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "put late 1");
+	run(s,
+	    "etcdutl snapshot restore b.db --name=S4 --initial-cluster=S4=" PEER_URL
+	    " --initial-advertise-peer-urls=" PEER_URL,
+	    4u, 4u);
+	assert_string_equal(say(s, "start S4"), "");
+	say(s, "kill S2");
+	assert_contains(say(s, "start S2"), "`restart S2` starts it in the old cluster");
+	say(s, "restart S2");
+	assert_string_equal(say(s, "get late --endpoints=S2"), "late\n1\n");
+	finish(s);
+}
+
 /* ---- Kubernetes ---- */
 
 static const char stale_note[] = "from before a restore";
@@ -575,6 +727,74 @@ static void a_cache_is_stale_until_it_lists_again(void **state)
 	say(s, "restart S1 --force-new-cluster");
 	say(s, "wait 10");
 	assert_lacks(say(s, "why"), " caches ");
+	finish(s);
+}
+
+static void the_first_wrong_list_has_a_warning(void **state)
+{
+	(void)state;
+	for (int bumps = 0; bumps < 2; bumps++) {
+		struct shell *s = backed_up(3);
+
+		say(s, "kube on");
+		say(s, "kubectl create deployment web --image=w");
+		say(s, "wait 5");
+		say(s, "snapshot save b.db");
+		say(s, "kubectl delete deployment web");
+		say(s, "wait 30");
+		say(s, "kill S1 S2 S3");
+		restore_alone(s, 1, bumps ? "b.db --bump-revision=1000 --mark-compacted" : "b.db");
+		bool is_listed = strstr(say(s, "kubectl get deploy"), "web");
+
+		assert_true(bumps || !is_listed);
+		assert_int_equal(follow_stale_notes(s) == 0, bumps);
+		say(s, "wait 20");
+		assert_contains(say(s, "kubectl get deploy"), "web");
+		finish(s);
+	}
+}
+
+/* The crash takes the store back by its open batch, but the WAL has those writes. */
+static void a_restore_that_loses_no_write_leaves_no_stale_cache(void **state)
+{
+	struct shell *s = backed_up(1);
+
+	(void)state;
+	say(s, "set backend-batch-interval 100ms");
+	say(s, "kube on --nodes=1");
+	say(s, "snapshot save b.db");
+	restore_alone(s, 1, "b.db");
+	say(s, "kubectl get pods");
+	assert_lacks(say(s, "why"), stale_note);
+	say(s, "wait 5");
+	say(s, "kubectl create configmap x");
+	int64_t revision = world_member(s->w, 1)->store.current_rev;
+
+	say(s, "kill S1");
+	assert_true(world_member(s->w, 1)->store.current_rev < revision);
+	assert_lacks(say(s, "why"), stale_note);
+	finish(s);
+}
+
+static void why_names_a_component_that_an_outage_has_ended(void **state)
+{
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "kube on");
+	say(s, "kill S1 S2");
+	say(s, "wait 60");
+	say(s, "restart S1 S2");
+	say(s, "kubectl create deployment web --image=w");
+	say(s, "wait 30");
+	assert_contains(say(s, "kubectl get deploy"), "0/1");
+	assert_contains(say(s, "why"), "type `restart controller-manager`.");
+	say(s, "restart controller-manager");
+	say(s, "wait 30");
+	assert_contains(say(s, "kubectl get deploy"), "1/1");
+	assert_contains(say(s, "why"), "nothing is held up");
+	say(s, "kill scheduler-2");
+	assert_contains(say(s, "why"), "No scheduler leads");
 	finish(s);
 }
 
@@ -707,8 +927,11 @@ int main(void)
 	    cmocka_unit_test(a_member_that_never_started_frees_its_number),
 	    cmocka_unit_test(a_process_that_ends_late_gives_up_its_place),
 	    cmocka_unit_test(a_voter_of_the_restore_takes_no_place),
+	    cmocka_unit_test(a_wiped_member_that_restarts_adds_no_member),
+	    cmocka_unit_test(a_removed_member_is_added_again_without_a_restore),
 	    cmocka_unit_test(a_replayed_entry_adds_no_member),
 	    cmocka_unit_test(restores_with_the_same_flags_give_two_clusters),
+	    cmocka_unit_test(a_death_is_not_reported_across_a_restore),
 	    cmocka_unit_test(an_entry_is_judged_by_its_own_log),
 	    cmocka_unit_test(another_database_is_known_damage),
 	    cmocka_unit_test(a_snapshot_spreads_the_damage),
@@ -721,7 +944,14 @@ int main(void)
 	    cmocka_unit_test(an_old_process_at_an_added_url_is_no_remedy),
 	    cmocka_unit_test(a_restored_directory_is_to_be_started),
 	    cmocka_unit_test(a_restore_that_has_not_begun_is_not_advised),
+	    cmocka_unit_test(a_restore_and_start_both_name_the_data_dir),
+	    cmocka_unit_test(a_spare_directory_is_not_advised),
+	    cmocka_unit_test(a_member_that_was_not_restored_is_to_be_added),
+	    cmocka_unit_test(restart_is_still_advised_beside_a_test_restore),
 	    cmocka_unit_test(a_cache_is_stale_until_it_lists_again),
+	    cmocka_unit_test(the_first_wrong_list_has_a_warning),
+	    cmocka_unit_test(a_restore_that_loses_no_write_leaves_no_stale_cache),
+	    cmocka_unit_test(why_names_a_component_that_an_outage_has_ended),
 	    cmocka_unit_test(a_cache_is_stale_when_a_new_cluster_has_lost_data),
 	    cmocka_unit_test(an_informer_stays_stale_when_only_its_server_restarts),
 	    cmocka_unit_test(a_cache_is_stale_only_if_its_server_uses_the_restored_cluster),
