@@ -216,14 +216,27 @@ static struct path newest_path_of_step(struct player *p, const struct call *call
 	return *path;
 }
 
-/* A step after the end of a request, such as the followers' apply, is at none of its stations. */
+/* Whether the strip's request, election, expiry or repair has come to its end. */
+static bool has_ended(const struct strip *s, const struct world *w, const struct path *path)
+{
+	const struct call *call = world_recall(w, s->id);
+
+	if (call)
+		return call->response != NULL;
+	if (path->kind == PATH_EXPIRY)
+		return stage_is_passed(&w->expiry, STAGE_APPLY);
+	return s->current == s->n - 1;
+}
+
+/* A step after that end, such as the followers' apply, is at none of the stations. */
 static void leave_finished_path(struct strip *s, struct player *p)
 {
+	const struct world *w = player_world(p);
 	const struct path *path = &player_recent(p)->path;
 	uint64_t step_start = player_mark(p).events;
-	bool has_ended = !path->open && last_event_of_path(player_world(p), path) <= step_start;
+	bool is_later_step = last_event_of_path(w, path) <= step_start && w->events > step_start;
 
-	if (has_ended && player_world(p)->events > step_start && s->current >= 0 &&
+	if (is_later_step && has_ended(s, w, path) &&
 	    s->stations[s->current].state == STATION_CURRENT)
 		s->stations[s->current].state = STATION_PASSED;
 }
@@ -256,7 +269,7 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 	const struct account *a = &player_shell(p)->account;
 	const struct call *blamed = account_background_failure(a);
 	bool has_command =
-	    a->command.start_event >= player_mark(p).events || player_has_finished_stepping(p);
+	    a->command.start_event >= player_mark(p).events || account_is_continued(a);
 
 	if (checked_strip(s, p, t, call, subject))
 		return;
