@@ -26,58 +26,92 @@ static bool acknowledges(const struct path *p, const struct trace_msg *m)
 
 /* ---- elections ---- */
 
-/* The strip shows an election that can be won, not that of a member which nobody hears. */
-static void read_role(struct path *p, const struct trace_record *r)
+static bool is_campaigning(const struct path *p)
 {
-	enum raft_state state = r->role.state;
-	/* A candidate that could not win at first has had no path. */
-	bool wins_unseen = state == STATE_LEADER && !p->open &&
-			   (p->kind != PATH_ELECTION || path_has_passed(p, PATH_LEADER));
+	return p->kind == PATH_ELECTION && !path_has_passed(p, PATH_LEADER);
+}
 
-	if (state == STATE_PRE_CANDIDATE || wins_unseen ||
-	    (state == STATE_CANDIDATE && p->kind != PATH_ELECTION)) {
-		begin(p, PATH_ELECTION, r);
-		pass(p, PATH_TIMEOUT, r);
-	}
-	if (p->kind != PATH_ELECTION || state == STATE_FOLLOWER)
+/* Only a member that can reach a majority takes over the strip.  Its later campaigns stay there. */
+static bool is_shown_role(const struct path *p, const struct trace_record *r)
+{
+	return r->quorum || (p->kind == PATH_ELECTION && r->member == p->member);
+}
+
+static void begin_campaign(struct path *p, const struct trace_record *r)
+{
+	begin(p, PATH_ELECTION, r);
+	pass(p, PATH_TIMEOUT, r);
+	count(p, r->member);
+	p->term = r->role.term;
+	if (r->role.state != STATE_CANDIDATE)
 		return;
-	p->member = r->member;
-	p->counted = 0;
-	if (state != STATE_LEADER) {
-		count(p, r->member);
-		if (state == STATE_CANDIDATE && r->role.state_before == STATE_PRE_CANDIDATE)
-			pass(p, PATH_PRE_VOTE, r);
-		if (state == STATE_CANDIDATE)
-			pass(p, PATH_VOTE, r);
-		return;
-	}
+	if (r->role.state_before == STATE_PRE_CANDIDATE)
+		pass(p, PATH_PRE_VOTE, r);
+	pass(p, PATH_VOTE, r);
+}
+
+static void read_victory(struct path *p, const struct trace_record *r)
+{
+	if (!is_campaigning(p))
+		begin_campaign(p, r); /* it could not win at first, or a request has hidden it */
 	pass(p, PATH_VOTE, r);
 	pass(p, PATH_LEADER, r);
+	p->member = r->member;
+	p->counted = 0;
 	p->index = r->role.log_end;
 }
 
-static bool is_granted_vote(const struct trace_msg *m)
+static void read_role(struct path *p, const struct trace_record *r)
 {
-	return (m->type == MSG_PRE_VOTE_RESP || m->type == MSG_VOTE_RESP) && !m->reject;
+	if (r->role.state == STATE_PRE_CANDIDATE || r->role.state == STATE_CANDIDATE)
+		begin_campaign(p, r);
+	else if (r->role.state == STATE_LEADER && !p->open)
+		read_victory(p, r);
+}
+
+/* A response to an earlier round may arrive late.  A pre-vote is granted for the next term. */
+static bool grants_present_round(const struct path *p, const struct trace_msg *m)
+{
+	if (m->reject)
+		return false;
+	if (path_has_passed(p, PATH_VOTE))
+		return m->type == MSG_VOTE_RESP && m->term == p->term;
+	return m->type == MSG_PRE_VOTE_RESP && m->term == p->term + 1;
+}
+
+/* r is a record of the candidate.  A pre-candidate that asks again counts from the start. */
+static void read_campaign(struct path *p, const struct trace_record *r)
+{
+	if (r->kind == TRACE_SEND && r->msg.type == MSG_PRE_VOTE) {
+		pass(p, PATH_PRE_VOTE, r);
+		p->counted = 0;
+		count(p, r->member);
+	} else if (r->kind == TRACE_RECV && grants_present_round(p, &r->msg)) {
+		count(p, r->peer);
+	}
+}
+
+/* r is a record of the winner. */
+static void read_empty_entry(struct path *p, const struct trace_record *r)
+{
+	if (r->kind == TRACE_APPEND)
+		pass(p, PATH_APPEND, r);
+	else if (r->kind == TRACE_RECV && acknowledges(p, &r->msg))
+		count(p, r->peer);
+	else if (r->kind == TRACE_FSYNC && r->fsync.index >= p->index)
+		count(p, r->member);
+	else if (r->kind == TRACE_COMMIT && r->leads && r->commit.index >= p->index)
+		pass(p, PATH_COMMIT, r);
 }
 
 static void read_election(struct path *p, const struct trace_record *r)
 {
-	bool is_own = r->member == p->member;
-
-	if (r->kind == TRACE_SEND && r->msg.type == MSG_PRE_VOTE)
-		pass(p, PATH_PRE_VOTE, r);
-	else if (r->kind == TRACE_APPEND && is_own && p->index)
-		pass(p, PATH_APPEND, r);
+	if (r->member == p->member && is_campaigning(p))
+		read_campaign(p, r);
+	else if (r->member == p->member)
+		read_empty_entry(p, r);
 	else if (r->kind == TRACE_SEND && r->peer == p->member && acknowledges(p, &r->msg))
 		pass(p, PATH_ACK, r);
-	else if (r->kind == TRACE_RECV && is_own &&
-		 (p->index ? acknowledges(p, &r->msg) : is_granted_vote(&r->msg)))
-		count(p, r->peer);
-	else if (r->kind == TRACE_FSYNC && is_own && p->index && r->fsync.index >= p->index)
-		count(p, r->member);
-	else if (r->kind == TRACE_COMMIT && r->leads && p->index && r->commit.index >= p->index)
-		pass(p, PATH_COMMIT, r);
 }
 
 /* ---- repairs ---- */
@@ -127,7 +161,7 @@ void path_read(struct path *p, const struct trace_record *r)
 		p->event = r->event;
 	} else if (r->kind == TRACE_LEASE && r->lease.news == LEASE_EXPIRED) {
 		begin(p, PATH_EXPIRY, r);
-	} else if (r->kind == TRACE_ROLE && r->quorum) {
+	} else if (r->kind == TRACE_ROLE && is_shown_role(p, r)) {
 		read_role(p, r);
 	} else if (r->kind == TRACE_SEND && r->msg.repairs) {
 		begin_repair(p, r);

@@ -37,6 +37,7 @@ struct path {
 	const struct request *req; /* of the call */
 	bool open;		   /* the call has no reply yet */
 	uint64_t index;		   /* of a new leader's empty entry, or of what a repair has sent */
+	uint64_t term;		   /* of a campaigning member */
 	uint64_t event;	  /* of the world, in which it last moved, as far as the trace tells */
 	uint16_t passed;  /* bit i: enum path_stage i */
 	uint8_t member;	  /* campaigning, or under repair */

@@ -1,4 +1,6 @@
 /* The strip of a path (strip.h, stations.h). */
+#include <stdio.h>
+
 #include "tui/model/stations.h"
 
 /* Only the current station has a count.  The acks are counted once one has arrived. */
@@ -6,7 +8,8 @@ static void election_strip(struct strip *s, const struct world *w, const struct 
 {
 	bool leads = path_has_passed(path, PATH_LEADER);
 
-	strip_begin(s, STRIP_RAFT, 0, "ELECTION");
+	strip_begin(s, STRIP_RAFT, 0, "");
+	snprintf(s->title, sizeof s->title, "ELECTION S%u", path->member);
 	strip_add_kind(s, AT_TIMEOUT, true);
 	strip_add_kind(s, AT_PRE_VOTE, path_has_passed(path, PATH_PRE_VOTE));
 	strip_add_kind(s, AT_VOTE, path_has_passed(path, PATH_VOTE));
