@@ -24,13 +24,16 @@ static int right_edge(const struct canvas *c)
 
 /* --- the compaction */
 
-/* The column of its line, left of the oldest revision that can be read; -1 if that is out of sight. */
+/* The column of its line, left of the oldest revision that can be read.  It follows the last entry if
+ * all that are shown are compacted, and is -1 if none is. */
 static int compaction_x(const struct scene *s)
 {
 	const struct beat *beat = scene_beat(s, BEAT_COMPACTION);
 	int64_t revision = store_of(s)->compact_rev;
 	int x = revision > 0 ? sheet_revision_x(s, revision) : -1, left = s->l.log.x[0];
 
+	if (x == REVISION_IS_NEWER)
+		x = s->l.log.x[s->l.log.n];
 	if (x < 0)
 		return -1;
 	return (beat ? left + (x - left) * beat->percent / 100 : x) - 1;
@@ -63,14 +66,20 @@ static bool is_blank(struct bytes value)
 	return true;
 }
 
-/* " v1"; "… v1" if the entry that wrote it is omitted.  A blank value is quoted.  Returns the column
- * after the text. */
+/* How a value or a tombstone begins: with `usual`, or with "… " if the entry that wrote it is omitted. */
+static const char *start_mark(const struct scene *s, const struct canvas *c, const struct row *row,
+			      const char *usual)
+{
+	if (sheet_column_of(&s->l.log, sheet_revision_entry(s, row->main)) >= 0)
+		return usual;
+	return c->ascii ? "< " : MARK_OMITTED " ";
+}
+
+/* " v1" or "… v1".  A blank value is quoted.  Returns the column after the text. */
 static int draw_bar_value(const struct scene *s, struct canvas *c, struct rect r, enum style st,
 			  const struct row *row)
 {
-	const char *older = c->ascii ? "< " : MARK_OMITTED " ";
-	bool begins_here = sheet_column_of(&s->l.log, sheet_revision_entry(s, row->main)) >= 0;
-	int x = canvas_puts(c, r.x, r.y, st, begins_here ? " " : older);
+	int x = canvas_puts(c, r.x, r.y, st, start_mark(s, c, row, " "));
 	const char *quote = is_blank(row_value(row)) ? "\"" : "";
 
 	x = canvas_puts(c, x, r.y, st, quote);
@@ -96,6 +105,7 @@ static bool draw_bar_lease(struct canvas *c, struct rect bar, int *x, enum style
 	return fits;
 }
 
+/* "× deleted" or "… deleted"; in a narrow column "×" or "… ×". */
 static void draw_tombstone(const struct scene *s, struct canvas *c, struct rect r,
 			   const struct row *row)
 {
@@ -103,8 +113,10 @@ static void draw_tombstone(const struct scene *s, struct canvas *c, struct rect 
 	enum style st = !mark			      ? STYLE_HINT
 			: mark->kind == TOUCH_REMOVED ? STYLE_ERROR_TEXT
 						      : STYLE_ACCENT_TEXT;
+	bool has_word = r.w >= (int)strlen("x deleted");
+	int x = canvas_puts(c, r.x, r.y, st, start_mark(s, c, row, has_word ? MARK_LOST " " : ""));
 
-	canvas_puts(c, r.x, r.y, st, r.w >= (int)sizeof "x deleted" - 1 ? "× deleted" : MARK_LOST);
+	canvas_puts(c, x, r.y, st, has_word ? "deleted" : MARK_LOST);
 }
 
 /* While the write is applied, its bar grows from its column to the right. */
@@ -206,8 +218,12 @@ static void draw_compaction(const struct scene *s, struct canvas *c, struct rect
 	}
 	if (line < 0 || label_y < 0)
 		return;
+	int64_t revision = store_of(s)->compact_rev;
+	int x = canvas_puts(c, line, label_y, st, "┃");
+
 	canvas_puts_right(c, line, label_y, st, "◄ reads fail ");
-	canvas_printf(c, line, label_y, st, "┃ compacted %" PRId64, store_of(s)->compact_rev);
+	if (x + (int)strlen(" compacted ") + decimal_digits((uint64_t)revision) <= c->columns)
+		canvas_printf(c, x, label_y, st, " compacted %" PRId64, revision);
 }
 
 /* The revision that the step reads; 0 if it reads none, or has not come to the store yet. */
