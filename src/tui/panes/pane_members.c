@@ -38,7 +38,7 @@ static uint64_t common_term(const struct world *w)
 	return term;
 }
 
-/* An alarm explains every rejected write, so it replaces the right end of the title. */
+/* An alarm explains every rejected write, so the rest of the title makes room for it. */
 static void put_alarm(struct buf *out, const struct world *w)
 {
 	const struct alarm_list *alarms = &world_member(w, world_counters_member(w))->alarms;
@@ -52,7 +52,7 @@ static void draw_members_title(const struct scene *s, struct canvas *c, struct r
 			       const char *news)
 {
 	unsigned voters, up, quorum = members_quorum(s->w, &voters, &up);
-	struct buf left = {0}, right = {0};
+	struct buf left = {0}, shown = {0}, right = {0};
 
 	if (common_term(s->w))
 		buf_printf(&left, " term %" PRIu64 " ", common_term(s->w));
@@ -63,19 +63,20 @@ static void draw_members_title(const struct scene *s, struct canvas *c, struct r
 		buf_puts(&left, ": NO QUORUM");
 	put_configuration(&left, s->w);
 	put_links(&left, s->w);
-	int room = title_room(c, &members_pane, buf_str(&left));
 	put_alarm(&right, s->w);
 	int alarm = (int)right.n;
-	if (alarm > room)
-		buf_clear(&left);
+
 	if (!alarm)
-		title_add(&right, room, "%s", news);
-	draw_title(s, c, &members_pane, r.x, r.w, buf_str(&left), buf_str(&right));
+		title_add(&right, title_room(c, &members_pane, buf_str(&left)), "%s", news);
+	put_fitting(c, &shown, buf_bytes(&left),
+		    alarm ? title_room(c, &members_pane, "") - alarm : r.w, false);
+	draw_title(s, c, &members_pane, r.x, r.w, buf_str(&shown), buf_str(&right));
 	if (alarm)
 		canvas_restyle(
 		    c, (struct rect){r.x + r.w - 3 - alarm, s->l.title[PANE_MEMBERS], alarm + 2, 1},
 		    STYLE_ERROR, 0);
 	buf_free(&left);
+	buf_free(&shown);
 	buf_free(&right);
 }
 

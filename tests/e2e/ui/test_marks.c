@@ -251,9 +251,38 @@ static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **
 	rig_close(&r);
 }
 
+static void a_long_title_of_members_is_shortened(void **state)
+{
+	static const struct {
+		const char *commands, *end;
+		int columns, rows;
+	} cases[] = {
+	    {"new --etcd=3.6 --members=5; kill S5; partition S1,S2 S3,S4,S5", "S3 S4 S5", 80, 24},
+	    {"new --etcd=3.6; kill S3; net --delay=50ms; partition S1; put a 1", "…", 80, 24},
+	    {"new --etcd=3.6; kill S3; net --delay=50ms; partition S1; put a 1", "…", 132, 30},
+	    {"new --etcd=3.6 --members=5; set quota 1; put a 1; kill S5; partition S1,S2 S3,S4,S5",
+	     "alarm NOSPACE", 80, 24},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, cases[i].commands);
+		rig_draw(&r, cases[i].columns, cases[i].rows);
+		const char *title = rig_row(&r, r.s.l.title[PANE_MEMBERS]);
+
+		assert_contains(title, "NO QUORUM");
+		assert_contains(title, cases[i].end);
+		rig_close(&r);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_long_title_of_members_is_shortened),
 	    cmocka_unit_test(the_first_page_of_help_has_each_symbol_of_the_first_demos),
 	    cmocka_unit_test(a_key_shows_its_lease_beside_a_short_bar),
 	    cmocka_unit_test(long_keys_with_one_ending_have_different_labels),
