@@ -136,18 +136,43 @@ bool output_next_field(struct output *rest, struct output *field)
 	return n > 0;
 }
 
+/* Escapes text, but fills up to the next tab stop for each tab.  The line begins at `line_start` of out. */
+static void put_expanded(struct buf *out, size_t line_start, struct bytes text)
+{
+	enum { TAB_COLUMNS = 8 };
+	size_t measured = line_start;
+
+	for (const char *tab; (tab = memchr(text.p, '\t', text.n));) {
+		size_t before = (size_t)(tab - text.p);
+
+		text_safe(out, (struct bytes){text.p, before}, false);
+		int columns =
+		    text_columns((struct bytes){buf_str(out) + measured, out->n - measured});
+
+		buf_printf(out, "%*s", TAB_COLUMNS - columns % TAB_COLUMNS, "");
+		measured = out->n;
+		text = (struct bytes){tab + 1, text.n - before - 1};
+	}
+	text_safe(out, text, false);
+}
+
 void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
 		     bool escapes)
 {
 	bool value_continues = output_part_at(line, line.text.n).field == OUTPUT_VALUE;
+	size_t start = text->n;
 
 	output_mark_field(marker, text->n, OUTPUT_PLAIN);
 	for (struct output field; output_next_field(&line, &field);) {
-		if (escapes)
-			text_safe(text, field.text, false);
-		else
+		enum output_field kind = output_part_at(field, 0).field;
+
+		if (!escapes)
 			buf_put_bytes(text, field.text);
-		output_mark_field(marker, text->n, output_part_at(field, 0).field);
+		else if (kind == OUTPUT_PLAIN)
+			put_expanded(text, start, field.text);
+		else
+			text_safe(text, field.text, false);
+		output_mark_field(marker, text->n, kind);
 	}
 	buf_putc(text, '\n');
 	output_mark_field(marker, text->n, value_continues ? OUTPUT_VALUE : OUTPUT_PLAIN);

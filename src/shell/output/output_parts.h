@@ -63,7 +63,7 @@ struct output_marker {
  * apart only in the first pages of a text, so that a long one does not need millions of parts. */
 void output_mark_field(struct output_marker *marker, size_t end, enum output_field field);
 /* Appends a line to the marker's text, with its fields and a newline.  If `escapes` is set, it
- * passes through text_safe, which also escapes tabs. */
+ * passes through text_safe.  A tab then becomes spaces in an OUTPUT_PLAIN field, and an escape in others. */
 void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
 		     bool escapes);
 

@@ -202,6 +202,33 @@ static void tabs_are_measured_as_they_are_drawn(void **state)
 	rig_close(&r);
 }
 
+static void the_tabs_of_a_reply_itself_are_spaces(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"role add r; role grant-permission r read /app/ --prefix; role get r",
+	     "\n           [/app/, /app0) (prefix /app/)\n"},
+	    {"role add r; role grant-permission r write k; role get r; put a 1",
+	     "\n           k\n"},
+	    {"kube on; kubectl create deployment web --image=w; kubectl rollout history deploy/web "
+	     "--revision=1",
+	     "\n     Labels:       app=web\n"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type(&r, "set etcd 3.6");
+		rig_type_each(&r, cases[i][0]);
+		r.v.focus = PANE_CLIENT;
+		r.v.zoom = true;
+		assert_contains(rig_draw(&r, 80, 24), cases[i][1]);
+		assert_lacks(buf_str(&r.picture), "\\x09");
+		rig_close(&r);
+	}
+}
+
 static void assert_client_title(struct rig *r, int columns, int rows, const char *part)
 {
 	rig_draw(r, columns, rows);
@@ -275,6 +302,7 @@ int main(void)
 	    cmocka_unit_test(the_zoom_marks_the_cut_lines_of_an_earlier_table),
 	    cmocka_unit_test(a_long_command_alone_does_not_name_the_zoom),
 	    cmocka_unit_test(tabs_are_measured_as_they_are_drawn),
+	    cmocka_unit_test(the_tabs_of_a_reply_itself_are_spaces),
 	    cmocka_unit_test(the_path_strip_covers_nothing_in_the_title),
 	    cmocka_unit_test(a_narrow_title_keeps_the_member_and_the_zoom_keys),
 	    cmocka_unit_test(a_table_is_divided_between_characters),
