@@ -1,5 +1,5 @@
-/* Where the arrow keys stop, and what STORY says there. */
-#include "support.h"
+/* Where the arrow keys stop, and what STORY and the picture say there. */
+#include "frame.h"
 
 #include <regex.h>
 
@@ -235,6 +235,44 @@ static void the_strip_agrees_with_the_sentence(void **state)
 	rig_close(&r);
 }
 
+/* Presses SPACE under `stepping on` until STORY has that text.  Returns the strip, as strip_beside does. */
+static const char *strip_under_space(struct rig *r, const char *commands, const char *text)
+{
+	rig_type(r, "stepping on");
+	rig_type(r, commands);
+	return strip_beside(r, text);
+}
+
+static void a_request_that_times_out_shows_its_own_strip_under_space(void **state)
+{
+	static const char *const cases[][3] = {
+	    {"put a 1; partition S1", "put a 2", "×MsgApp"},
+	    {"put a 1; kill S1", "put a 2", "×FORWARD"},
+	    {"put a 1; partition S1", "del a", "×MsgApp"},
+	    {"put a 1; partition S1", "get a --command-timeout=1500ms", "×MAJORITY"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		open_after(&r, 3, cases[i][0]);
+		assert_contains(strip_under_space(&r, cases[i][1], "times out"), cases[i][2]);
+		rig_close(&r);
+	}
+}
+
+static void a_finished_election_keeps_its_last_tick(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	open_after(&r, 3, "partition S1");
+	assert_contains(strip_under_space(&r, "wait 3", "S1 steps down"), "commit√");
+	assert_contains(rig_row(&r, r.s.l.path), "ELECTION S2");
+	rig_close(&r);
+}
+
 static void one_press_does_not_run_a_whole_day(void **state)
 {
 	struct rig r;
@@ -277,17 +315,30 @@ static void a_fault_names_its_members(void **state)
 
 /* --- random sessions */
 
-static void type_random_commands(struct rig *r, uint64_t seed)
+/* Under `stepping on`, SPACE is then pressed until the command has ended. */
+static void type_and_finish(struct rig *r, const char *command)
+{
+	rig_type(r, command);
+	while (player_is_held(r->p) && player_world(r->p)->now_ms < 60000)
+		stop_next(r->p);
+}
+
+/* Appends commands, each after a semicolon. */
+static void put_random_commands(struct buf *out, uint64_t seed)
 {
 	enum { COMMANDS = 10 };
 	static const char *const commands[] = {"put a 1",
 					       "put b 2 --endpoints=S3",
 					       "put a 3 &",
+					       "txn then 'put c 5' 'put a 6'",
 					       "get a",
+					       "get a --rev=4",
 					       "get b --endpoints=S2",
 					       "del a",
-					       "compact 2",
+					       "del a z",
+					       "compact 5",
 					       "watch a",
+					       "watch a z --rev=4 --endpoints=S2",
 					       "drop w1",
 					       "resume w1",
 					       "lease grant 2",
@@ -311,11 +362,9 @@ static void type_random_commands(struct rig *r, uint64_t seed)
 					       "wait 3"};
 	struct prng prng = {seed};
 
-	for (int i = 0; i < COMMANDS; i++) {
-		rig_type(r, commands[prng_below(&prng, sizeof commands / sizeof *commands)]);
-		while (player_is_held(r->p) && player_world(r->p)->now_ms < 60000)
-			stop_next(r->p);
-	}
+	for (int i = 0; i < COMMANDS; i++)
+		buf_printf(out, "; %s",
+			   commands[prng_below(&prng, sizeof commands / sizeof *commands)]);
 }
 
 static void assert_is_prose(const regex_t *raw, const char *text)
@@ -363,8 +412,53 @@ static void assert_is_at(struct rig *r, const struct visit *visit)
 	buf_free(&story);
 }
 
+/* What the checks of all stops share. */
+struct checker {
+	regex_t raw; /* matches what is no plain sentence */
+	struct claim_uses uses;
+	const char *session; /* the commands of the free play; NULL in a demo */
+	struct trace_facts facts;
+	unsigned stops; /* so far */
+};
+
+static void checker_init(struct checker *c)
+{
+	*c = (struct checker){0};
+	assert_int_equal(regcomp(&c->raw,
+				 "^$|Msg[A-Z]|PreCandidate|Next:|S0|\\(null\\)|"
+				 "^(S[1-9]|client) (fault|watch|role|lease|reply|request|event) ",
+				 REG_EXTENDED | REG_NOSUB),
+			 0);
+}
+
+static void check_frame(struct checker *c, const struct rig *r)
+{
+	struct frame f = {r, player_world(r->p), &c->facts, &c->uses, c->session};
+
+	frame_check_strip(&f);
+	frame_check_columns(&f);
+	frame_check_watchers(&f);
+	frame_check_leases(&f);
+	frame_check_store(&f);
+	frame_check_table(&f);
+}
+
+/* The rig has drawn 80x24.  The other sizes take turns: a narrow one, two columns, and the largest. */
+static void check_picture(struct checker *c, struct rig *r)
+{
+	static const int sizes[][2] = {{200, 55}, {64, 44}, {200, 55}, {120, 40}};
+	const int *size = sizes[c->stops++ % (sizeof sizes / sizeof *sizes)];
+	struct view small = r->v;
+
+	trace_facts_read(&c->facts, player_trace(r->p));
+	check_frame(c, r);
+	rig_draw(r, size[0], size[1]);
+	check_frame(c, r);
+	r->v.held = small.held;
+}
+
 /* Goes down to the end, and up again through the same stops. */
-static void check_stops(const regex_t *raw, struct rig *r)
+static void check_stops(struct checker *c, struct rig *r)
 {
 	VEC(struct visit) visits = {0};
 	struct buf screen = {0};
@@ -374,10 +468,12 @@ static void check_stops(const regex_t *raw, struct rig *r)
 
 		write_story(r, &visit.story);
 		if (player_is_inside_step(r->p) || !player_is_lesson(r->p))
-			assert_is_prose(raw, buf_str(&visit.story));
+			assert_is_prose(&c->raw, buf_str(&visit.story));
 		if (visit.at.event)
 			assert_lacks(buf_str(&visit.story), "is routine");
 		assert_screen_has_changed(r, &screen);
+		if (c->session)
+			check_picture(c, r);
 		vec_push(&visits, visit);
 	}
 	for (size_t i = visits.n; i > 0; i--) {
@@ -389,55 +485,115 @@ static void check_stops(const regex_t *raw, struct rig *r)
 	buf_free(&screen);
 }
 
-static void check_session(const regex_t *raw, uint64_t seed)
+/* The first command is `new`, and the others follow after "; ". */
+static void check_session(struct checker *c, const char *commands)
 {
+	struct player_position start = {0};
 	struct rig r;
 
-	open_after(&r, seed % 5 ? 3 : 5, seed % 4 ? "" : "stepping on");
-	struct player_position start = player_at(r.p);
+	rig_open_bare(&r, 3);
+	for (const char *rest = commands; *rest; rest += strspn(rest, "; ")) {
+		int length = (int)strcspn(rest, ";");
 
-	type_random_commands(&r, seed);
-	check_captions(raw, player_trace(r.p));
+		type_and_finish(&r, text_format("%.*s", length, rest).s);
+		start = rest == commands ? player_at(r.p) : start;
+		rest += length;
+	}
+	check_captions(&c->raw, player_trace(r.p));
 	player_seek(r.p, start);
-	check_stops(raw, &r);
+	c->session = commands;
+	c->facts = (struct trace_facts){.records = player_trace(r.p)->first};
+	check_stops(c, &r);
+	trace_facts_free(&c->facts);
+	c->session = NULL;
 	rig_close(&r);
 }
 
-static void check_demo(const regex_t *raw, uint64_t number)
+/* Each begins with a tombstone, a lease, a watcher and a compaction. */
+static void check_random_sessions(struct checker *c, uint64_t first, uint64_t last)
 {
-	struct rig r;
+	for (uint64_t seed = first; seed <= last; seed++) {
+		struct buf commands = {0};
 
-	rig_open_demo(&r, (int)number);
-	check_stops(raw, &r);
-	rig_close(&r);
+		buf_printf(&commands, "new --etcd=3.6 --members=%d; %s", seed % 5 ? 3 : 5,
+			   seed % 4 ? "" : "stepping on; ");
+		buf_puts(
+		    &commands,
+		    "put b 1; del b; lease grant 2; put a 1 --lease=1; watch a --rev=2; compact 3");
+		put_random_commands(&commands, seed);
+		check_session(c, buf_str(&commands));
+		buf_free(&commands);
+	}
 }
 
-static void check_each(void (*check)(const regex_t *, uint64_t), uint64_t first, uint64_t last)
+static void check_demos(struct checker *c, int first, int last)
 {
-	regex_t raw;
+	for (int number = first; number <= last; number++) {
+		struct rig r;
 
-	assert_int_equal(regcomp(&raw,
-				 "^$|Msg[A-Z]|PreCandidate|Next:|S0|\\(null\\)|"
-				 "^(S[1-9]|client) (fault|watch|role|lease|reply|request|event) ",
-				 REG_EXTENDED | REG_NOSUB),
-			 0);
-	for (uint64_t i = first; i <= last; i++)
-		check(&raw, i);
-	regfree(&raw);
+		rig_open_demo(&r, number);
+		check_stops(c, &r);
+		rig_close(&r);
+	}
 }
 
-static void every_press_tells_something_in_both_directions(void **state)
+/* What random sessions seldom reach. */
+static const char *const chosen_sessions[] = {
+    "new --etcd=3.6; kill S1; stepping on; wait 2",
+    "new --etcd=3.6 --members=5; kill S1; wait 2",
+    "new --etcd=3.6 --members=5; net S2 S5 --delay=30ms; net --delay=10ms; kill S1; stepping on; "
+    "wait 2",
+    "new --etcd=3.6 --pre-vote=off --check-quorum=off; timeout S2; stepping on; timeout S3",
+    "new --etcd=3.6 --members=5 --pre-vote=off; kill S1; net --delay=900ms; wait 5",
+    "new --etcd=3.6 --members=5; lease grant 2; disk S4 S5 --delay=200ms; kill S1; stepping on; "
+    "wait 6",
+    "new --etcd=3.6; partition S1; put a 1; put b 2 --endpoints=S2; heal; stepping on; wait 1",
+    "new --etcd=3.6; put a 1; put a 2; compact 3; net --delay=50ms; watch a --rev=2; wait 1",
+    "new --etcd=3.6 --members=1; as A lock m --ttl=2 &; lease grant 5; put a 1 --lease=2; wait 1; "
+    "interrupt r1",
+    "new --etcd=3.6; move-leader S2; partition S2; stepping on; wait 4",
+    "new --etcd=3.6; lease grant 3; put a 1 --lease=1; wait 2; partition S1; stepping on; wait 2",
+    "new --etcd=3.6 --members=5; watch a z; lease grant 2; put a 1 --lease=1; put b 2 --lease=1; "
+    "stepping on; wait 3",
+    "new --etcd=3.6; lease grant 4; lease grant 9; put a 1 --lease=1; put b 1 --lease=1; put c 1 "
+    "--lease=1; put d 1 --lease=1; wait 1.5; "
+    "lease keep-alive 1 --once; kill S1; wait 2; wait 1; lease revoke 1; lease revoke 2",
+    "new --etcd=3.6; set snapshot-count 3; set snapshot-catchup-entries 1; kill S3; put a 1; put a "
+    "2; put a 3; put a 4; restart S3; stepping on; wait 1",
+    "new --etcd=3.6 --members=1; put a 1; del a; put b 1; put b 2; put b 3; put b 4; put b 5; put "
+    "a 2; get a --rev=3; get b --rev=20",
+    "new --etcd=3.6 --members=1; put a 1; put a 2; put a 3; put a 4; put a 5; put a 6; put b 1; "
+    "put b 2; put a 7; compact 10; get a --rev=2; get a",
+    "new --etcd=3.6 --members=1; watch a z; txn then 'put a 1' 'put b 2' 'put c 3'; txn then 'del "
+    "a' 'put d 4'; drop w1; del a z; put e 5; resume w1; "
+    "drop w1; put a 6; put a 7; compact 7; resume w1; wait 1; watch a --rev=3; wait 1",
+    "new --etcd=3.6; put a 1; put a 2; watch a --rev=2 --endpoints=S3; watch b; partition S3; put "
+    "a 3; wait 5",
+};
+
+static void every_stop_is_told_and_drawn_truly(void **state)
 {
+	struct checker c;
+
 	(void)state;
-	check_each(check_session, 1, 5);
-	check_each(check_demo, 1, 1);
+	checker_init(&c);
+	for (size_t i = 0; i < sizeof chosen_sessions / sizeof *chosen_sessions; i++)
+		check_session(&c, chosen_sessions[i]);
+	check_random_sessions(&c, 1, 12);
+	check_demos(&c, 1, 1);
+	claims_assert_all_used(&c.uses);
+	regfree(&c.raw);
 }
 
-static void slow_every_press_tells_something(void **state)
+static void slow_every_stop_is_told_and_drawn_truly(void **state)
 {
+	struct checker c;
+
 	(void)state;
-	check_each(check_session, 6, 60);
-	check_each(check_demo, 2, 11);
+	checker_init(&c);
+	check_random_sessions(&c, 13, 120);
+	check_demos(&c, 2, 11);
+	regfree(&c.raw);
 }
 
 int main(void)
@@ -448,10 +604,12 @@ int main(void)
 	    cmocka_unit_test(a_put_takes_eleven_presses_with_or_without_stepping),
 	    cmocka_unit_test(stepping_does_not_change_how_a_command_is_summed_up),
 	    cmocka_unit_test(the_strip_agrees_with_the_sentence),
+	    cmocka_unit_test(a_request_that_times_out_shows_its_own_strip_under_space),
+	    cmocka_unit_test(a_finished_election_keeps_its_last_tick),
 	    cmocka_unit_test(one_press_does_not_run_a_whole_day),
 	    cmocka_unit_test(a_fault_names_its_members),
-	    cmocka_unit_test(every_press_tells_something_in_both_directions),
-	    cmocka_unit_test(slow_every_press_tells_something),
+	    cmocka_unit_test(every_stop_is_told_and_drawn_truly),
+	    cmocka_unit_test(slow_every_stop_is_told_and_drawn_truly),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
