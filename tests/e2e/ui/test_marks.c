@@ -259,8 +259,11 @@ static void a_long_title_of_members_is_shortened(void **state)
 	} cases[] = {
 	    {"new --etcd=3.6 --members=5; kill S5; partition S1,S2 S3,S4,S5", "S3 S4 S5", 80, 24},
 	    {"new --etcd=3.6; kill S3; net --delay=50ms; partition S1; put a 1", "…", 80, 24},
-	    {"new --etcd=3.6; kill S3; net --delay=50ms; partition S1; put a 1", "…", 132, 30},
-	    {"new --etcd=3.6 --members=5; set quota 1; put a 1; kill S5; partition S1,S2 S3,S4,S5",
+	    {"new --etcd=3.6; kill S3; net --delay=50ms; partition S1; put a 1", "3 slow", 132, 30},
+	    {"new --etcd=3.6 --members=5; net --delay=50ms; kill S5; partition S1,S2 S3,S4,S5", "…",
+	     80, 24},
+	    {"new --etcd=3.6 --members=5 --quota-backend-bytes=30000; put a @repeat(40000,x); kill "
+	     "S5; partition S1,S2 S3,S4,S5",
 	     "alarm NOSPACE", 80, 24},
 	};
 
