@@ -21,6 +21,7 @@ struct rerun {
 	struct bytes left; /* of the file: not yet copied */
 	bool want_trace;
 	bool differs, printed;
+	bool ran_kube; /* Kubernetes was on after some command */
 	struct buf *out;
 	struct diff diff;
 	struct buf notes;      /* one line for each tolerated difference */
@@ -316,6 +317,7 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	struct scope_item command = *it;
 	command.text = as_recorded(x, it);
 	bool ok = runner_command(&x->runner, &command, scope_following(&x->scope, it->text), &what);
+	x->ran_kube = x->ran_kube || runner_has_kube(&x->runner);
 	put_with_files(x, from);
 	if (!ok)
 		scope_error(err, x->scope.name, it->line, buf_str(&what));
@@ -360,12 +362,12 @@ static void note_other_release(struct rerun *x)
 
 	if (x->o->mode != RUN_VERIFY || x->o->target || !s->release.n || s->of_this_release)
 		return;
-	buf_printf(
-	    &x->notes,
-	    "%s: note: recorded by etcdscope %.*s, and this is " PROGRAM_VERSION ". "
-	    "%s`etcdscope run --update` records the new output.\n",
-	    s->name, (int)s->release.n, s->release.p,
-	    release_is_newer(s->release) ? "" : "NEWS.md lists the results that were corrected. ");
+	bool is_newer = release_is_after(s->release, BYTES(PROGRAM_VERSION));
+	buf_printf(&x->notes,
+		   "%s: note: recorded by etcdscope %.*s, and this is " PROGRAM_VERSION ". "
+		   "%s`etcdscope run --update` records the new output.\n",
+		   s->name, (int)s->release.n, s->release.p,
+		   is_newer ? "" : "NEWS.md lists the results that were corrected. ");
 }
 
 static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct buf *err)
@@ -426,21 +428,22 @@ static void reparse_passwords(struct scope *s)
 	buf_free(&ignored);
 }
 
-static enum rerun_result rerun_text(const struct run_options *o, const char *name,
-				    struct bytes text, struct buf *out, struct sink *flow,
-				    struct buf *err)
+/* x has only its options and its output buffer.  The caller frees x->scope afterwards. */
+static enum rerun_result rerun_text(struct rerun *x, const char *name, struct bytes text,
+				    struct sink *flow, struct buf *err)
 {
-	struct rerun x = {.o = o, .out = out};
-	bool parsed = scope_parse(&x.scope, name, text, err);
+	const struct run_options *o = x->o;
+	bool parsed = scope_parse(&x->scope, name, text, err);
 	enum rerun_result result = RERUN_BROKEN;
 
-	if (parsed && o->mode == RUN_VERIFY && !o->target && recorded_command_as_password(&x.scope))
-		reparse_passwords(&x.scope);
+	if (parsed && o->mode == RUN_VERIFY && !o->target &&
+	    recorded_command_as_password(&x->scope))
+		reparse_passwords(&x->scope);
 	/* What stands before a broken line still has its transcript, and perhaps an earlier
 	 * mistake. */
 	if (parsed || o->mode == RUN_TRANSCRIPT) {
 		struct buf earlier = {0};
-		result = rerun_scope(&x, flow, &earlier);
+		result = rerun_scope(x, flow, &earlier);
 		if (earlier.n) {
 			buf_clear(err);
 			buf_put_bytes(err, buf_bytes(&earlier));
@@ -449,38 +452,98 @@ static enum rerun_result rerun_text(const struct run_options *o, const char *nam
 		}
 		buf_free(&earlier);
 	}
-	scope_free(&x.scope);
 	return result;
 }
 
-/* Before release lines existed, kube-apiserver retried a rejected watch at once, so later watchers got
- * higher numbers.  Returns true if the script is such a recording, and verifies in that way. */
-static bool verifies_with_immediate_retries(const struct run_options *o, const char *name,
-					    struct bytes text)
+/* --- the Kubernetes of earlier releases */
+
+static void list_latest(struct config *cfg)
 {
-	struct run_options old = *o;
-	struct buf out = {0}, err = {0};
+	cfg->kube_lists_latest = true;
+}
 
-	if (o->mode != RUN_VERIFY || o->verify_all || o->target ||
-	    bytes_find(text, BYTES(RELEASE_PREFIX)) || !bytes_find(text, BYTES("kube")))
-		return false;
-	old.cfg.kube_watch_retry_ms = 0;
-	bool same = rerun_text(&old, name, text, &out, NULL, &err) == RERUN_SAME;
+/* kube-apiserver retried a rejected watch at once, so later watchers got higher numbers. */
+static void retry_watches_at_once(struct config *cfg)
+{
+	cfg->kube_watch_retry_ms = 0;
+}
 
-	buf_free(&out);
+/* Results that real Kubernetes can give too, so their recordings must still verify.  The newest is
+ * first: a release that has one behaviour also has those above it. */
+static const struct old_behaviour {
+	const char *last_release; /* empty: only recordings without a release line have it */
+	void (*turn_on)(struct config *cfg);
+	const char *note;
+} old_behaviours[] = {
+    {.last_release = "1.0.1",
+     .turn_on = list_latest,
+     .note = "this recording has the Kubernetes lists of etcdscope 1.0.1 and earlier. "
+	     "`etcdscope run --update` records the new output."},
+    {.last_release = "",
+     .turn_on = retry_watches_at_once,
+     .note = "this recording has the watcher numbers of etcdscope 0.1. To keep them, put "
+	     "`set apiserver-watch-retry 0` before `kube on`. "
+	     "`etcdscope run --update` records the new output."},
+};
+
+static bool may_have(const struct scope *s, const struct old_behaviour *b)
+{
+	if (!s->release.n)
+		return true;
+	return *b->last_release && !release_is_after(s->release, bytes_of(b->last_release));
+}
+
+/* Returns true if the script verifies with these options.  Only then does out change: it gets the notes
+ * of this run. */
+static bool verifies_with(const struct run_options *o, const struct scope *s, struct buf *out)
+{
+	struct buf notes = {0}, err = {0};
+	struct rerun x = {.o = o, .out = &notes};
+	bool same = rerun_text(&x, s->name, s->text, NULL, &err) == RERUN_SAME;
+
+	if (same) {
+		buf_clear(out);
+		buf_put_bytes(out, buf_bytes(&notes));
+	}
+	scope_free(&x.scope);
+	buf_free(&notes);
 	buf_free(&err);
 	return same;
+}
+
+/* Tries a failed recording again with each behaviour that its release may have had.  Returns true if it
+ * verifies; its notes then replace the first run's difference. */
+static bool verifies_with_old_kube(const struct rerun *first)
+{
+	const struct scope *s = &first->scope;
+	struct run_options o = *first->o;
+
+	if (o.mode != RUN_VERIFY || o.verify_all || o.target || !first->ran_kube)
+		return false;
+	for (size_t i = 0; i < sizeof old_behaviours / sizeof *old_behaviours; i++) {
+		const struct old_behaviour *b = &old_behaviours[i];
+
+		if (!may_have(s, b))
+			break;
+		b->turn_on(&o.cfg);
+		if (verifies_with(&o, s, first->out)) {
+			buf_printf(first->out, "%s:1: note: %s\n", s->name, b->note);
+			return true;
+		}
+	}
+	return false;
 }
 
 enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
 			struct buf *out, struct sink *flow, struct buf *err)
 {
-	enum rerun_result result = rerun_text(o, name, text, out, flow, err);
+	struct rerun x = {.o = o, .out = out};
+	enum rerun_result result = rerun_text(&x, name, text, flow, err);
 
-	if (result == RERUN_SAME || !verifies_with_immediate_retries(o, name, text))
-		return result;
-	buf_clear(out);
-	buf_clear(err);
-	scope_error(out, name, 1, "note: this recording needs `set apiserver-watch-retry 0`\n");
-	return RERUN_SAME;
+	if (result != RERUN_SAME && verifies_with_old_kube(&x)) {
+		buf_clear(err);
+		result = RERUN_SAME;
+	}
+	scope_free(&x.scope);
+	return result;
 }

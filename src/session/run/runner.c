@@ -12,6 +12,7 @@
 #include "base/os/message.h"
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
+#include "kube/components/api.h"
 #include "sim/invariants/check.h"
 #include "session/player/player.h"
 #include "session/player/replica.h"
@@ -149,6 +150,11 @@ void runner_free(struct runner *r)
 const struct attempt *runner_attempt(const struct runner *r)
 {
 	return &stage_of(r)->attempt;
+}
+
+bool runner_has_kube(const struct runner *r)
+{
+	return kube_is_on(stage_of(r)->sh->w);
 }
 
 static bool shell_has_output(const struct runner *r)

@@ -60,6 +60,8 @@ bool runner_end(struct runner *r, struct buf *err);
 struct output runner_output(const struct runner *r);
 /* Its `~ ` lines. */
 struct bytes runner_trace(const struct runner *r);
+/* Returns true if Kubernetes is on in the script's present cluster. */
+bool runner_has_kube(const struct runner *r);
 /* The attempt at the exercise that the script has opened, if any. */
 const struct attempt *runner_attempt(const struct runner *r);
 

@@ -37,11 +37,11 @@ bool release_is_since_0_4(struct bytes line)
 	return !release_is_before_0_3(line) && !bytes_starts(line, BYTES(RELEASE_PREFIX "0.3."));
 }
 
-bool release_is_newer(struct bytes version)
+bool release_is_after(struct bytes version, struct bytes other)
 {
-	struct bytes current = BYTES(PROGRAM_VERSION), a, b;
+	struct bytes a, b;
 
-	while (bytes_split(&version, '.', &a) && bytes_split(&current, '.', &b))
+	while (bytes_split(&version, '.', &a) && bytes_split(&other, '.', &b))
 		if (!bytes_eq(a, b))
 			return a.n == b.n ? memcmp(a.p, b.p, a.n) > 0 : a.n > b.n;
 	return false;

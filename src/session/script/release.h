@@ -22,8 +22,8 @@ bool release_is_current(struct bytes line);
 bool release_is_before_0_3(struct bytes line);
 /* Returns true if a line that names a release names 0.4.0 or a later one. */
 bool release_is_since_0_4(struct bytes line);
-/* Returns true if a version such as 0.10.1 is later than this program's. */
-bool release_is_newer(struct bytes version);
+/* Returns true if a version such as 0.10.1 is later than the other.  An empty one is not. */
+bool release_is_after(struct bytes version, struct bytes other);
 /* Removes all release lines from a script and appends this program's. */
 void release_stamp(struct buf *script);
 
