@@ -3,8 +3,9 @@
 
 usage: compare.py PROGRAM RELEASE
 
-RELEASE.tar.gz beside this file is a `git archive` of that commit.  Each line that `run --verify` reports must be listed with a reason in
-tests/golden/corrected, and each listed line must still differ.  A script that today's tree has unchanged is left to its own test.
+RELEASE.tar.gz beside this file is a `git archive` of that commit, or was written by free_play.py.  Each line that `run --verify` reports
+must be listed with a reason in tests/golden/corrected, and each listed line must still differ.
+A script that today's tree has unchanged is left to its own test.
 """
 
 import collections
