@@ -291,20 +291,6 @@ static size_t count_commands(const struct branch *b, size_t end)
 	return n;
 }
 
-static bool is_own_set_up(const struct input *in)
-{
-	return in->kind == ITEM_COMMAND && in->setup && !in->line;
-}
-
-size_t player_commands(const struct player *p)
-{
-	size_t n = count_commands(p->b, p->b->inputs.n);
-
-	for (size_t i = 0; i < p->b->inputs.n && is_own_set_up(p->b->inputs.v[i]); i++)
-		n--;
-	return n;
-}
-
 size_t player_branch_typed(const struct player *p, size_t i)
 {
 	const struct branch *b = p->branches.v[i];

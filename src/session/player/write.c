@@ -215,6 +215,22 @@ size_t player_written_inputs(const struct player *p)
 	return player_has_changed_whatif_run(p) ? branch_fresh(p->b) : p->b->inputs.n;
 }
 
+static bool is_own_set_up(const struct input *in)
+{
+	return in->kind == ITEM_COMMAND && in->setup && !in->line;
+}
+
+size_t player_commands(const struct player *p)
+{
+	size_t end = player_written_inputs(p), i = 0, n = 0;
+
+	while (i < end && is_own_set_up(p->b->inputs.v[i]))
+		i++;
+	for (; i < end; i++)
+		n += p->b->inputs.v[i]->kind == ITEM_COMMAND;
+	return n;
+}
+
 void player_write(const struct player *p, struct buf *out, bool with_output)
 {
 	write_until(p, player_written_inputs(p), out, with_output);

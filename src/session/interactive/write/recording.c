@@ -10,6 +10,7 @@
 #include "session/interactive/write/inclusion.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
+#include "session/player/view.h"
 #include "session/script/release.h"
 
 const char *session_recording(const struct session *s)
@@ -185,7 +186,6 @@ static bool append_text(struct session *s, struct bytes text, struct buf *err)
 static bool append(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
-	size_t added = player_end(s->player).input - r->inputs;
 	struct buf text = {0};
 
 	player_write_from(s->player, r->inputs, &text);
@@ -193,8 +193,8 @@ static bool append(struct session *s, struct buf *err)
 	if (ok) {
 		if (branch_has_password(s->player, r->inputs))
 			warn_once_of_password(s);
-		r->inputs += added;
-		r->commands += added;
+		for (; r->inputs < player_end(s->player).input; r->inputs++)
+			r->commands += player_input_at(s->player, r->inputs).text != NULL;
 	}
 	buf_free(&text);
 	return ok;
