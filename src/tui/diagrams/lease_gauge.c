@@ -338,7 +338,7 @@ static void put_ending(struct buf *out, const struct lease_life *life)
 			   life->deleted_at);
 	} else if (life->left_ms > 0) {
 		buf_puts(out, "ends at ");
-		time_put_clock(out, life->w->now_ms + life->left_ms);
+		time_put_clock(out, lease_life_expiry_ms(life));
 		buf_printf(out, ", as S%u counts", world_leader(life->w));
 	}
 }

@@ -119,9 +119,7 @@ static bool draw_outages(struct canvas *c, int y, const struct lease_axis *axis,
 static void draw_future(struct canvas *c, int x, int y, const struct lease_axis *axis,
 			const struct lease_life *life)
 {
-	const struct member *leader = world_member(life->w, world_leader(life->w));
-	int64_t expiry =
-	    life->left_ms ? clock_world_ms(&leader->clock, life->lease->expiry_ms) : axis->now_ms;
+	int64_t expiry = lease_life_expiry_ms(life);
 	struct buf label = {0};
 
 	buf_puts(&label, "ends ");

@@ -183,6 +183,14 @@ int64_t lease_life_seconds_before(const struct lease_life *life, const struct le
 	return past_seconds(life, change->ms - 1, change->ms);
 }
 
+int64_t lease_life_expiry_ms(const struct lease_life *life)
+{
+	const struct member *leader = world_member(life->w, world_leader(life->w));
+
+	return life->left_ms ? clock_world_ms(&leader->clock, life->lease->expiry_ms)
+			     : life->w->now_ms;
+}
+
 int64_t lease_life_wait_seconds(const struct lease_life *life)
 {
 	enum { NOTICED_WITHIN_MS = 1000 }; /* the leader checks twice a second */

@@ -48,6 +48,9 @@ int64_t lease_life_seconds_at(const struct lease_life *life, int64_t ms);
 /* Returns the seconds that were left when a change stopped or restarted the countdown; negative if
  * unknown. */
 int64_t lease_life_seconds_before(const struct lease_life *life, const struct lease_change *change);
+/* Returns the time of the simulation at which the lease expires, although its leader's clock may be
+ * skewed.  left_ms must not be negative. */
+int64_t lease_life_expiry_ms(const struct lease_life *life);
 /* Returns the seconds of a `wait` after which the lease has expired by its leader's clock, which
  * may be skewed.  left_ms must be positive. */
 int64_t lease_life_wait_seconds(const struct lease_life *life);
