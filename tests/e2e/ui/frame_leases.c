@@ -11,7 +11,8 @@ enum { FIRST_BLOCK = 0x2581, NOT_COUNTED = -1 };
 struct lease_truth {
 	const struct lease_facts *facts;
 	const struct lease *lease; /* the leader's; NULL once a member has applied its revoke */
-	int64_t left_ms;	   /* or NOT_COUNTED */
+	int64_t left_ms;	   /* by the leader's clock, or NOT_COUNTED */
+	int64_t end_ms;		   /* by the screen's clock */
 };
 
 static const struct member *counting_member(const struct frame *f)
@@ -29,6 +30,7 @@ static struct lease_truth truth_of(const struct frame *f, int64_t id)
 		int64_t left_ms = t.lease->expiry_ms - server_clock_ms(m, f->w->now_ms);
 
 		t.left_ms = left_ms > 0 ? left_ms : 0;
+		t.end_ms = clock_world_ms(&m->clock, t.lease->expiry_ms);
 	}
 	return t;
 }
@@ -152,8 +154,7 @@ static void check_details(const struct frame *f, const char *text, const struct 
 		frame_expect(f, LEASE_DETAILS,
 			     number_after(text, "at revision ") == facts->deleted_at);
 	if (strstr(text, " s, as"))
-		frame_expect(f, LEASE_DETAILS,
-			     has_time(text, "ends at ", f->w->now_ms + t->left_ms));
+		frame_expect(f, LEASE_DETAILS, has_time(text, "ends at ", t->end_ms));
 	if (strstr(text, " counts"))
 		frame_expect(f, LEASE_DETAILS, number_after(text, ", as S") == world_leader(f->w));
 }
@@ -165,7 +166,7 @@ static void check_chart(const struct frame *f, const char *text, const struct le
 
 	if (!end)
 		return;
-	frame_expect(f, LEASE_CHART, has_time(end, "ends ", f->w->now_ms + t->left_ms));
+	frame_expect(f, LEASE_CHART, has_time(end, "ends ", t->end_ms));
 	while (end > text && !strchr("0123456789", end[-1]))
 		end--;
 	while (end > text && strchr("0123456789", end[-1]))

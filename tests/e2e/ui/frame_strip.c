@@ -73,6 +73,10 @@ static void check_election_counts(const struct frame *f, const char *strip,
 
 	if (round.mark == CURRENT)
 		frame_expect(f, VOTE_COUNT, counts(f, round, c->votes, 1));
+	if (round.number > 1 && c->is_candidate)
+		frame_expect(f, GRANTED_VOTES, round.mark == CURRENT);
+	else if (round.number > 1)
+		frame_expect(f, GRANTED_PRE_VOTES, round.mark == CURRENT);
 	if (ack.mark == CURRENT)
 		frame_expect(f, ELECTION_STAGE, counts(f, ack, c->disks, 2));
 	if (ack.total)

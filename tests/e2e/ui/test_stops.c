@@ -551,6 +551,8 @@ static const char *const chosen_sessions[] = {
     "new --etcd=3.6; put a 1; put a 2; compact 3; net --delay=50ms; watch a --rev=2; wait 1",
     "new --etcd=3.6 --members=1; as A lock m --ttl=2 &; lease grant 5; put a 1 --lease=2; wait 1; "
     "interrupt r1",
+    "new --etcd=3.6 --members=5; net S2 S4 --delay=40ms; net S2 S5 --delay=40ms; kill S1; wait 2",
+    "new --etcd=3.6; clock S1 --skew=2x; lease grant 20; put a 1 --lease=1; wait 3; wait 8",
     "new --etcd=3.6; move-leader S2; partition S2; stepping on; wait 4",
     "new --etcd=3.6; lease grant 3; put a 1 --lease=1; wait 2; partition S1; stepping on; wait 2",
     "new --etcd=3.6 --members=5; watch a z; lease grant 2; put a 1 --lease=1; put b 2 --lease=1; "
