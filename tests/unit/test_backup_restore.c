@@ -242,7 +242,6 @@ static void a_voter_of_the_restore_takes_no_place(void **state)
 	finish(s);
 }
 
-/* The new S4 applies the entry that added the removed S4. */
 static void wipe_and_restart(struct shell *s, unsigned member)
 {
 	run(s, "disk S%u --wipe", member);
@@ -287,6 +286,7 @@ static void a_removed_member_is_added_again_without_a_restore(void **state)
 	finish(s);
 }
 
+/* The new S4 applies the entry that added the removed S4. */
 static void a_replayed_entry_adds_no_member(void **state)
 {
 	struct shell *s = backed_up(3);
@@ -604,7 +604,8 @@ static void a_restore_and_start_both_name_the_data_dir(void **state)
 		narrative_put(&story, s, &(struct narrative_display){0});
 		assert_contains(buf_str(&story), "`start` a stopped member with --data-dir");
 		buf_free(&story);
-		assert_contains(say(s, "start S1"), "`start S1 --data-dir=DIR` a new restore");
+		assert_contains(say(s, "start S1"),
+				"`start S1 --data-dir=DIR` uses a restored snapshot");
 		assert_string_equal(say(s, "start S1 --data-dir=/var/lib/new"), "");
 		assert_string_equal(say(s, "get a"), "a\n1\n");
 		finish(s);

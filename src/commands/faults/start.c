@@ -88,7 +88,7 @@ static bool may_start(struct shell *s, struct job *j, unsigned m)
 		    m, m);
 	return command_refuse(s, j,
 			      "S%u is down: `restart S%u` uses its own data, and "
-			      "`start S%u --data-dir=DIR` a new restore",
+			      "`start S%u --data-dir=DIR` uses a restored snapshot",
 			      m, m, m);
 }
 

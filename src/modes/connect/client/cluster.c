@@ -360,8 +360,10 @@ const char *remote_why_no_login(const struct remote *r, const char *otherwise)
 		return otherwise;
 	if (r->login_failure)
 		return r->login_failure;
+	if (!r->login.in_doubt)
+		return otherwise;
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
-		if (!r->login.in_doubt || m->channel != r->login.channel)
+		if (m->channel != r->login.channel)
 			continue;
 		struct buf text = {0};
 
