@@ -82,18 +82,17 @@ static bool is_of_whole_file(const struct grade *g)
 	return !g->exercise && !g->unknown_name.n;
 }
 
+/* A solution whose exercise this session lacks was graded when it was stored. */
 static void warn_of_failure(void *session, const struct grade *g)
 {
 	struct session *s = session;
 
-	if (g->verdict == VERDICT_PASS)
+	if (g->verdict == VERDICT_PASS || g->unknown_name.n)
 		return;
 	if (g->exercise)
 		buf_printf(session_warning(s), "%s does not pass: ", g->exercise->name);
-	else if (is_of_whole_file(g))
-		buf_puts(session_warning(s), "no solution will count, since --grade says: ");
 	else
-		buf_puts(session_warning(s), "not checked: ");
+		buf_puts(session_warning(s), "no solution will count, since --grade says: ");
 	text_safe(&s->warning, buf_bytes(&g->message), false);
 }
 

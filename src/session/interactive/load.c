@@ -16,6 +16,7 @@
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
 #include "session/script/script_file.h"
+#include "shell/interpreter/spelling.h"
 
 static void set_title(struct session *s, int number, const char *title)
 {
@@ -71,6 +72,15 @@ static void warn_of_host_snapshot(struct session *s, const struct scope *scope)
 	}
 }
 
+static void put_unknown_exercise(struct buf *out, struct bytes name, const char *script_path)
+{
+	buf_puts(out, "unknown exercise ");
+	text_quote(out, name);
+	buf_puts(out, ": open its file first, as with `etcdscope demo FILE`, then type `demo ");
+	spelling_put_word(out, bytes_of(script_path));
+	buf_putc(out, '`');
+}
+
 /* A first line `exercise NAME` must name a valid exercise. */
 static bool check_exercise(struct session *s, const struct scope *scope, struct buf *err)
 {
@@ -79,6 +89,10 @@ static bool check_exercise(struct session *s, const struct scope *scope, struct 
 	bool ok = !command_line_peek(&first, scope_first_command(scope)) ||
 		  first.row != &cmd_open_exercise || exercise_named_by(&s->exercises, &first, &why);
 
+	if (!ok && first.nargs == 1 && !catalog_named(&s->exercises, first.args[0])) {
+		buf_clear(&why);
+		put_unknown_exercise(&why, first.args[0], scope->name);
+	}
 	if (!ok)
 		scope_error(err, scope->name, line_at(scope->text.p, first.text.p), why.p);
 	command_line_free(&first);

@@ -40,7 +40,7 @@ echo '|x' >"$solutions/broken.scope"
 repl 'exercise 14' "save --solutions $work/all.scope"
 has "$work/err" 'broken is left out'
 has "$work/err" 'exactly-once does not pass: '
-has "$work/err" 'not checked: unknown exercise "withdraw"'
+is 'warnings about an exercise that is not open' "$(grep -c withdraw "$work/err")" 0
 try run --grade=csv --exercises=tests/golden/released/b18db529/exercises "$work/all.scope"
 is 'the file to hand in' "$(sed 1d "$work/out" | cut -d , -f 2,3 | tr -d '"' | xargs)" \
 	'counter,pass exactly-once,fail swap,pass withdraw,fail'

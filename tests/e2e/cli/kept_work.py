@@ -2,6 +2,7 @@
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -72,6 +73,39 @@ class Branches(Case):
         (self.state / 'work-1.scope').unlink()
         self.assert_kept(self.at_terminal('put x 1', 'back', 'put x 2'), self.state, 'put x 2')
         self.assertEqual(puts(self.state / 'work-1-main.scope'), ['put a 1', 'put a 2'])
+
+
+class TeachersExercise(Case):
+    def write_exercise(self, file, name):
+        (self.directory / file).write_text(f'# Two keys\n#! exercise {name} make\nset etcd 3.6\n#? Put a and b.\n#! allow put\n'
+                                           '#! goal Both are put.\n#!   response put a *\n#!   and response put b *\n')
+
+    def test_the_advice_on_quitting_brings_the_attempt_back(self):
+        for file in 'two.scope', "week 1's Übung.scope":
+            with self.subTest(file=file):
+                self.setUp()
+                self.write_exercise(file, 'two')
+                printed = self.at_terminal('put a 1', arguments=('--plain', 'demo', file))
+                [(start, typed)] = re.findall(r'1 command is kept: run `etcdscope (.*)`, then type `(.*)`', printed)
+                self.assertIn('Solved', self.at_terminal(typed, 'put b 1', arguments=('--plain', *shlex.split(start))))
+
+    def test_the_error_for_an_unknown_exercise_brings_the_attempt_back(self):
+        self.write_exercise('two.scope', 'two')
+        (self.directory / 'my work.scope').write_text('exercise two\nput a 1\n')
+        printed = self.at_terminal('demo "my work.scope"')
+        [(start, typed)] = re.findall(r'unknown exercise "two": .*`etcdscope (.*)`, then type `(.*)`', printed)
+        arguments = '--plain', *start.replace('FILE', 'two.scope').split()
+        self.assertIn('Solved', self.at_terminal(typed, 'put b 1', arguments=arguments))
+
+    def test_a_built_in_exercise_needs_one_command(self):
+        self.assertRegex(self.at_terminal('exercise swap', 'get /primary'), r'`etcdscope \S+work-1.scope` opens it again')
+
+    def test_handing_in_does_not_warn_of_earlier_sessions(self):
+        for name in 'first', 'second':
+            self.write_exercise(name + '.scope', name)
+            printed = self.at_terminal(f'demo {name}.scope', 'put a 1', 'put b 1', f'save --solutions {name}-all.scope')
+        self.assertEqual(re.findall(r'(?m)^exercise (.*)', (self.directory / 'second-all.scope').read_text()), ['first', 'second'])
+        self.assertNotIn('first', printed)
 
 
 @unittest.skipUnless(sys.platform == 'linux', 'over_quota.c needs Linux')

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -15,7 +16,9 @@
 #include "base/path.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
+#include "session/player/exercises.h"
 #include "session/script/release.h"
+#include "shell/interpreter/spelling.h"
 
 /* --- the files */
 
@@ -263,6 +266,36 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 	return ok;
 }
 
+/* A POSIX shell lacks the escapes of spelling_put_word. */
+static void put_for_posix_shell(struct buf *out, const char *path)
+{
+	const char *quote = strpbrk(path, " \t\n\"'\\;&|<>$#`()*?[]{}!~") ? "'" : "";
+
+	buf_puts(out, quote);
+	for (; *path; path++) {
+		if (*path == '\'')
+			buf_puts(out, "'\\'");
+		buf_putc(out, *path);
+	}
+	buf_puts(out, quote);
+}
+
+/* The file only names its exercise, which the next session may not know unless it is built in. */
+static void put_how_to_reopen(struct buf *out, const struct kept *k, const struct player *p)
+{
+	const struct exercise *e = player_first_exercise(p);
+
+	if (!e || e->number) {
+		buf_printf(out, "`etcdscope %s` opens %s again", k->path.p, pronoun(k->commands));
+		return;
+	}
+	buf_puts(out, "run `etcdscope demo ");
+	put_for_posix_shell(out, e->path);
+	buf_puts(out, "`, then type `demo ");
+	spelling_put_word(out, buf_bytes(&k->path));
+	buf_putc(out, '`');
+}
+
 void session_tell_kept(struct session *s)
 {
 	struct kept k = {0};
@@ -272,8 +305,8 @@ void session_tell_kept(struct session *s)
 		return;
 	if (keep(s, &k, &reasons)) {
 		put_subject(&told, k.commands);
-		buf_printf(&told, "kept: `etcdscope %s` opens %s again", k.path.p,
-			   pronoun(k.commands));
+		buf_puts(&told, "kept: ");
+		put_how_to_reopen(&told, &k, s->player);
 		put_other_branches(&told, &k, s->player);
 	} else {
 		put_subject(&told, player_typed(s->player));
