@@ -138,4 +138,10 @@ has out '--exercises=DIR'
 repl '# Mine' '#! exercise typed make' 'put a 1' 'ask Put b.' '#! allow put' '#! goal It is there.' '#!   response put b *' 'save typed.scope'
 repl 'demo typed.scope' 'put b 1'
 has out 'note: Solved'
+
+# The advice to replace an exported file keeps the flags that choose its content.
+echo old | tee hw.html >hw.svg
+repl 'demo typed.scope' 'export hw.html --no-answers' 'export hw.svg --size 90x30 --whole'
+has err '`export --no-answers hw.html --force` replaces it'
+has err '`export --whole --size=90x30 hw.svg --force` replaces it'
 finish
