@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "base/go/quote.h"
+#include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
@@ -99,6 +100,25 @@ static void remove_answers(struct buf *script)
 	*script = kept;
 }
 
+static void put_annotations(struct buf *out, const struct player *p, size_t branch)
+{
+	bool has_any = false;
+
+	for (size_t left = player_own_inputs(p, branch) + 1; left-- > 0;) {
+		struct bytes lines = player_annotations(p, branch, left);
+
+		if (!lines.n)
+			continue;
+		buf_puts(out, has_any ? ", " : ", \"annotations\": [");
+		buf_printf(out, "{\"left\": %zu, \"script\": \"", left);
+		go_put_base64(out, lines);
+		buf_puts(out, "\"}");
+		has_any = true;
+	}
+	if (has_any)
+		buf_putc(out, ']');
+}
+
 static void put_branch(struct buf *out, const struct player *p, size_t i, size_t parent,
 		       enum lesson_content content)
 {
@@ -110,7 +130,10 @@ static void put_branch(struct buf *out, const struct player *p, size_t i, size_t
 	buf_printf(out, "%s{\"parent\": %zu, \"left\": %zu, \"script\": \"", i ? ", " : "", parent,
 		   left);
 	go_put_base64(out, buf_bytes(&script));
-	buf_puts(out, "\"}");
+	buf_putc(out, '"');
+	if (content != LESSON_WITHOUT_ANSWERS)
+		put_annotations(out, p, i);
+	buf_putc(out, '}');
 	buf_free(&script);
 }
 
@@ -146,7 +169,7 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 	struct branch_line here = player_branch_line(p, current_branch(p));
 
 	buf_puts(out, "{\"title\": ");
-	put_string(out, player_title(p));
+	put_string(out, player_lesson_title(p));
 	if (player_first_exercise(p))
 		put_exercise(out, player_first_exercise(p), content);
 	if (player_first_exercise(p) && content == LESSON_WITHOUT_ANSWERS) {
@@ -195,6 +218,29 @@ static void go_to(struct player *p, const cJSON *object, const char *which)
 		player_seek(p, (struct player_position){end - left, number_of(object, "event")});
 }
 
+static const cJSON *first_annotation(const cJSON *branch)
+{
+	return cJSON_GetArrayItem(cJSON_GetObjectItem(branch, "annotations"), 0);
+}
+
+/* The branch must be the current one. */
+static bool restore_annotations(struct session *s, const cJSON *branch, struct buf *err)
+{
+	struct buf lines = {0};
+	bool ok = true;
+
+	for (const cJSON *a = first_annotation(branch); ok && a; a = a->next) {
+		buf_clear(&lines);
+		ok = script_of(a, &lines) &&
+		     player_restore_annotations(s->player, number_of(a, "left"), buf_bytes(&lines));
+		s->has_annotations |= ok;
+	}
+	if (!ok)
+		buf_puts(err, "invalid session data: expected annotations that begin with #");
+	buf_free(&lines);
+	return ok;
+}
+
 /* Types a branch's commands again where it left its parent. */
 static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 {
@@ -234,6 +280,17 @@ static void submit_again(struct player *p, const cJSON *lesson)
 		player_submit(p);
 }
 
+/* Only its title tells stored free play from a script without questions. */
+static bool load_first_branch(struct session *s, const char *title, struct bytes script,
+			      struct buf *err)
+{
+	if (!session_load_text(s, title, script, err))
+		return false;
+	if (strcmp(title, "free play") == 0)
+		player_resume_free_play(s->player);
+	return true;
+}
+
 bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 {
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
@@ -246,15 +303,19 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		buf_puts(err,
 			 "invalid session data: expected a title and branches, each with a script");
 	add_exercise(s, cJSON_GetObjectItem(root, "exercise"));
+	if (!script.n && first_annotation(branch)) /* an empty script cannot be loaded */
+		buf_printf(&script, "set etcd %s\n", etcd_release(ETCD_OLDEST)->name);
 	if (ok && script.n) /* else it is free play in which nothing was done */
-		ok = session_load_text(s, title, buf_bytes(&script), err);
+		ok = load_first_branch(s, title, buf_bytes(&script), err);
+	ok = ok && restore_annotations(s, branch, err);
 	while (ok && branch->next) {
 		branch = branch->next;
-		ok = type_branch(session_player(s), branch, err);
+		ok = type_branch(s->player, branch, err) && restore_annotations(s, branch, err);
 	}
 	if (ok) {
-		go_to(session_player(s), root, "here");
-		submit_again(session_player(s), root);
+		go_to(s->player, root, "here");
+		player_pass_set_up(s->player);
+		submit_again(s->player, root);
 	}
 	buf_free(&script);
 	cJSON_Delete(root);
@@ -281,7 +342,7 @@ void lesson_put_page(struct player *p, struct bytes page, enum lesson_content co
 {
 	copy_to(out, &page, BYTES("<title>"));
 	buf_puts(out, "etcdscope: ");
-	html_put_text(out, bytes_of(player_title(p)));
+	html_put_text(out, bytes_of(player_lesson_title(p)));
 	copy_to(out, &page, BYTES(" id=\"lesson\">"));
 	lesson_write(p, content, out);
 	if (content == LESSON_WITHOUT_ANSWERS)

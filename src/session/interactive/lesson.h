@@ -2,7 +2,8 @@
  * web page starts from a lesson, and stores the user's work as one.
  *
  * The format is a JSON object in ASCII without `<`, so that it can be embedded in HTML.  Scripts
- * are in base64, since they may contain any byte.
+ * are in base64, since they may contain any byte.  Text that the user has typed with `ask` or `say`
+ * is in a branch's optional field "annotations", because lines in its script would move the positions.
  */
 #ifndef SESSION_LESSON_H
 #define SESSION_LESSON_H
@@ -12,7 +13,7 @@
 enum lesson_content {
 	LESSON_ALL_BRANCHES,
 	LESSON_CURRENT, /* the branches that lead to the current one */
-	/* Like LESSON_CURRENT without answers; a page also loses its demos. */
+	/* Like LESSON_CURRENT without answers and annotations; a page also loses its demos. */
 	LESSON_WITHOUT_ANSWERS
 };
 

@@ -1,19 +1,18 @@
 /* Narration and questions that a user types while playing.  They are attached to the inputs, so they
- * move no position and begin no branch.  Only write.c reads them. */
+ * move no position and begin no branch.  They appear only in what is written. */
 #include "session/player/state.h"
 
-static bool is_before_first_command(const struct player *p)
+static bool is_before_first_command(const struct player *p, size_t inputs)
 {
-	size_t begun = player_inputs_begun(p);
-
-	return !begun || (!p->name && p->b->inputs.v[begun - 1]->setup);
+	return !inputs || (!p->name && p->b->inputs.v[inputs - 1]->setup);
 }
 
-static struct buf *annotations_here(struct player *p)
+/* The lines that follow so many inputs of the current branch. */
+static struct buf *annotations_after(struct player *p, size_t inputs)
 {
-	if (is_before_first_command(p))
+	if (is_before_first_command(p, inputs))
 		return &p->opening;
-	struct input *in = p->b->inputs.v[player_inputs_begun(p) - 1];
+	struct input *in = p->b->inputs.v[inputs - 1];
 	if (!in->annotations)
 		in->annotations = xcalloc(1, sizeof *in->annotations);
 	return in->annotations;
@@ -21,7 +20,7 @@ static struct buf *annotations_here(struct player *p)
 
 void player_annotate(struct player *p, struct bytes line)
 {
-	struct buf *to = annotations_here(p);
+	struct buf *to = annotations_after(p, player_inputs_begun(p));
 	bool asks = scope_line_kind(line) == LINE_QUESTION;
 
 	if (asks && !p->stage.numbering) { /* a question would end the lesson's set-up */
@@ -31,4 +30,48 @@ void player_annotate(struct player *p, struct bytes line)
 	buf_put_bytes(to, line);
 	buf_putc(to, '\n');
 	p->rewrites += asks || to == &p->opening || p->at.input < p->b->inputs.n;
+}
+
+/* --- in stored lessons */
+
+size_t player_own_inputs(const struct player *p, size_t branch)
+{
+	const struct branch *b = p->branches.v[branch];
+
+	return b->inputs.n - b->from_input;
+}
+
+struct bytes player_annotations(const struct player *p, size_t branch, size_t left)
+{
+	const struct branch *b = p->branches.v[branch];
+
+	if (left == player_own_inputs(p, branch))
+		return branch == 0 ? buf_bytes(&p->opening) : BYTES("");
+	const struct buf *lines = b->inputs.v[b->inputs.n - left - 1]->annotations;
+
+	return lines ? buf_bytes(lines) : BYTES("");
+}
+
+static bool are_comments(struct bytes lines)
+{
+	if (!lines.n || lines.p[lines.n - 1] != '\n')
+		return false;
+	for (struct bytes line; scope_next_line(&lines, &line);)
+		if (!bytes_starts(line, BYTES("#")))
+			return false;
+	return true;
+}
+
+bool player_restore_annotations(struct player *p, size_t left, struct bytes lines)
+{
+	const struct branch *b = p->b;
+	size_t own = b->inputs.n - b->from_input;
+	/* A restored run of whatif is shorter, because it has only its commands. */
+	size_t left_max = b->parent[0] && own ? own - 1 : own;
+	size_t inputs = b->inputs.n - (left < left_max ? left : left_max);
+
+	if (!are_comments(lines))
+		return false;
+	buf_put_bytes(annotations_after(p, inputs), lines);
+	return true;
 }

@@ -1,5 +1,7 @@
 #include "session/player/lessons.h"
 
+#include <stdlib.h>
+
 #include "session/player/exercises.h"
 #include "session/player/insert.h"
 #include "session/script/rows.h"
@@ -26,6 +28,101 @@ bool player_replay_in_branch(struct player *p, const struct command_line *l, boo
 	buf_free(&out);
 	return result != SHELL_MALFORMED;
 }
+
+/* --- restored free play */
+
+static bool has_only_typable_commands(const struct branch *b)
+{
+	for (size_t i = 0; i < b->inputs.n; i++) {
+		const struct input *in = b->inputs.v[i];
+
+		if (in->kind != ITEM_COMMAND || (in->row && in->row->layer == LAYER_PLAYER))
+			return false;
+	}
+	return true;
+}
+
+static bool sets_version(const struct input *in)
+{
+	struct command_line l = {0};
+	bool sets = command_line_peek(&l, input_text(in)) && l.row && l.row->sets && l.nargs == 2 &&
+		    bytes_is(l.args[0], "etcd");
+
+	command_line_free(&l);
+	return sets;
+}
+
+/* Written free play may begin with a `new` for the session's options, and then `set etcd`. */
+static size_t count_set_up(const struct branch *b)
+{
+	size_t n = b->inputs.n && b->inputs.v[0]->row == &cmd_new;
+
+	return n + (n < b->inputs.n && sets_version(b->inputs.v[n]));
+}
+
+void player_resume_free_play(struct player *p)
+{
+	struct branch *b = p->b;
+
+	if (!b->script || !has_only_typable_commands(b))
+		return;
+	size_t set_up = count_set_up(b);
+
+	b->script = false;
+	b->starts.n = 0;
+	for (size_t i = 0; i < b->inputs.n; i++) {
+		struct input *in = b->inputs.v[i];
+
+		in->line = 0;
+		in->setup = i < set_up;
+		in->typed = !in->setup;
+		if (in->typed)
+			vec_push(&b->starts, i);
+	}
+	free(p->name);
+	p->name = NULL;
+}
+
+void player_pass_set_up(struct player *p)
+{
+	if (!p->b->script)
+		player_run_to(p, player_floor(p));
+}
+
+const char *player_lesson_title(const struct player *p)
+{
+	bool has_title = p->branches.v[0]->script && p->looks->title.n;
+
+	return has_title ? buf_str(&p->looks->title) : player_title(p);
+}
+
+/* --- an exercise that `new` has closed */
+
+bool player_has_left_exercise(const struct player *p)
+{
+	return !player_exercise(p) && player_first_exercise(p);
+}
+
+/* The index of the branch's first `new`; the number of its inputs if it has none. */
+static size_t first_new(const struct branch *b)
+{
+	size_t i = 0;
+
+	while (i < b->inputs.n && b->inputs.v[i]->row != &cmd_new)
+		i++;
+	return i;
+}
+
+void player_return_to_exercise(struct player *p)
+{
+	/* After a run of whatif, `new` begins a branch that shares no input with the attempt. */
+	if (player_has_left_exercise(p) && first_new(p->b) == 0)
+		player_switch(p, p->branches.v[0]->name);
+	if (player_has_left_exercise(p))
+		player_seek(p, (struct player_position){first_new(p->b), 0});
+}
+
+/* --- */
 
 struct player *player_copy_script(const struct player *p)
 {

@@ -18,6 +18,31 @@ void player_reset_stepping(struct player *p, enum stepping_reset when);
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err);
 
+/* Turns the script that has just been loaded into the free play from which it was written, without
+ * running it: each command counts as typed, and the lines that chose the cluster are set-up.  Does
+ * nothing unless the script consists of commands that free play records. */
+void player_resume_free_play(struct player *p);
+/* In free play, runs the set-up if the position is before its end. */
+void player_pass_set_up(struct player *p);
+/* Returns the title of the loaded script, even in a branch that has left it; else player_title. */
+const char *player_lesson_title(const struct player *p);
+
+/* Returns whether the session began with an exercise that `new` has closed. */
+bool player_has_left_exercise(const struct player *p);
+/* If so, goes back to the position before that `new`.  The later commands stay in the history. */
+void player_return_to_exercise(struct player *p);
+
+/* annotate.c.  A place in a branch is given by `left`, the number of its inputs that follow. */
+
+/* Returns the number of inputs that a branch does not share with its parent. */
+size_t player_own_inputs(const struct player *p, size_t branch);
+/* Returns the lines of player_annotate that the branch owns at a place; the player keeps them.
+ * `left` is at most player_own_inputs. */
+struct bytes player_annotations(const struct player *p, size_t branch, size_t left);
+/* Adds such lines to the current branch, at the nearest place that it owns.  Returns false, and adds
+ * nothing, unless each is a `#`, `#?` or `#=` line with its newline. */
+bool player_restore_annotations(struct player *p, size_t left, struct bytes lines);
+
 /* Returns a new player at the start of the current branch's script, with p's title and interrupt
  * flag.  Free it with player_free.  Returns NULL if the branch is empty. */
 struct player *player_copy_script(const struct player *p);
