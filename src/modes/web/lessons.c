@@ -12,6 +12,20 @@
 #include "session/interactive/session_state.h"
 #include "session/interactive/write/passwords.h"
 #include "session/player/exercises.h"
+#include "session/player/lessons.h"
+
+static bool has_work(const struct session *s)
+{
+	return player_typed(s->player) || s->has_annotations;
+}
+
+/* See OUTBOX_LEFT. */
+static const char *state_of_lesson(const struct session *s)
+{
+	if (player_has_left_exercise(s->player))
+		return "closed";
+	return has_work(s) ? "typed" : "untouched";
+}
 
 /* Replaces journal/keep.c. */
 bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
@@ -21,7 +35,7 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 	(void)told;
 	(void)err;
 	lesson_write(s->player, LESSON_ALL_BRANCHES, &lesson);
-	outbox_add(OUTBOX_LEFT, player_typed(s->player) ? "typed" : "", buf_bytes(&lesson));
+	outbox_add(OUTBOX_LEFT, state_of_lesson(s), buf_bytes(&lesson));
 	buf_free(&lesson);
 	return true;
 }
@@ -152,6 +166,17 @@ int web_go_to_step(int step)
 	return ok;
 }
 
+void web_return_to_exercise(void)
+{
+	struct app *a = &page.app;
+
+	if (!player_has_left_exercise(a->p))
+		return;
+	prepare(a);
+	player_return_to_exercise(a->p);
+	show_lesson(a);
+}
+
 const char *web_error(void)
 {
 	return buf_str(&page.error);
@@ -185,13 +210,13 @@ int web_lesson_is_untouched(void)
 {
 	const struct player *p = page.app.p;
 
-	return !line_page_is_pasting(page.app.loop.line) && !player_typed(p) &&
+	return !line_page_is_pasting(page.app.loop.line) && !has_work(page.app.session) &&
 	       (!player_first_exercise(p) || player_commands(p) <= 1);
 }
 
 int web_has_typed(void)
 {
-	return player_typed(page.app.p) > 0;
+	return has_work(page.app.session);
 }
 
 int web_has_password(void)

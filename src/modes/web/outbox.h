@@ -9,7 +9,9 @@ enum outbox_kind {
 	OUTBOX_SOLUTION, /* a script to keep, and the name of its exercise */
 	OUTBOX_SETTINGS,
 	OUTBOX_HISTORY, /* a typed line */
-	OUTBOX_LEFT /* the lesson that another has replaced; the name is "typed" if it has work */
+	/* The lesson that another has replaced.  The name is "untouched", "typed" if it has work,
+	 * or "closed" if `new` had left its exercise. */
+	OUTBOX_LEFT
 };
 
 /* Copies name and text. */

@@ -17,7 +17,7 @@ function emptyOutbox() {
     else if (kind === "solution") store(SOLUTIONS, { [name]: text() });
     else if (kind === "settings") store(SETTINGS, text());
     else if (kind === "history") store(HISTORY, [text()]);
-    else leaveLesson(text(), name === "typed");
+    else leaveLesson(text(), name);
   }
 }
 

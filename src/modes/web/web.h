@@ -45,6 +45,8 @@ int web_open_file(void);
 /* In the lesson's own branch. */
 int web_go_to_step(int step);
 const char *web_error(void);
+/* If `new` has closed the lesson's exercise, goes back to the position before that command. */
+void web_return_to_exercise(void);
 /* The open lesson with all branches, or with only those that lead to the present one. */
 const char *web_lesson(int all_branches);
 /* A text that is the same whenever this lesson has just been opened.  For a built-in exercise it is
@@ -52,6 +54,7 @@ const char *web_lesson(int all_branches);
 const char *web_lesson_identity(void);
 /* Has it just been opened, with no commands of the user's in it or about to be pasted? */
 int web_lesson_is_untouched(void);
+/* Has the user typed a command, a question or narration? */
 int web_has_typed(void);
 int web_has_password(void);
 int web_has_unsaved_recording(void);

@@ -21,7 +21,7 @@ function hash(text) {
 }
 
 const commandsOf = (work) => JSON.stringify(work.branches);
-// The engine names a branch that has left the lesson "free play", so the title stays the one that the lesson was opened with.
+// The engine names an exercise that `new` has closed "free play", so the title stays the one that the lesson was opened with.
 const readWork = (text) => ({ ...JSON.parse(text), ...(current?.work && { title: current.work.title }) });
 const openWork = (allBranches = true) => readWork(engine.get(calls.web_lesson(allBranches)));
 
@@ -64,16 +64,16 @@ function keepWork() {
   const place = current.id === "free" && !current.key ? {} : current; // without work, the start page returns
   storeLast(place);
   try {
-    sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash }));
+    sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash, page: ownId }));
   } catch { /* only the position is lost */ }
 }
 
-// A command may open several lessons, of which only the last is ever shown.
-function leaveLesson(text, hasTyped) {
+// A command may open several lessons, of which only the last is ever shown.  outbox.h lists the states.
+function leaveLesson(text, state) {
   if (!current) return;
-  storeRecord(readWork(text), hasTyped);
+  storeRecord(readWork(text), state !== "untouched");
   if (current.key) storeLast(current);
-  leftId = current.id;
+  leftId = state === "closed" ? null : current.id;
   current = null;
 }
 
@@ -109,8 +109,21 @@ function restore(record) {
   return !error;
 }
 
+// Restores the user's work on a lesson that is asked for by name.  An exercise is shown even if `new` has closed it.
+function reopen(record) {
+  if (!restore(record)) return false;
+  if (record.key) calls.web_return_to_exercise();
+  return true;
+}
+
+function isOwnExercise(text) {
+  const script = ownLesson && JSON.parse(ownLesson).exercise?.script;
+  return isText(script) && new TextDecoder().decode(Uint8Array.from(atob(script), (c) => c.charCodeAt(0))) === text;
+}
+
 function idOfOpenLesson() {
   const identity = engine.get(calls.web_lesson_identity());
+  if (isOwnExercise(identity)) return ownId;
   return /^exercise \S+$/.test(identity) ? identity : "script " + hash(identity);
 }
 
@@ -124,19 +137,28 @@ function enterLesson() {
   const earlier = id !== leftId && isUntouched && records().find((record) => record.id === id && !record.linked);
   adopt({ id });
   if (isUntouched && !earlier) mentionEarlierAttempt(id);
-  if (!earlier || !restore({ ...earlier, course })) return;
+  if (!earlier || !reopen({ ...earlier, course })) return;
   if (earlier.work.exercise) return notice("Your earlier work is back. Open the exercise again to start over.");
+  if (earlier.work.branches.length === 1) return notice("Your earlier work is back. Open the lesson again to start over.");
   calls.web_go_to_step(0);
   notice("Your earlier commands are branches of this lesson: B lists them.");
 }
 
-const openOwnLesson = () => restore(records().find((record) => record.id === ownId) ?? { id: ownId, work: JSON.parse(ownLesson) });
+const openOwnLesson = () => reopen(records().find((record) => record.id === ownId) ?? { id: ownId, work: JSON.parse(ownLesson) });
+
+// The ownId of the page that stored the tab.  Releases up to 1.0.2 name it only as the id of an open lesson.
+function pageOf(tab) {
+  if (tab.page !== undefined) return tab.page;
+  return isText(tab.id) && tab.id.startsWith("page ") ? tab.id : ownId;
+}
 
 // Only a reload returns to where the tab was: an address that is opened again shows what it names.
+// So does a reload after the page has been exported again with another lesson.
 function resumeTab() {
   let tab = null;
   try { tab = JSON.parse(sessionStorage.getItem(TAB)); } catch { /* the storage is blocked */ }
   if (!tab || tab.hash !== location.hash || performance.getEntriesByType("navigation")[0]?.type === "navigate") return false;
+  if (pageOf(tab) !== ownId) return false;
   if (isRecord(tab)) restore(tab);
   else if (ownLesson) restore({ id: ownId, work: JSON.parse(ownLesson) });
   return true;
@@ -144,7 +166,8 @@ function resumeTab() {
 
 function openStart() {
   const last = stored(LAST), record = isText(last?.key) ? stored(last.key) : last;
-  if (isRecord(record) && (!ownId || record.id === ownId)) restore(record);
+  if (isRecord(record) && !ownId) restore(record);
+  else if (isRecord(record) && record.id === ownId) reopen(record);
   else if (ownLesson) openOwnLesson();
 }
 

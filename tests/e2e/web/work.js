@@ -1,26 +1,10 @@
 // node work.js PAGE TEACHERS_PAGE: see work.sh.  The teacher's page opens step 2 of Demo 8.
 "use strict";
-const fs = require("fs"), path = require("path"), zlib = require("zlib"), http = require("http"), assert = require("assert"), { execFileSync } = require("child_process");
+const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, lacks, download, wish, newTab, useTab, open, reload, key, run, paste, click, drop, check } = require("./chromium.js");
+const { solution, storedWork, fragmentOf, branch, write, handIn } = require("./support.js");
 const [page, teachers] = process.argv.slice(2);
-
-const solution = (name) => fs.readFileSync(`demos/exercises/solutions/${name}.scope`, "utf8").split("\n").filter((line) => /^\w/.test(line));
-const storedWork = () => value("records().map((record) => record.work.branches.map((branch) => atob(branch.script)).join(''))");
-const linkTo = (lesson) => page + "#session=" + zlib.gzipSync(JSON.stringify(lesson)).toString("base64url");
-const branch = (script, more) => ({ parent: 0, left: 0, script: Buffer.from(script).toString("base64"), ...more });
-
-function write(name, text) {
-  fs.writeFileSync(path.join(process.env.TMPDIR, name), text);
-  return path.join(process.env.TMPDIR, name);
-}
-
-// The names of the exercises that pass.
-async function handIn() {
-  await click("Hand in");
-  const file = write("solutions.scope", fs.readFileSync(await download("solutions.scope")));
-  const report = execFileSync(process.env.ETCDSCOPE, ["run", "--grade=csv", file], { encoding: "utf8" });
-  return [...report.matchAll(/,"([\w-]+)","pass",/g)].map((match) => match[1]).sort();
-}
+const linkTo = (lesson) => page + fragmentOf(lesson);
 
 // Plays the course's first unit with keys, from the start page.
 async function firstUnit() {

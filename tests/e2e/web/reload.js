@@ -1,0 +1,194 @@
+// node reload.js PAGE: see reload.sh.
+"use strict";
+const fs = require("fs"), path = require("path"), assert = require("assert"), { execFileSync } = require("child_process");
+const { value, shows, lacks, download, newTab, open, reload, key, run, click, check } = require("./chromium.js");
+const { storedWork, fragmentOf, branch, write, handIn } = require("./support.js");
+const page = process.argv[2], homework = path.join(process.env.TMPDIR, "hw.html");
+
+// Types the lines at a terminal, and then exports the page `homework`.
+function exportPage(args, lines, flags = "") {
+  execFileSync(process.env.ETCDSCOPE, args, { input: [...lines, `export ${homework} --force ${flags}\n`].join("\n"), stdio: "pipe" });
+}
+
+function exportExercise(allowed) {
+  const file = write("hw.scope", `# No leader\n#! exercise hw make\nset etcd 3.6\n#? Start a second term.\n#! allow ${allowed}\n` +
+    "#! goal Another member leads.\n#!   probe endpoint status --endpoints=S2 -w fields -> * \"RaftTerm\" : >=2 *\n");
+  exportPage(["demo", file], [], "--no-answers");
+}
+
+// The script that `save` downloads.
+async function saved() {
+  await run("save w.scope --force");
+  return fs.readFileSync(await download("w.scope"), "utf8");
+}
+const commandsIn = (script) => script.split("\n").filter((line) => /^\w/.test(line));
+
+async function press(...names) {
+  await key("Escape");
+  for (const name of names) await key(name);
+}
+
+// ---- a corrected page
+
+async function correctedExercise() {
+  exportExercise("put, move-leader, faults");
+  await open(homework);
+  await run("kill S1", "wait 5");
+  await shows("GOALS solved");
+  await reload();
+  await shows("GOALS solved");
+  exportExercise("put, move-leader");
+  await reload();
+  await shows("GOALS 0 of 1");
+  await run("kill S1");
+  await shows("is not allowed");
+  await click("Hand in");
+  await download("solutions.scope");
+  await shows("hw does not pass");
+  await run("move-leader S2");
+  await download("hw.replaced.scope");
+  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+  await click("My work");
+  await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
+  await shows("> kill S1");
+}
+
+async function correctedDemo() {
+  const exportDemo = (question) => exportPage(["demo", write("talk.scope", `# Talk\n#? ${question}\nput a 1\n`)], []);
+  exportDemo("Which term?");
+  await open(homework + "#course");
+  await run("put /mine 1", "demo 3");
+  exportDemo("Which revision?");
+  await reload();
+  await shows("Which revision?");
+  assert.ok((await storedWork()).some((text) => text.includes("put /mine 1")));
+}
+
+// ---- free play
+
+async function backUndoesOneCommand() {
+  await open(page);
+  await run("put a 1", "put b 1");
+  await reload();
+  await run("put c 1", "put d 1", "put e 1");
+  await click("Back");
+  await run("put f 1");
+  assert.deepStrictEqual(commandsIn(await saved()), ["set etcd 3.6", "put a 1", "put b 1", "put c 1", "put d 1", "put f 1"]);
+}
+
+async function versionStays() {
+  for (const [choice, setUp] of [[[], ["set etcd 3.6"]], [["set etcd 3.5"], ["set etcd 3.5"]], [["set etcd 3.4"], []]]) {
+    await newTab();
+    await open(page);
+    await run(...choice, "set snapshot-count 50", "put a 1");
+    await reload();
+    await press("Home");
+    await reload();
+    await run("put b 1");
+    assert.deepStrictEqual(commandsIn(await saved()), [...setUp, "put b 1"]);
+  }
+}
+
+async function exportedFreePlay() {
+  exportPage(["repl", "--members=5"], ["set etcd 3.5", "put a 1", "put b 1"]);
+  await open(homework);
+  await press("Home");
+  await run("put c 1");
+  assert.deepStrictEqual(commandsIn(await saved()), ["new --members=5", "set etcd 3.5", "put c 1"]);
+}
+
+async function scriptStaysAScript() {
+  exportPage(["demo", write("plain.scope", "put a 1\nput b 1\n")], ["new", "put c 1"]);
+  await open(homework);
+  await run("branch main");
+  await shows("of 2");
+}
+
+// Its commands would pass the link's limit of 10 seconds.
+async function linkRunsOnlyToItsPosition() {
+  await open(page + fragmentOf({ title: "free play", branches: [branch("set etcd 3.6\nkube on\nwait 1000h\n")], left: 3 }));
+  await lacks("cannot be opened");
+  await run("put a 1");
+  assert.deepStrictEqual(commandsIn(await saved()), ["set etcd 3.6", "put a 1"]);
+}
+
+// ---- ask and say
+
+async function textSurvives() {
+  const sessions = [
+    ["put a 1", "ask why", "put y 1", "say because é <b>", "#= an answer"],
+    ["say only this"],
+    ["set etcd 3.4", "say only this"],
+    ["say A title", "ask first?", "put a 1", "say one", "put b 1", "say lost with b", "back", "put c 1", "say two"],
+    ["demo 1", "say before", "goto 2", "say in the demo", "put a 1", "ask and now?"],
+    ["exercise swap", "say my plan", "get /primary", "say so far"],
+  ];
+  for (const lines of sessions) {
+    await newTab();
+    await open(page);
+    await run(...lines);
+    const before = await saved();
+    assert.ok(before.includes(lines.at(-1).replace(/^\S+ /, "")), before);
+    for (const again of [reload, () => open(page)]) {
+      await again();
+      assert.strictEqual((await saved()).replace("set etcd 3.4\n", ""), before);
+    }
+  }
+}
+
+async function textInARunOfWhatif() {
+  await open(page);
+  await run("put a 1", "say first", "whatif --open=1,1", "say second", "goto 2", "say third");
+  await reload();
+  assert.match(await saved(), /# second\n[^]*# third\n/);
+  await run("branch main");
+  assert.match(await saved(), /# first\n/);
+}
+
+async function textInExportedPages() {
+  const lines = ["goto 1", "#= typed answer", "say typed narration"];
+  exportPage(["demo", "1"], lines);
+  await open(homework);
+  assert.match(await saved(), /#= typed answer\n# typed narration\n/);
+  exportPage(["demo", "1"], lines, "--no-answers");
+  await open(homework);
+  assert.doesNotMatch(await saved(), /typed (answer|narration)/);
+}
+
+async function annotationsHoldNoCommands() {
+  await open(page + fragmentOf({ title: "free play", branches: [branch("put a 1\n", { annotations: [branch("# text\ndel a\n")] })] }));
+  await shows("expected annotations that begin with #");
+}
+
+// ---- an exercise after `new`
+
+async function exerciseReturnsAfterNew() {
+  for (const between of [["demo 1"], []]) {
+    await newTab();
+    await open(page);
+    await run("exercise counter", "get /n --consistency=s", "new", "put a 1");
+    await reload();
+    await lacks("GOALS");
+    await run(...between, "exercise counter");
+    await shows("GOALS");
+    await run("put /n 7");
+    assert.deepStrictEqual(commandsIn(await saved()), ["exercise counter", "get /n --consistency=s", "put /n 7"]);
+    assert.ok((await storedWork()).some((text) => text.includes("put a 1")));
+  }
+}
+
+async function ownExerciseReturnsAfterNew() {
+  exportExercise("put");
+  const ways = [() => run("exercise hw"), () => open(homework), async () => (await click("My work"), click("This page's lesson"))];
+  for (const reopen of ways) {
+    await newTab();
+    await open(homework);
+    await run("put /mine 1", "new", "put a 1");
+    await reopen();
+    await shows("GOALS 0 of 1");
+    await shows("> put /mine 1");
+  }
+}
+
+check(correctedExercise, correctedDemo, backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
+  textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);
