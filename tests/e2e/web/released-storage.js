@@ -1,0 +1,51 @@
+// node released-storage.js PAGE: see released-storage.sh.
+//
+// That release's page wrote each golden session in Chromium, at /page.html and with `lesson` as its own.  `restored` and `linked` are
+// the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.
+"use strict";
+const fs = require("fs"), http = require("http"), assert = require("assert");
+const { ask, value, until, shows, newTab, open, reload, check } = require("./chromium.js");
+const page = fs.readFileSync(process.argv[2], "utf8");
+const sessions = JSON.parse(fs.readFileSync("tests/golden/released/c1e30246/page-storage.json", "utf8"));
+
+let html = "";
+const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
+const address = () => `http://127.0.0.1:${server.address().port}/page.html`;
+
+// A built-in exercise has today's text.
+async function assertOpen(session, { exercise, ...was }) {
+  await shows("> " + session.command);
+  const { exercise: today, ...is } = await value("openWork()");
+  assert.deepStrictEqual({ name: session.name, ...is }, { name: session.name, ...was });
+}
+
+// The tab has the release's storage when a reload brings today's page.
+async function reloadWith(session) {
+  html = "<!doctype html>";
+  await newTab();
+  await ask("Page.navigate", { url: address() });
+  await until("an empty page", () => value("location.pathname === '/page.html'"));
+  for (const storage of ["localStorage", "sessionStorage"]) await value(`Object.assign(${storage}, ${JSON.stringify(session[storage])}), 0`);
+  html = page.replace('id="lesson">null', () => 'id="lesson">' + session.lesson);
+  await reload();
+}
+
+async function storage() {
+  for (const session of sessions) {
+    await reloadWith(session);
+    await assertOpen(session, session.restored);
+    if (session.name === "another lesson in a teacher's page") continue; // a new visit opens the page's own lesson
+    await open(address());
+    await assertOpen(session, session.restored);
+  }
+}
+
+async function links() {
+  html = page;
+  for (const session of sessions) {
+    await open(address() + session.link);
+    await assertOpen(session, session.linked);
+  }
+}
+
+server.listen(0, "127.0.0.1", () => check(storage, links));
