@@ -22,6 +22,7 @@ SET_UP = {
     r"^kubectl|^show writes": "kube on",
     r"^snapshot restore": "snapshot save s.db",
     r"^back ": "put a 1",
+    r"^export .* --no-answers": "exercise swap",
 }
 # Templates, and commands that need more input.  exercises.sh runs the solutions of the example exercises.
 FRAGMENT = re.compile(r"\b[A-Z]{3,}\b|\.\.\.|^submit |^kubectl (describe|get --raw)$|^kube encryption$|^disk E1$|-f -$")
@@ -53,6 +54,9 @@ def is_example(span, commands):
 
 
 def failure(example):
+    if example.endswith("--no-answers") and not os.path.exists("build/web/page.html"):
+        print("skipped, because make web has not built the page:", example)
+        return None
     set_up = [lines for pattern, lines in SET_UP.items() if re.search(pattern, example)]
     run = repl("\n".join([*set_up, example]))
     errors = re.findall("(?mi)^error: .*", run.stdout)
