@@ -137,6 +137,15 @@ class OverQuota(Case):
         self.assertIn(re.findall(r'holds only the first (\d+)', printed), [['1'], ['2']])  # `record` counts
         self.assertEqual(puts(self.journal()), ['put a 1'])
 
+    def test_a_recording_counts_only_the_played_commands_of_a_changed_whatif_run(self):
+        for moves in [], ['goto end']:
+            with self.subTest(moves=moves):
+                self.setUp()
+                printed = self.over_quota('*/r.scope*', 'record r.scope', 'whatif --open=2,1 put a 1', 'put b 2', *moves,
+                                          self.REACH_QUOTA, 'put c 3')
+                commands = re.findall(r'^[a-z]', (self.directory / 'r.scope').read_text(), re.MULTILINE)
+                self.assertRegex(printed, rf'holds {len(commands) - 1} (of|commands)')  # `new` is set-up
+
     def test_a_failed_fsync_of_the_journal_gives_a_warning(self):
         printed = self.over_quota('*/journal-*', self.REACH_QUOTA, 'put a 1', 'put b 2')
         self.assertIn('(Disk quota exceeded): a crash would lose this session after its first 0 commands', printed)
