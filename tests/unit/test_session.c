@@ -384,19 +384,16 @@ static void files_of_others_are_not_written_over(void **state)
 	static const char *const commands[] = {"save", "record", "export"};
 	struct session *s = begin_quietly();
 	struct buf out = {0}, text = {0}, err = {0};
-	char line[60], want[200];
+	char line[60];
 
 	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	for (size_t i = 0; i < 3; i++) {
 		write_file("plan.scope", "my notes\n");
 		snprintf(line, sizeof line, "%s plan.scope", commands[i]);
-		snprintf(want, sizeof want,
-			 "plan.scope already exists: `%s --force` "
-			 "replaces it",
-			 line);
 		assert_int_equal(exec(s, line, &out), SESSION_ERROR);
-		assert_string_equal(buf_str(&out), want);
+		assert_string_equal(buf_str(&out),
+				    "plan.scope already exists: add --force to replace it");
 		buf_clear(&text);
 		buf_read_file(&text, "plan.scope");
 		assert_string_equal(buf_str(&text), "my notes\n");

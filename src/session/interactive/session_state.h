@@ -17,11 +17,10 @@
 struct own_file {
 	char *path; /* absolute; owned */
 	struct file_stamp stamp;
-	bool is_hand_in;  /* only HAND_IN_COMMAND may replace it, and that replaces no other file */
+	bool
+	    is_hand_in; /* only `save --solutions` may replace it, and that replaces no other file */
 	bool is_authored; /* it may have lines that a user has written, and that no copy has */
 };
-
-#define HAND_IN_COMMAND "save --solutions"
 
 struct session {
 	struct player *player;
@@ -107,8 +106,9 @@ void session_owns_hand_in(struct session *s, const char *path);
 /* For a script that the user has opened or edited.  It stays authored until it has been copied. */
 void session_owns_authored(struct session *s, const char *path);
 bool session_is_authored(const struct session *s, const char *path);
-bool session_may_write(const struct session *s, const char *path, const char *command,
-		       struct buf *err);
+/* Returns false, with an error, if the write would replace a file that is not this session's own, or
+ * would exchange a hand-in file and a script. */
+bool session_may_write(const struct session *s, const char *path, bool is_hand_in, struct buf *err);
 /* Like replace_file, but first copies an authored file that has lines which the text lacks, and warns
  * where the copy is.  If the copy fails, nothing is written. */
 bool session_replace_file(struct session *s, const char *path, struct bytes text, struct buf *err);

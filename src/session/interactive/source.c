@@ -47,8 +47,8 @@ const char *sourced_question(const struct session *s)
 }
 
 /* Applies the policy to a command's files.  SESSION_MORE: the question is set. */
-static enum session_result check_targets(struct session *s, const struct command_line *l,
-					 const struct buf *paths, bool force, struct buf *err)
+static enum session_result check_targets(struct session *s, const struct buf *paths, bool force,
+					 struct buf *err)
 {
 	struct buf *question = &s->sourced->question;
 	bool asks = !s->sourced->confirmed && isatty(STDIN_FILENO);
@@ -56,7 +56,7 @@ static enum session_result check_targets(struct session *s, const struct command
 	for (size_t at = 0; at < paths->n; at += strlen(paths->p + at) + 1) {
 		const char *path = paths->p + at;
 		if (!script_may_write(path, err) ||
-		    !(force || s->host || session_may_write(s, path, l->row->name, err)))
+		    !(force || s->host || session_may_write(s, path, false, err)))
 			return SESSION_ERROR;
 		if (asks && access(path, F_OK) == 0) {
 			buf_puts(question, question->n ? ", " : "Replace ");
@@ -94,7 +94,7 @@ static enum session_result run_command(struct session *s, const struct command_l
 {
 	struct buf paths = {0};
 	bool force = session_write_targets(s, l, &paths);
-	enum session_result result = check_targets(s, l, &paths, force, err);
+	enum session_result result = check_targets(s, &paths, force, err);
 
 	if (result == SESSION_OK)
 		result = run_allowed(s, l, out, err);

@@ -139,9 +139,10 @@ repl '# Mine' '#! exercise typed make' 'put a 1' 'ask Put b.' '#! allow put' '#!
 repl 'demo typed.scope' 'put b 1'
 has out 'note: Solved'
 
-# The advice to replace an exported file keeps the flags that choose its content.
-echo old | tee hw.html >hw.svg
-repl 'demo typed.scope' 'export hw.html --no-answers' 'export hw.svg --size 90x30 --whole'
-has err '`export --no-answers hw.html --force` replaces it'
-has err '`export --whole --size=90x30 hw.svg --force` replaces it'
+# The advice to replace a file names no other command, which could lack a flag such as --no-answers.
+echo old | tee 'h w.html' >hw-main.scope
+repl 'demo typed.scope' 'export "h w.html" --no-answers'
+has err 'h w.html already exists: add --force to replace it'
+repl 'put a 1' 'put a 2' back 'put a 3' 'save hw.scope --all'
+has err 'hw-main.scope already exists: add --force to replace it'
 finish

@@ -45,7 +45,7 @@ try run --grade=csv --exercises=tests/golden/released/b18db529/exercises "$work/
 is 'the file to hand in' "$(sed 1d "$work/out" | cut -d , -f 2,3 | tr -d '"' | xargs)" \
 	'counter,pass exactly-once,fail swap,pass withdraw,fail'
 repl "save $work/all.scope --solutions"
-has "$work/err" "\`save --solutions $work/all.scope --force\` replaces it"
+has "$work/err" "$work/all.scope already exists: add --force"
 repl "save --solutions $work/mine" "save --solutions $work/mine" "save $work/mine"
 has "$work/mine" 'exercise swap'
 is 'refusals to replace the file to hand in' "$(grep -c 'already exists' "$work/err")" 1

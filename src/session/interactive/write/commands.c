@@ -102,25 +102,10 @@ static struct to_write what_to_write(const struct typed *t)
 	return w;
 }
 
-/* The error advises a command with the same flags: without --no-answers, it would export them. */
 static bool may_write(const struct session *s, const struct typed *t, const struct to_write *w,
 		      const char *path)
 {
-	struct buf command = {0};
-
-	buf_puts(&command, w->solutions ? HAND_IN_COMMAND : t->l->row->name);
-	if (w->handout)
-		buf_printf(&command, " %s", handout_flags[w->handout]);
-	if (w->whole || w->animated)
-		buf_puts(&command, w->whole ? " --whole" : " --animate");
-	if (w->size.p) {
-		buf_puts(&command, " --size=");
-		buf_put_bytes(&command, w->size);
-	}
-	bool may = w->force || session_may_write(s, path, command.p, t->err);
-
-	buf_free(&command);
-	return may;
+	return w->force || session_may_write(s, path, w->solutions, t->err);
 }
 
 /* --- save, record */

@@ -61,19 +61,18 @@ bool session_is_authored(const struct session *s, const char *path)
 	return own && own->is_authored;
 }
 
-bool session_may_write(const struct session *s, const char *path, const char *command,
-		       struct buf *err)
+bool session_may_write(const struct session *s, const char *path, bool is_hand_in, struct buf *err)
 {
 	const struct own_file *own = find(s, path);
 	struct stat st;
 
-	if (own && own->is_hand_in != (strcmp(command, HAND_IN_COMMAND) == 0))
+	if (own && own->is_hand_in != is_hand_in)
 		own = NULL;
 	if (s->restoring || stat(path, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size == 0 ||
 	    (own && files_unchanged(path, own->stamp)))
 		return true;
-	buf_printf(err, "%s %s: `%s %s --force` replaces it", path,
-		   own ? "was changed outside this session" : "already exists", command, path);
+	buf_printf(err, "%s %s: add --force to replace it", path,
+		   own ? "was changed outside this session" : "already exists");
 	return false;
 }
 
