@@ -71,7 +71,9 @@ function keepWork() {
 // A command may open several lessons, of which only the last is ever shown.  outbox.h lists the states.
 function leaveLesson(text, state) {
   if (!current) return;
-  storeRecord(readWork(text), state !== "untouched");
+  // The next lesson may have brought another version of this exercise, which the engine knows by the same name.
+  const work = readWork(text);
+  storeRecord({ ...work, exercise: current.work?.exercise ?? work.exercise }, state !== "untouched");
   if (current.key) storeLast(current);
   leftId = state === "closed" ? null : current.id;
   current = null;
@@ -86,14 +88,24 @@ function adopt(record) {
   calls.web_protect_solutions(record.linked);
 }
 
-// A built-in exercise is opened with today's goals, which are those that --grade checks.
-function withBuiltInExercise({ id, work }) {
+// The command with which the engine begins an attempt, such as "exercise swap"; undefined in other work.
+const exerciseOf = (work) => work.exercise && atob(work.branches[0].script).match(/^exercise \S+/m)?.[0];
+
+function isAttemptAtOwnExercise({ id, work }) {
+  const own = ownLesson && exerciseOf(JSON.parse(ownLesson));
+  try { return id.startsWith("page ") && own && exerciseOf(work) === own; } catch { return false; } // the engine reports the damage
+}
+
+// A built-in exercise, and the page's own, are opened with today's goals, which are those that --grade checks.
+function withCurrentExercise(record) {
+  const { id, work } = record;
+  if (isAttemptAtOwnExercise(record)) return { ...work, exercise: JSON.parse(ownLesson).exercise };
   return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
 }
 
 // Returns the error, or "".  What does not open whole is not overwritten.
 function openRecord(record, limitSeconds = 0) {
-  const ok = callWith(JSON.stringify(withBuiltInExercise(record)), calls.web_open_lesson, limitSeconds);
+  const ok = callWith(JSON.stringify(withCurrentExercise(record)), calls.web_open_lesson, limitSeconds);
   const error = ok ? "" : engine.get(calls.web_error());
   emptyOutbox();
   if (ok) {
@@ -106,6 +118,8 @@ function openRecord(record, limitSeconds = 0) {
 function restore(record) {
   const error = openRecord(record);
   if (error) notice("Your work cannot be opened, and stays under My work: " + error);
+  else if (isAttemptAtOwnExercise(record) && record.work.exercise.script !== JSON.parse(ownLesson).exercise.script)
+    notice("The exercise has been corrected since this attempt. Commands that are no longer allowed do not run.");
   return !error;
 }
 
@@ -199,7 +213,7 @@ async function openFile(file) {
 function idOfReleased(lessonText, work) {
   const scriptOf = ({ branches }) => atob(branches[0].script), lesson = JSON.parse(lessonText);
   if (lesson && scriptOf(work).startsWith(scriptOf(lesson))) return "page " + hash(lessonText);
-  return (work.exercise && scriptOf(work).match(/^exercise \S+/m)?.[0]) ?? "released";
+  return exerciseOf(work) ?? "released";
 }
 
 // The old values stay, for pages of those releases.

@@ -10,11 +10,9 @@ function exportPage(args, lines, flags = "") {
   execFileSync(process.env.ETCDSCOPE, args, { input: [...lines, `export ${homework} --force ${flags}\n`].join("\n"), stdio: "pipe" });
 }
 
-function exportExercise(allowed) {
-  const file = write("hw.scope", `# No leader\n#! exercise hw make\nset etcd 3.6\n#? Start a second term.\n#! allow ${allowed}\n` +
-    "#! goal Another member leads.\n#!   probe endpoint status --endpoints=S2 -w fields -> * \"RaftTerm\" : >=2 *\n");
-  exportPage(["demo", file], [], "--no-answers");
-}
+const exerciseAllowing = (allowed) => `# No leader\n#! exercise hw make\nset etcd 3.6\n#? Start a second term.\n#! allow ${allowed}\n` +
+  "#! goal Another member leads.\n#!   probe endpoint status --endpoints=S2 -w fields -> * \"RaftTerm\" : >=2 *\n";
+const exportExercise = (allowed) => exportPage(["demo", write("hw.scope", exerciseAllowing(allowed))], [], "--no-answers");
 
 // The script that `save` downloads.
 async function saved() {
@@ -50,7 +48,29 @@ async function correctedExercise() {
   assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
   await click("My work");
   await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
-  await shows("> kill S1");
+  await shows("The exercise has been corrected");
+  assert.deepStrictEqual(commandsIn(await saved()), ["exercise hw", "kill S1", "wait 5"]);
+  await run("kill S1");
+  await shows("is not allowed");
+  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+}
+
+async function versionsOfAFileStayApart() {
+  const openOldest = async () => {
+    await click("My work");
+    await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
+  };
+  await open(page);
+  for (const allowed of ["put, del", "put, get"]) {
+    await value(`openFile(new File([${JSON.stringify(exerciseAllowing(allowed))}], "hw.scope"))`);
+    await shows("Allowed: " + allowed);
+    await run("put a 1");
+  }
+  await openOldest();
+  await shows("Allowed: put, del");
+  await run("put b 1");
+  await openOldest();
+  await shows("Allowed: put, get");
 }
 
 async function correctedDemo() {
@@ -190,5 +210,5 @@ async function ownExerciseReturnsAfterNew() {
   }
 }
 
-check(correctedExercise, correctedDemo, backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
+check(versionsOfAFileStayApart, correctedExercise, correctedDemo, backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
   textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);
