@@ -76,7 +76,8 @@ static void put_unknown_exercise(struct buf *out, struct bytes name, const char 
 {
 	buf_puts(out, "unknown exercise ");
 	text_quote(out, name);
-	buf_puts(out, ": open its file first, as with `etcdscope demo FILE`, then type `demo ");
+	buf_puts(out, ": `exercise` lists the known ones. For another, open its file with `demo "
+		      "FILE`, then type `demo ");
 	spelling_put_word(out, bytes_of(script_path));
 	buf_putc(out, '`');
 }

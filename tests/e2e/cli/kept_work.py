@@ -87,15 +87,23 @@ class TeachersExercise(Case):
                 self.write_exercise(file, 'two')
                 printed = self.at_terminal('put a 1', arguments=('--plain', 'demo', file))
                 [(start, typed)] = re.findall(r'1 command is kept: run `etcdscope (.*)`, then type `(.*)`', printed)
+                self.assertTrue(shlex.split(start)[-1].startswith('/'))
                 self.assertIn('Solved', self.at_terminal(typed, 'put b 1', arguments=('--plain', *shlex.split(start))))
 
     def test_the_error_for_an_unknown_exercise_brings_the_attempt_back(self):
         self.write_exercise('two.scope', 'two')
         (self.directory / 'my work.scope').write_text('exercise two\nput a 1\n')
         printed = self.at_terminal('demo "my work.scope"')
-        [(start, typed)] = re.findall(r'unknown exercise "two": .*`etcdscope (.*)`, then type `(.*)`', printed)
-        arguments = '--plain', *start.replace('FILE', 'two.scope').split()
-        self.assertIn('Solved', self.at_terminal(typed, 'put b 1', arguments=arguments))
+        [(start, typed)] = re.findall(r'unknown exercise "two": .* with `(.*)`, then type `(.*)`', printed)
+        self.assertIn('Solved', self.at_terminal(start.replace('FILE', 'two.scope'), typed, 'put b 1', arguments=('--plain',)))
+
+    def test_the_advice_quotes_the_path_of_the_kept_file(self):
+        self.environment['XDG_DATA_HOME'] = self.environment['XDG_STATE_HOME'] = str(self.directory / 'my files')
+        printed = self.at_terminal('put a 1', 'demo 1', 'put b 1')
+        [typed] = re.findall(r'then `(source .*?)`', printed)
+        self.assertRegex(self.at_terminal(typed, 'get a'), r'a\r?\n1\r?\n')
+        [start] = re.findall(r'`etcdscope (.*)` opens', printed)
+        self.assertEqual([os.path.isfile(word) for word in shlex.split(start)], [True])
 
     def test_a_built_in_exercise_needs_one_command(self):
         self.assertRegex(self.at_terminal('exercise swap', 'get /primary'), r'`etcdscope \S+work-1.scope` opens it again')

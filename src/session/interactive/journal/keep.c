@@ -255,8 +255,10 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 		return true;
 	if (keep(s, &k, &reasons)) {
 		put_subject(told, k.commands);
-		buf_printf(told, "kept: to return to %s, type `new`, then `source %s`",
-			   pronoun(k.commands), k.path.p);
+		buf_printf(told, "kept: to return to %s, type `new`, then `source ",
+			   pronoun(k.commands));
+		spelling_put_word(told, buf_bytes(&k.path));
+		buf_putc(told, '`');
 		put_other_branches(told, &k, s->player);
 	} else if (!is_all_recorded(s) && !is_all_saved(s)) {
 		ok = may_discard(s, reasons.p, told, err);
@@ -286,11 +288,17 @@ static void put_how_to_reopen(struct buf *out, const struct kept *k, const struc
 	const struct exercise *e = player_first_exercise(p);
 
 	if (!e || e->number) {
-		buf_printf(out, "`etcdscope %s` opens %s again", k->path.p, pronoun(k->commands));
+		buf_puts(out, "`etcdscope ");
+		put_for_posix_shell(out, k->path.p);
+		buf_printf(out, "` opens %s again", pronoun(k->commands));
 		return;
 	}
+	struct buf file = {0};
+
+	files_absolute(&file, e->path);
 	buf_puts(out, "run `etcdscope demo ");
-	put_for_posix_shell(out, e->path);
+	put_for_posix_shell(out, buf_str(&file));
+	buf_free(&file);
 	buf_puts(out, "`, then type `demo ");
 	spelling_put_word(out, buf_bytes(&k->path));
 	buf_putc(out, '`');
