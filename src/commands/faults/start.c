@@ -42,10 +42,10 @@ static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned
 		    "%s has no WAL, because its restore failed: restore into another directory",
 		    d->name);
 	} else if (d->cluster) {
-		command_fail(
-		    s, j, STATUS_BAD_ARGS,
-		    "a member has already started from %s: use `restart` to start it again",
-		    d->name);
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "a member has already started from %s: `restart` starts that member "
+			     "again, and any other needs its own restore",
+			     d->name);
 	} else if (own && own != m) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s was restored for S%u, not for S%u: restore again with --name=S%u",
