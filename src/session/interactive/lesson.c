@@ -286,7 +286,7 @@ static bool load_first_branch(struct session *s, const char *title, struct bytes
 {
 	if (!session_load_text(s, title, script, err))
 		return false;
-	if (strcmp(title, "free play") == 0)
+	if (strcmp(title, TITLE_OF_FREE_PLAY) == 0)
 		player_resume_free_play(s->player);
 	return true;
 }

@@ -18,6 +18,9 @@ void player_reset_stepping(struct player *p, enum stepping_reset when);
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err);
 
+/* By this title, a stored lesson is known to be free play. */
+#define TITLE_OF_FREE_PLAY "free play"
+
 /* Turns the script that has just been loaded into the free play from which it was written, without
  * running it: each command counts as typed, and the lines that chose the cluster are set-up.  Does
  * nothing unless the script consists of commands that free play records. */

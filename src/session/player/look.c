@@ -2,6 +2,7 @@
 #include "session/player/state.h"
 #include "base/text.h"
 #include "session/exercise/notes.h"
+#include "session/player/lessons.h"
 #include "sim/cluster/sim.h"
 
 #include <stdio.h>
@@ -114,10 +115,10 @@ const char *player_title(const struct player *p)
 	if (player_exercise(p))
 		return exercise_title(p, player_exercise(p));
 	if (p->name && !p->b->script)
-		return "free play";
+		return TITLE_OF_FREE_PLAY;
 	if (p->looks->title.n)
 		return buf_str(&p->looks->title);
-	return p->name ? p->name : "free play";
+	return p->name ? p->name : TITLE_OF_FREE_PLAY;
 }
 
 void player_set_title(struct player *p, const char *title)
