@@ -1,7 +1,7 @@
 /* Checks a drawn frame of free play against the engine and the trace.
  *
- * A check reads cells, as a student does, and takes only the positions of panes and columns from
- * the layout.  Keys and values must be short, and have no spaces.
+ * A check reads cells, as a student does, and takes from the screen only the positions of panes and
+ * columns, and which request CLIENT is about.  Keys and values must be short, and have no spaces.
  */
 #ifndef TESTS_UI_FRAME_H
 #define TESTS_UI_FRAME_H

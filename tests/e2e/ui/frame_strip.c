@@ -42,10 +42,12 @@ static bool is_reached(const char *strip, const char *name)
 	return mark == TICKED || mark == CURRENT;
 }
 
-/* Whether the stage is reached exactly if it should be.  A narrow strip may omit it. */
+/* Whether the stage is reached exactly if it should be.  A strip with an ellipsis may omit it. */
 static bool agrees(const char *strip, const char *name, bool has_begun)
 {
-	return read_stage(strip, name).mark == OMITTED || is_reached(strip, name) == has_begun;
+	if (read_stage(strip, name).mark == OMITTED)
+		return strstr(strip, "…") != NULL;
+	return is_reached(strip, name) == has_begun;
 }
 
 /* Likewise, and a tick needs success. */
