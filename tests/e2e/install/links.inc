@@ -22,7 +22,7 @@ dead_links() # PAGE: prints each relative link, and each path after `man`, whose
 
 check_links() # DIRECTORY: fails, and prints the dead links, if a page below it has any
 {
-	[ -s "$1/README.md" ] || { echo "$1 has no README.md" && return 1; }
+	[ -s "$1"/README.md ] || { echo "$1 has no README.md" && return 1; }
 	dead=$(find "$1" -name '*.md' | while read -r page; do dead_links "$page"; done)
 	[ -z "$dead" ] || { echo "$dead" && return 1; }
 }
