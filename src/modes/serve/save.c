@@ -189,7 +189,7 @@ static bool write_named(struct serving *sv, const struct command_row *row, const
 	bool ours = recording_is_at(&sv->feed.recording, path) || files_unchanged(path, sv->saved);
 
 	if (!force && !ours && save_would_replace(path)) {
-		buf_printf(err, "%s exists: `%s %s --force` replaces it", path, row->name, path);
+		buf_printf(err, "%s exists: add --force to replace it", path);
 		return false;
 	}
 	notice_edit(sv);

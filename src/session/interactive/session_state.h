@@ -17,8 +17,7 @@
 struct own_file {
 	char *path; /* absolute; owned */
 	struct file_stamp stamp;
-	bool
-	    is_hand_in; /* only `save --solutions` may replace it, and that replaces no other file */
+	bool is_hand_in;  /* only a hand-in may replace it, and that replaces no other file */
 	bool is_authored; /* it may have lines that a user has written, and that no copy has */
 };
 
