@@ -179,7 +179,7 @@ bool solutions_read(const char *name, struct buf *text)
 bool solutions_write(const char *name, struct bytes text, struct buf *err)
 {
 	if (solutions_are_protected && find(&solutions, name)) {
-		buf_puts(err, "a link does not replace your own");
+		buf_puts(err, "a link or another page does not replace your own");
 		return false;
 	}
 	put(&solutions, name, text);
@@ -190,7 +190,7 @@ bool solutions_write(const char *name, struct bytes text, struct buf *err)
 bool solutions_hold(const char *name, struct bytes text)
 {
 	(void)name, (void)text;
-	return false; /* only a link's solution is ever refused */
+	return false; /* a solution is refused only to protect another */
 }
 
 void solutions_put_names(struct buf *out)

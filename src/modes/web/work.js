@@ -81,31 +81,47 @@ function leaveLesson(text, state) {
 
 // ---- opening
 
+const ownExercise = () => ownLesson && JSON.parse(ownLesson).exercise;
+
+// Whether the open exercise came with another exported page, or with this one before a correction.  Its rules may be outdated.
+function hasForeignExercise() {
+  const script = openWork().exercise?.script;
+  if (!script || script === ownExercise()?.script || current.id.startsWith("exercise ")) return false;
+  return records().some(({ id, work }) => id.startsWith("page ") && work.exercise?.script === script);
+}
+
+const protectSolutions = () => calls.web_protect_solutions(current.linked || hasForeignExercise());
+
 function adopt(record) {
   current = { ...record };
   if (!current.key) current.work = openWork();
   knownCommands = commandsOf(current.work);
-  calls.web_protect_solutions(record.linked);
+  protectSolutions();
+}
+
+// A built-in exercise is opened with today's goals, which are those that --grade checks.
+function withBuiltInExercise({ id, work }) {
+  return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
 }
 
 // The command with which the engine begins an attempt, such as "exercise swap"; undefined in other work.
 const exerciseOf = (work) => work.exercise && atob(work.branches[0].script).match(/^exercise \S+/m)?.[0];
 
-function isAttemptAtOwnExercise({ id, work }) {
-  const own = ownLesson && exerciseOf(JSON.parse(ownLesson));
-  try { return id.startsWith("page ") && own && exerciseOf(work) === own; } catch { return false; } // the engine reports the damage
+function precedesCorrection({ id, work }) {
+  if (!id.startsWith("page ") || !ownExercise() || work.exercise?.script === ownExercise().script) return false;
+  try { return exerciseOf(work) === exerciseOf(JSON.parse(ownLesson)); } catch { return false; } // the engine reports the damage
 }
 
-// A built-in exercise, and the page's own, are opened with today's goals, which are those that --grade checks.
-function withCurrentExercise(record) {
-  const { id, work } = record;
-  if (isAttemptAtOwnExercise(record)) return { ...work, exercise: JSON.parse(ownLesson).exercise };
-  return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
+// Opens an attempt with the page's corrected exercise.  Returns false if the attempt would then lack a command.
+function openWithCorrection(work) {
+  const ok = callWith(JSON.stringify({ ...work, exercise: ownExercise() }), calls.web_open_lesson, 0);
+  return ok && commandsOf(openWork()) === commandsOf(work);
 }
 
 // Returns the error, or "".  What does not open whole is not overwritten.
 function openRecord(record, limitSeconds = 0) {
-  const ok = callWith(JSON.stringify(withCurrentExercise(record)), calls.web_open_lesson, limitSeconds);
+  const ok = (precedesCorrection(record) && openWithCorrection(record.work)) ||
+    callWith(JSON.stringify(withBuiltInExercise(record)), calls.web_open_lesson, limitSeconds);
   const error = ok ? "" : engine.get(calls.web_error());
   emptyOutbox();
   if (ok) {
@@ -118,8 +134,8 @@ function openRecord(record, limitSeconds = 0) {
 function restore(record) {
   const error = openRecord(record);
   if (error) notice("Your work cannot be opened, and stays under My work: " + error);
-  else if (isAttemptAtOwnExercise(record) && record.work.exercise.script !== JSON.parse(ownLesson).exercise.script)
-    notice("The exercise has been corrected since this attempt. Commands that are no longer allowed do not run.");
+  else if (hasForeignExercise()) notice("This attempt has the rules of another or an older page. Solve the exercise in its own page.");
+  else if (precedesCorrection(record)) notice("The exercise has been corrected since this attempt. Commands that are no longer allowed do not run.");
   return !error;
 }
 
@@ -131,7 +147,7 @@ function reopen(record) {
 }
 
 function isOwnExercise(text) {
-  const script = ownLesson && JSON.parse(ownLesson).exercise?.script;
+  const script = ownExercise()?.script;
   return isText(script) && new TextDecoder().decode(Uint8Array.from(atob(script), (c) => c.charCodeAt(0))) === text;
 }
 
@@ -204,7 +220,7 @@ async function openFile(file) {
     callWith(new Uint8Array(data), calls.web_add_file);
     calls.web_protect_solutions(false);
     if (!callWith(file.name, calls.web_open_file)) notice(engine.get(calls.web_error()));
-    calls.web_protect_solutions(current.linked);
+    protectSolutions();
   });
 }
 

@@ -28,6 +28,11 @@ async function press(...names) {
 
 // ---- a corrected page
 
+async function openOldest() {
+  await click("My work");
+  await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
+}
+
 async function correctedExercise() {
   exportExercise("put, move-leader, faults");
   await open(homework);
@@ -46,8 +51,7 @@ async function correctedExercise() {
   await run("move-leader S2");
   await download("hw.replaced.scope");
   assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
-  await click("My work");
-  await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
+  await openOldest();
   await shows("The exercise has been corrected");
   assert.deepStrictEqual(commandsIn(await saved()), ["exercise hw", "kill S1", "wait 5"]);
   await run("kill S1");
@@ -55,11 +59,31 @@ async function correctedExercise() {
   assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
 }
 
+// The corrected exercise would reject the second branch, so the attempt keeps its rules.
+async function oldRulesReplaceNoSolution() {
+  exportExercise("put, faults");
+  await open(homework);
+  await run("put a 1", "put b 1", "back", "kill S3", "restart S3");
+  const before = commandsIn(await saved());
+  exportExercise("put, timeout, move-leader");
+  await reload();
+  await run("put a 1", "move-leader S2");
+  await shows("Solution saved");
+  await openOldest();
+  await shows("the rules of another or an older page");
+  assert.deepStrictEqual(commandsIn(await saved()), before);
+  await run("exercise hw", "kill S1", "wait 5");
+  await shows("the solution was not kept");
+  await open(page);
+  await openOldest();
+  await shows("the rules of another or an older page");
+  await run("kill S1", "wait 5");
+  await shows("the solution was not kept");
+  await open(homework);
+  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+}
+
 async function versionsOfAFileStayApart() {
-  const openOldest = async () => {
-    await click("My work");
-    await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
-  };
   await open(page);
   for (const allowed of ["put, del", "put, get"]) {
     await value(`openFile(new File([${JSON.stringify(exerciseAllowing(allowed))}], "hw.scope"))`);
@@ -210,5 +234,6 @@ async function ownExerciseReturnsAfterNew() {
   }
 }
 
-check(versionsOfAFileStayApart, correctedExercise, correctedDemo, backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
+check(correctedExercise, oldRulesReplaceNoSolution, versionsOfAFileStayApart, correctedDemo,
+  backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
   textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);

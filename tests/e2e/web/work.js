@@ -322,7 +322,7 @@ async function linksChangeNothing() {
   }
   await open(linkTo({ title: "a", branches: [branch(solution("03-swap").join("\n") + "\n")], left: 1 }));
   for (const name of ["Escape", "End"]) await key(name);
-  await shows("a link does not replace your own");
+  await shows("does not replace your own");
   await reload();
   assert.strictEqual(await kept(), before);
 }
