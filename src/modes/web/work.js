@@ -81,13 +81,17 @@ function leaveLesson(text, state) {
 
 // ---- opening
 
+// The command with which the engine begins an attempt, such as "exercise swap"; undefined in other work.
+const exerciseOf = (work) => work.exercise && atob(work.branches[0].script).match(/^exercise \S+/m)?.[0];
+
 const ownExercise = () => ownLesson && JSON.parse(ownLesson).exercise;
+const namesOwnExercise = (work) => Boolean(ownExercise()) && exerciseOf(work) === exerciseOf(JSON.parse(ownLesson));
 
 // Whether the open exercise came with another exported page, or with this one before a correction.  Its rules may be outdated.
 function hasForeignExercise() {
-  const script = openWork().exercise?.script;
+  const open = openWork(), script = open.exercise?.script;
   if (!script || script === ownExercise()?.script || current.id.startsWith("exercise ")) return false;
-  return records().some(({ id, work }) => id.startsWith("page ") && work.exercise?.script === script);
+  return namesOwnExercise(open) || records().some(({ id, work }) => id.startsWith("page ") && work.exercise?.script === script);
 }
 
 const protectSolutions = () => calls.web_protect_solutions(current.linked || hasForeignExercise());
@@ -104,12 +108,9 @@ function withBuiltInExercise({ id, work }) {
   return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
 }
 
-// The command with which the engine begins an attempt, such as "exercise swap"; undefined in other work.
-const exerciseOf = (work) => work.exercise && atob(work.branches[0].script).match(/^exercise \S+/m)?.[0];
-
 function precedesCorrection({ id, work }) {
-  if (!id.startsWith("page ") || !ownExercise() || work.exercise?.script === ownExercise().script) return false;
-  try { return exerciseOf(work) === exerciseOf(JSON.parse(ownLesson)); } catch { return false; } // the engine reports the damage
+  if (!id.startsWith("page ") || work.exercise?.script === ownExercise()?.script) return false;
+  try { return namesOwnExercise(work); } catch { return false; } // the engine reports the damage
 }
 
 // Opens an attempt with the page's corrected exercise.  Returns false if the attempt would then lack a command.
@@ -131,10 +132,12 @@ function openRecord(record, limitSeconds = 0) {
   return error;
 }
 
+const whereToSolve = () => namesOwnExercise(openWork()) ? "Choose this page's lesson under My work." : "Solve the exercise in its own page.";
+
 function restore(record) {
   const error = openRecord(record);
   if (error) notice("Your work cannot be opened, and stays under My work: " + error);
-  else if (hasForeignExercise()) notice("This attempt has the rules of another or an older page. Solve the exercise in its own page.");
+  else if (hasForeignExercise()) notice("This attempt has the rules of another or an older page. " + whereToSolve());
   else if (precedesCorrection(record)) notice("The exercise has been corrected since this attempt. Commands that are no longer allowed do not run.");
   return !error;
 }

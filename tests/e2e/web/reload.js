@@ -83,6 +83,23 @@ async function oldRulesReplaceNoSolution() {
   assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
 }
 
+// The page of 1.0.2 stored a restarted attempt like one at a dropped file.
+async function anotherVersionReplacesNoSolution() {
+  exportExercise("put, move-leader");
+  await open(homework);
+  await value(`openFile(new File([${JSON.stringify(exerciseAllowing("put, faults"))}], "old.scope"))`);
+  await run("put a 1", "kill S3");
+  await click("My work");
+  await value("$('dialog-content').querySelector('button').click()");
+  await run("put a 1", "put b 1", "put c 1", "move-leader S2");
+  await shows("Solution saved");
+  await openOldest();
+  await shows("Choose this page's lesson");
+  await run("back", "kill S1", "wait 5");
+  await shows("the solution was not kept");
+  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+}
+
 async function versionsOfAFileStayApart() {
   await open(page);
   for (const allowed of ["put, del", "put, get"]) {
@@ -234,6 +251,6 @@ async function ownExerciseReturnsAfterNew() {
   }
 }
 
-check(correctedExercise, oldRulesReplaceNoSolution, versionsOfAFileStayApart, correctedDemo,
+check(correctedExercise, oldRulesReplaceNoSolution, anotherVersionReplacesNoSolution, versionsOfAFileStayApart, correctedDemo,
   backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
   textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);
