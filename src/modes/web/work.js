@@ -87,7 +87,7 @@ const exerciseOf = (work) => work.exercise && atob(work.branches[0].script).matc
 const ownExercise = () => ownLesson && JSON.parse(ownLesson).exercise;
 const namesOwnExercise = (work) => Boolean(ownExercise()) && exerciseOf(work) === exerciseOf(JSON.parse(ownLesson));
 
-// Whether the open exercise came with another exported page, or with this one before a correction.  Its rules may be outdated.
+// Whether the open exercise is another version of the page's own, or came with another exported page.  Its rules may be outdated.
 function hasForeignExercise() {
   const open = openWork(), script = open.exercise?.script;
   if (!script || script === ownExercise()?.script || current.id.startsWith("exercise ")) return false;
@@ -221,7 +221,7 @@ async function openFile(file) {
   if (!data) return act(() => notice(`cannot read ${file.name}: expected a script or an exercise`));
   act(() => {
     callWith(new Uint8Array(data), calls.web_add_file);
-    calls.web_protect_solutions(false);
+    calls.web_protect_solutions(hasForeignExercise()); // its rules would judge the file's solutions
     if (!callWith(file.name, calls.web_open_file)) notice(engine.get(calls.web_error()));
     protectSolutions();
   });

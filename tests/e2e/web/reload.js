@@ -97,6 +97,8 @@ async function anotherVersionReplacesNoSolution() {
   await shows("Choose this page's lesson");
   await run("back", "kill S1", "wait 5");
   await shows("the solution was not kept");
+  await value(`openFile(new File([${JSON.stringify(await saved())}], "mine.scope"))`);
+  await lacks("Restored 1");
   assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
 }
 
