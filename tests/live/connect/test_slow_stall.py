@@ -108,7 +108,8 @@ class Stall34(SeriesCase):
         for line in "put k served", "user add root:pw", "auth enable":
             second.ctl(*line.split())
         self.hang_wal(first)
-        status, text = self.etcdscope("connect", endpoints([first]), "--user=root:pw", lines="get k\n")
+        # The get must end before the member's own timeout of 7 s, which does respond to the login.
+        status, text = self.etcdscope("connect", endpoints([first]), "--user=root:pw", lines="get k --command-timeout=500ms\n")
         self.assertEqual(status, 1)
         self.assertIn("the request was not sent: the login got no response from " + first.url, text)
         self.assertEqual(self.etcdscope("connect", endpoints(members[1:]), "--user=root:pw", lines="get k\n"), (0, "k\nserved\n"))
