@@ -122,7 +122,7 @@ void player_return_to_exercise(struct player *p)
 		player_seek(p, (struct player_position){first_new(p->b), 0});
 }
 
-/* --- */
+/* --- a copy of the script */
 
 struct player *player_copy_script(const struct player *p)
 {

@@ -2,9 +2,9 @@
  *
  * A key may have been deleted before the file was saved, or afterwards: then the file still has it.
  */
-#include <ctype.h>
 
 #include "base/os/new_file.h"
+#include "base/path.h"
 #include "commands/history/change.h"
 #include "datadir/member/leased_keys.h"
 #include "kube/object/key_path.h"
@@ -237,26 +237,10 @@ static void select_keys(struct query *q, struct undelete *u)
 
 /* ---- reporting ---- */
 
-static void put_shell_path(struct buf *out, const char *path)
-{
-	bool is_plain = true;
-
-	for (const char *p = path; *p; p++)
-		is_plain = is_plain && (isalnum((unsigned char)*p) || strchr("-_./", *p));
-	buf_puts(out, path[0] == '-' ? "./" : "");
-	buf_puts(out, is_plain ? "" : "'");
-	for (const char *p = path; *p; p++)
-		if (*p == '\'')
-			buf_puts(out, "'\\''");
-		else
-			buf_putc(out, *p);
-	buf_puts(out, is_plain ? "" : "'");
-}
-
 static void tell_command(struct buf *message, const struct undelete *u)
 {
 	buf_puts(message, u->as_yaml ? "`kubectl apply -f " : "`sh ");
-	put_shell_path(message, u->path);
+	path_put_for_shell(message, u->path);
 	buf_printf(message, "%s` puts %zu %s%s back\n", u->as_yaml ? "" : " --endpoints=...",
 		   u->written, u->as_yaml ? "object" : "key", u->written == 1 ? "" : "s");
 }

@@ -268,20 +268,6 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 	return ok;
 }
 
-/* A POSIX shell lacks the escapes of spelling_put_word. */
-static void put_for_posix_shell(struct buf *out, const char *path)
-{
-	const char *quote = strpbrk(path, " \t\n\"'\\;&|<>$#`()*?[]{}!~") ? "'" : "";
-
-	buf_puts(out, quote);
-	for (; *path; path++) {
-		if (*path == '\'')
-			buf_puts(out, "'\\'");
-		buf_putc(out, *path);
-	}
-	buf_puts(out, quote);
-}
-
 /* The file only names its exercise, which the next session may not know unless it is built in. */
 static void put_how_to_reopen(struct buf *out, const struct kept *k, const struct player *p)
 {
@@ -289,7 +275,7 @@ static void put_how_to_reopen(struct buf *out, const struct kept *k, const struc
 
 	if (!e || e->number) {
 		buf_puts(out, "`etcdscope ");
-		put_for_posix_shell(out, k->path.p);
+		path_put_for_shell(out, k->path.p);
 		buf_printf(out, "` opens %s again", pronoun(k->commands));
 		return;
 	}
@@ -297,7 +283,7 @@ static void put_how_to_reopen(struct buf *out, const struct kept *k, const struc
 
 	files_absolute(&file, e->path);
 	buf_puts(out, "run `etcdscope demo ");
-	put_for_posix_shell(out, buf_str(&file));
+	path_put_for_shell(out, buf_str(&file));
 	buf_free(&file);
 	buf_puts(out, "`, then type `demo ");
 	spelling_put_word(out, buf_bytes(&k->path));
