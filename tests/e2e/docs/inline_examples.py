@@ -55,7 +55,7 @@ def is_example(span, commands):
 
 def failure(example):
     if example.endswith("--no-answers") and not os.path.exists("build/web/page.html"):
-        print("skipped, because make web has not built the page:", example)
+        print("skip: the page is not built, so only e2e/web/inline-examples runs", example)
         return None
     set_up = [lines for pattern, lines in SET_UP.items() if re.search(pattern, example)]
     run = repl("\n".join([*set_up, example]))
