@@ -10,9 +10,11 @@
 
 #include <cmocka.h>
 
+#include "seed.h"
 #include "suite.h"
 
 static struct suite *suites;
+static uint64_t sample; /* the value of TEST_SEED */
 
 void suite_register(struct suite *suite)
 {
@@ -20,11 +22,38 @@ void suite_register(struct suite *suite)
 	suites = suite;
 }
 
+uint64_t test_seed(uint64_t n)
+{
+	return (sample << 32) + n;
+}
+
+bool test_seed_is_default(void)
+{
+	return sample == 0;
+}
+
+/* Prints an error and returns false if TEST_SEED is invalid. */
+static bool read_sample(void)
+{
+	const char *text = getenv("TEST_SEED");
+
+	if (!text)
+		return true;
+	sample = strtoull(text, NULL, 10);
+	if (strspn(text, "0123456789") == strlen(text) && sample <= UINT32_MAX)
+		return true;
+	fprintf(stderr, "invalid TEST_SEED \"%s\": expected an integer from 0 to 4294967295\n",
+		text);
+	return false;
+}
+
 int main(int argc, char **argv)
 {
 	const char *slash = strrchr(argv[0], '/');
 	const char *name = slash ? slash + 1 : argv[0];
 
+	if (!read_sample())
+		return 2;
 	cmocka_set_test_filter(getenv("TEST_ONLY"));
 	cmocka_set_skip_filter(getenv("TEST_EXCEPT"));
 	for (const struct suite *suite = suites; suite; suite = suite->next)
