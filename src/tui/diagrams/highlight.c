@@ -18,7 +18,8 @@ enum priority {
 
 bool scene_tells_one_event(const struct scene *s)
 {
-	return player_is_inside_step(s->p) || (!s->outline.is_script && scene_is_stepping(s));
+	return player_is_inside_step(s->p) ||
+	       (!s->outline.has_fixed_layout && scene_is_stepping(s));
 }
 
 static const struct trace_record *record_of(const struct scene *s, const struct moment *m)

@@ -30,18 +30,19 @@ static void add_name(struct distinct_texts *names, const char *name)
 
 /* A script is about leases once it uses one, even in its set-up; a bare grant is just a write.
  * In free play a plain get does not yet make the store the subject. */
-static enum subject implied_subject(const struct command_facts *f, bool is_script, bool is_set_up)
+static enum subject implied_subject(const struct command_facts *f, bool has_fixed_layout,
+				    bool is_set_up)
 {
 	if (f->uses_lease)
 		return SUBJECT_LEASE;
-	if (is_script ? f->row == &cmd_lease_grant : f->row == &cmd_get && !f->reads_past)
+	if (has_fixed_layout ? f->row == &cmd_lease_grant : f->row == &cmd_get && !f->reads_past)
 		return SUBJECT_AUTO;
 	return is_set_up ? SUBJECT_AUTO : subject_of_row(f->row);
 }
 
 static void count_command(struct outline *o, const struct command_facts *f, bool is_set_up)
 {
-	enum subject own = implied_subject(f, o->is_script, is_set_up);
+	enum subject own = implied_subject(f, o->has_fixed_layout, is_set_up);
 
 	o->subject = own > o->subject ? own : o->subject;
 	o->has_faults |= subject_of_row(f->row) == SUBJECT_RAFT && f->row != &cmd_stepping;
@@ -96,9 +97,10 @@ static size_t first_input_of_free_play(const struct player *p)
 
 static struct outline outline_of_inputs(const struct player *p)
 {
-	struct outline_reader r = {.outline.is_script = player_steps(p) > 0};
+	struct outline_reader r = {.outline.has_fixed_layout = player_steps(p) > 0};
 	struct outline *o = &r.outline;
-	size_t first = o->is_script ? 0 : first_input_of_free_play(p), end = player_end(p).input;
+	size_t first = o->has_fixed_layout ? 0 : first_input_of_free_play(p),
+	       end = player_end(p).input;
 	size_t begun = player_inputs_begun(p), set_up_end = player_first_step_input(p);
 	enum subject named = SUBJECT_AUTO;
 
@@ -111,15 +113,15 @@ static struct outline outline_of_inputs(const struct player *p)
 		read_names(&r, f);
 		if (f->row == &cmd_informer)
 			o->informers +=
-			    !o->is_script || outline_writes_below(p, bytes_of(f->argument));
-		if (o->is_script && i < begun && named_subject(f))
+			    !o->has_fixed_layout || outline_writes_below(p, bytes_of(f->argument));
+		if (o->has_fixed_layout && i < begun && named_subject(f))
 			named = named_subject(f);
 	}
 	o->watchers += o->informers;
 	o->keys = r.keys.n;
 	o->clients = r.clients.n;
 	o->gauges = r.has_quota + r.has_backup;
-	if (named || (o->has_faults && !o->is_script))
+	if (named || (o->has_faults && !o->has_fixed_layout))
 		o->subject = named ? named : SUBJECT_RAFT;
 	return *o;
 }

@@ -7,10 +7,10 @@
 #include "tui/model/subject.h"
 
 struct outline {
-	bool is_script;	      /* all commands are known, so the counts are exact */
-	enum subject subject; /* never SUBJECT_AUTO */
-	bool has_faults;      /* a command stops, cuts off, slows or replaces a member */
-	bool names_member;    /* one of them does so by name */
+	bool has_fixed_layout; /* all commands are known, so the counts are exact */
+	enum subject subject;  /* never SUBJECT_AUTO */
+	bool has_faults;       /* a command stops, cuts off, slows or replaces a member */
+	bool names_member;     /* one of them does so by name */
 	bool has_kube, has_events_store;
 	int keys, writes; /* the numbers of distinct written keys (at most 16), and of writes */
 	int watchers;	  /* the number of watchers, including `informers` */

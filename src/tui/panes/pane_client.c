@@ -284,7 +284,7 @@ void client_measure(const struct scene *s, int columns, struct layout_wants *w)
 	int needed = program_listing_rows(s),
 	    usual = columns >= LARGE_FROM && !s->is_free_play ? 3 : 2;
 
-	if (s->outline.is_script && !needed) {
+	if (s->outline.has_fixed_layout && !needed) {
 		measure_script(s->p, max_int(columns - INDENT, 1), w);
 		return;
 	}

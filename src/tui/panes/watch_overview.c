@@ -24,7 +24,7 @@ enum {
 /* Many demos start an informer that nothing in them concerns: no command writes its keys. */
 static bool is_unused(const struct scene *s, const struct watch_client *k)
 {
-	return s->outline.is_script && k->informer && !k->actor && !k->nevents &&
+	return s->outline.has_fixed_layout && k->informer && !k->actor && !k->nevents &&
 	       s->v->focus != PANE_WATCH && !outline_writes_below(s->p, k->range.key);
 }
 
@@ -451,7 +451,7 @@ size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect 
 	if (o.leases.n)
 		lease_life_read(&o.first_lease, s->p, o.leases.v[0].id);
 	allocate(&o, s);
-	if (o.left > PADDED_FROM && s->outline.is_script && s->l.two_columns) {
+	if (o.left > PADDED_FROM && s->outline.has_fixed_layout && s->l.two_columns) {
 		y++;
 		o.left--;
 	}

@@ -259,7 +259,7 @@ static void draw_in_box(const struct scene *s, struct canvas *c, int y, int rows
 
 int watcher_rows_wanted(const struct scene *s, const struct watch_client *k)
 {
-	int keys = s->outline.is_script ? s->outline.keys : (int)k->cache.n + 1;
+	int keys = s->outline.has_fixed_layout ? s->outline.keys : (int)k->cache.n + 1;
 
 	return k->informer ? BOX_ROWS + clamp_int(keys, 1, CACHE_KEYS_LISTED - 1) : BOX_ROWS;
 }

@@ -58,7 +58,7 @@ static struct row_claim claim_of_watch(const struct occasion *n)
 	int boxes = watchers == 1   ? BOX + max_int(cache - 1, 0)
 		    : watchers == 2 ? 2 * BOX
 				    : watchers + 2 * !!watchers;
-	int chart = o->is_script && o->has_faults && leases ? CHART : 0;
+	int chart = o->has_fixed_layout && o->has_faults && leases ? CHART : 0;
 	int lines = max_int(watchers + leases, 1), most = boxes + 3 * leases;
 
 	if (n->kube)
@@ -71,7 +71,7 @@ static struct row_claim claim_of_watch(const struct occasion *n)
 	if (o->subject == SUBJECT_LEASE)
 		return (struct row_claim){min_int(lines + chart, 4), lines + leases + chart,
 					  most + chart + (chart ? LEVELS : 0), 0};
-	if (!o->is_script)
+	if (!o->has_fixed_layout)
 		return (struct row_claim){3, lines, most, 0};
 	return (struct row_claim){1, min_int(lines, 3), most, 0};
 }
@@ -90,7 +90,7 @@ static struct row_claim claim_of_sequence(const struct occasion *n, int rows)
 		return (struct row_claim){0, 0, ANY_ROWS, LEAST};
 	if (n->kube && !s->v->clients)
 		return (struct row_claim){0};
-	if (o->subject == SUBJECT_RAFT || (n->large && !o->is_script))
+	if (o->subject == SUBJECT_RAFT || (n->large && !o->has_fixed_layout))
 		return (struct row_claim){LEAST, USEFUL + gap, ANY_ROWS, LEAST - 1};
 	return o->has_faults ? (struct row_claim){0, USEFUL + gap, ANY_ROWS, LEAST}
 			     : (struct row_claim){0, 0, SPARE_MOST, SPARE};
@@ -123,13 +123,13 @@ static void claim_for_kubernetes(struct layout_wants *w, const struct occasion *
 		w->rows[PART_STRIP] = (struct row_claim){s->w->sole_endpoint != 0, 0, 1, 0};
 	if (s->w->sole_endpoint || s->v->clients)
 		return;
-	if (n->o.has_events_store && n->o.is_script)
+	if (n->o.has_events_store && n->o.has_fixed_layout)
 		w->rows[PART_EVENTS_STORE].least = EVENTS_STORE;
 	if (!s->v->zoom && members_share_a_row(s))
 		w->rows[PART_LOGS] = (struct row_claim){1, 1, 1, 0};
 	if (n->large) {
 		w->rows[PART_CLIENT].least =
-		    max_int(w->rows[PART_CLIENT].least, n->o.is_script ? 0 : LANES);
+		    max_int(w->rows[PART_CLIENT].least, n->o.has_fixed_layout ? 0 : LANES);
 		w->rows[PART_CLIENT].useful = min_int(w->rows[PART_CLIENT].useful, CLIENT_USEFUL);
 		w->rows[PART_WRITERS] = (struct row_claim){WRITER_LANES_LEAST_ROWS, LANES,
 							   ALL_LANES, WRITER_LANES_LEAST_ROWS};
@@ -206,17 +206,17 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	n.large = layout_for(columns, rows) >= LAYOUT_LARGE &&
 		  (v->layout == LAYOUT_AUTO || v->layout >= LAYOUT_LARGE);
 	n.columns = columns - 2 * n.large;
-	n.kube = s->kube || (n.o.has_kube && n.o.is_script && s->w->sole_endpoint);
-	if (!n.o.is_script)
+	n.kube = s->kube || (n.o.has_kube && n.o.has_fixed_layout && s->w->sole_endpoint);
+	if (!n.o.has_fixed_layout)
 		assume_counts(&n.o, s);
 	if (v->subject)
 		n.o.subject = v->subject;
 
-	struct layout_wants w = {
-	    .subject =
-		part_of(n.large && !n.o.is_script && !v->subject ? SUBJECT_WATCH : n.o.subject),
-	    .zoom = v->zoom ? v->focus : PANE_STAGE,
-	    .choice = v->layout};
+	struct layout_wants w = {.subject = part_of(n.large && !n.o.has_fixed_layout && !v->subject
+							? SUBJECT_WATCH
+							: n.o.subject),
+				 .zoom = v->zoom ? v->focus : PANE_STAGE,
+				 .choice = v->layout};
 
 	w.rows[PART_STRIP] = (struct row_claim){1, 1, 1, 0};
 	w.rows[PART_PROXIES].least = endpoint_rows_above(s->w);

@@ -133,7 +133,7 @@ static enum subject subject_of(const struct scene *s)
 		return s->v->subject;
 	if (s->v->clients && leader && world_member(s->w, leader)->lock_changes[0])
 		return SUBJECT_LEASE; /* real clients type no `lock` that would select it */
-	if (s->outline.is_script || player_exercise(s->p))
+	if (s->outline.has_fixed_layout || player_exercise(s->p))
 		return s->outline.subject;
 	return subject_of_free_play(s);
 }
@@ -167,7 +167,7 @@ void scene_init(struct scene *s, struct player *p, const struct view *v, struct 
 	s->keys = s->kube ? subject_keys(p) : BYTES("");
 	s->renews = step_has_command(p, &cmd_lease_keep_alive);
 	s->outline = outline_of(p);
-	s->is_free_play = !s->outline.is_script && !s->kube && !v->clients &&
+	s->is_free_play = !s->outline.has_fixed_layout && !s->kube && !v->clients &&
 			  !s->w->sole_endpoint && !observation_of(s->w);
 	s->call = call_of_step(s);
 	s->is_quiet = !s->call && happening_of_command(player_shell(p)) == HAPPENS_NOTHING;

@@ -34,7 +34,7 @@ bool members_share_a_row(const struct scene *s)
 	if (s->w->nmembers == 1)
 		return members_are_healthy(s->w);
 	return s->w->nmembers <= MEMBERS_IN_A_ROW && members_are_healthy(s->w) &&
-	       !(s->outline.is_script && s->outline.names_member);
+	       !(s->outline.has_fixed_layout && s->outline.names_member);
 }
 
 void draw_shared_log(const struct scene *s, struct canvas *c, int y)

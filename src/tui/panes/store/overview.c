@@ -179,7 +179,7 @@ static struct store_shares share_in_script(const struct overview *o, int left, i
 		h.table--;
 		h.keys++;
 	}
-	if (s->outline.is_script) {
+	if (s->outline.has_fixed_layout) {
 		int later_rows = max_int(s->outline.writes + 1 - h.table, 0);
 
 		left = max_int(left - later_rows, 0);

@@ -106,8 +106,8 @@ void store_rows_select(struct store_rows *rows, const struct scene *s, int most,
 	*rows = (struct store_rows){0};
 	most = min_int(most, STORE_ROWS_MAX);
 	select_touched(rows, s, most);
-	if (s->subject == SUBJECT_LEASE && s->outline.is_script && !s->kube && !s->selection.kind &&
-	    rows->n)
+	if (s->subject == SUBJECT_LEASE && s->outline.has_fixed_layout && !s->kube &&
+	    !s->selection.kind && rows->n)
 		select_leased(rows, s, most);
 	if (!s->selection.kind || !rows->n || s->v->zoom)
 		select_newest(rows, s, most);
