@@ -1,0 +1,56 @@
+/* TAB completes commands, flags and keys at a terminal, in `repl` and at both prompts of `open`. */
+#include "pty.h"
+
+/* Its only key that begins with "key1" is key10: see plain.txt. */
+#define SNAPSHOT "tests/fixtures/plain.db"
+
+static void the_repl_completes(void **state)
+{
+	struct seen *s = start(80, 24, (const char *[]){"repl", NULL});
+
+	(void)state;
+	wait_for(s, "S1> ");
+	type(s, "put /colour green\r");
+	wait_for(s, "OK");
+	buf_clear(&s->raw);
+	type(s, "ge\t/col\t--print-v\t\r");
+	wait_for(s, "green");
+	assert_shows(s, "S1> get /colour --print-value-only");
+	stop(s);
+}
+
+static void the_plain_prompt_of_open_completes(void **state)
+{
+	struct seen *s = start(80, 24, (const char *[]){"open", "--plain", SNAPSHOT, NULL});
+
+	(void)state;
+	wait_for(s, "open> ");
+	type(s, "ge\tkey1\t--print-v\t\r");
+	wait_for(s, "value-100");
+	assert_shows(s, "open> get key10 --print-value-only");
+	stop(s);
+}
+
+static void the_screen_of_open_completes(void **state)
+{
+	struct seen *s = start(80, 24, (const char *[]){"open", SNAPSHOT, NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":ge\tkey1\t--print-v\t");
+	assert_shows(s, "get key10 --print-value-only");
+	press(s, "\025scro\tpaged\t"); /* Ctrl-U, and a command that only the screen has */
+	assert_shows(s, "scroll pagedown");
+	stop(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(the_repl_completes),
+	    cmocka_unit_test(the_plain_prompt_of_open_completes),
+	    cmocka_unit_test(the_screen_of_open_completes),
+	};
+
+	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
+}
