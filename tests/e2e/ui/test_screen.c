@@ -258,6 +258,33 @@ static void cells_of_the_log(void **state)
 	rig_close(&r);
 }
 
+static void an_old_cell_keeps_the_colour_of_its_term(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "put a 1; move-leader S2; put a 2");
+	rig_draw(&r, 80, 24);
+	assert_true(rig_shows_styled(&r, "2 put", STYLE_TERM1));
+	assert_false(rig_shows_styled(&r, "2 put", STYLE_TERM2));
+	assert_true(rig_shows_styled(&r, "4 put", STYLE_TERM2));
+	rig_close(&r);
+}
+
+/* The put takes one round trip between the leader and a follower. */
+static void the_title_of_client_has_the_duration(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "wait 2; net --delay=20ms; put a 1");
+	rig_draw(&r, 80, 24);
+	assert_contains(rig_row(&r, r.s.l.title[PANE_CLIENT]), "after 40 ms");
+	rig_close(&r);
+}
+
 static void there_and_back(void **state)
 {
 	(void)state;
@@ -517,6 +544,8 @@ int main(void)
 	    cmocka_unit_test(nine_members_on_a_small_screen),
 	    cmocka_unit_test(numbers_of_the_client),
 	    cmocka_unit_test(cells_of_the_log),
+	    cmocka_unit_test(an_old_cell_keeps_the_colour_of_its_term),
+	    cmocka_unit_test(the_title_of_client_has_the_duration),
 	    cmocka_unit_test(there_and_back),
 	    cmocka_unit_test(values_cannot_act),
 	    cmocka_unit_test(ascii_is_ascii),
