@@ -32,7 +32,7 @@ bool test_seed_is_default(void)
 	return sample == 0;
 }
 
-/* Prints an error and returns false if TEST_SEED is invalid. */
+/* Prints an error and returns false if TEST_SEED is invalid.  A simulation's seed has 63 bits. */
 static bool read_sample(void)
 {
 	const char *text = getenv("TEST_SEED");
@@ -40,9 +40,9 @@ static bool read_sample(void)
 	if (!text)
 		return true;
 	sample = strtoull(text, NULL, 10);
-	if (strspn(text, "0123456789") == strlen(text) && sample <= UINT32_MAX)
+	if (strspn(text, "0123456789") == strlen(text) && sample <= INT32_MAX)
 		return true;
-	fprintf(stderr, "invalid TEST_SEED \"%s\": expected an integer from 0 to 4294967295\n",
+	fprintf(stderr, "invalid TEST_SEED \"%s\": expected an integer from 0 to 2147483647\n",
 		text);
 	return false;
 }

@@ -1,4 +1,4 @@
-/* The seeds of random tests.  The environment variable TEST_SEED chooses among 2^32 samples. */
+/* The seeds of random tests.  The environment variable TEST_SEED chooses the sample. */
 #ifndef TESTS_SUITE_SEED_H
 #define TESTS_SUITE_SEED_H
 

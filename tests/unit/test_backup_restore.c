@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "../suite/assert_text.h"
+#include "../suite/seed.h"
 #include "commands/why/story/narrative.h"
 #include "shell_help.h"
 #include "sim/invariants/check.h"
@@ -904,7 +905,7 @@ static void random_partial_restores_raise_no_alarm(void **state)
 	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
 		struct shell *s = backed_up(3);
-		struct prng prng = {seed};
+		struct prng prng = {test_seed(seed)};
 
 		say(s, "lease grant 10");
 		say(s, "snapshot save b.db");

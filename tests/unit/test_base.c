@@ -5,6 +5,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "base/buf.h"
 #include "base/bytes.h"
 #include "base/sum/crc32c.h"
@@ -133,7 +134,7 @@ static void the_generator_is_splitmix64(void **state)
 /* On a 64-bit target, the compiler's 128-bit product is the reference. */
 static void the_product_for_32_bit_targets_is_exact(void **state)
 {
-	struct prng g = {1};
+	struct prng g = {test_seed(1)};
 	uint64_t low;
 
 	(void)state;
@@ -197,7 +198,7 @@ static void a_pvec_is_an_array_whose_copies_are_independent(void **state)
 {
 	struct heap *h = heap_new();
 	struct branch *all = xcalloc(BRANCHES, sizeof *all);
-	struct prng g = {3};
+	struct prng g = {test_seed(3)};
 
 	(void)state;
 	for (int i = 0; i < BRANCHES; i++)

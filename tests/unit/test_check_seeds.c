@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "modes/sim/digest/digest.h"
 #include "modes/sim/seed.h"
 #include "session/run/runner.h"
@@ -18,7 +19,7 @@ static struct seed_result run(uint64_t number, bool check, struct buf *story)
 {
 	struct seed s;
 
-	seed_draw(&s, number, &options);
+	seed_draw(&s, test_seed(number), &options);
 	struct seed_result r = seed_run(&s, check, story);
 	seed_free(&s);
 	return r;
@@ -86,7 +87,7 @@ static void a_checker_that_forgets_reports_no_false_violation(void **state)
 	for (uint64_t i = 1; i <= 300; i++) {
 		struct seed s;
 		errand_list errands = {0};
-		seed_draw(&s, i, &options);
+		seed_draw(&s, test_seed(i), &options);
 		struct world *w = world_new(&s.cfg, NULL, actor_kinds);
 		struct checker *c = check_new(w);
 		check_set_window(c, 1 + i % 4);
@@ -104,7 +105,7 @@ static void a_checker_goes_back_with_its_world(void **state)
 	(void)state;
 	for (uint64_t i = 1; i <= 30; i++) {
 		struct seed s;
-		seed_draw(&s, i, &options);
+		seed_draw(&s, test_seed(i), &options);
 		struct world *w = world_new(&s.cfg, NULL, actor_kinds);
 		struct checker *c = check_new(w);
 		errand_list e = {0}, e2 = {0};
@@ -168,14 +169,15 @@ static void a_seed_is_repeated_by_its_script(void **state)
 	(void)state;
 	for (uint64_t i = 1; i <= 300; i++) {
 		struct seed s;
-		seed_draw(&s, i, &options);
+		seed_draw(&s, test_seed(i), &options);
 		if (!script_repeats(&s))
 			fail_msg("seed %llu is another run as a script", (unsigned long long)i);
 		settled += s.settles;
 		started += s.settling.n;
 		seed_free(&s);
 	}
-	assert_true(settled > 20 && started > settled);
+	if (test_seed_is_default())
+		assert_true(settled > 20 && started > settled);
 }
 
 int main(void)

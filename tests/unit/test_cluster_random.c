@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "sim/invariants/check.h"
 #include "sim/cluster/sim.h"
 #include "kube/components/kube.h"
@@ -93,9 +94,11 @@ static void hurt(struct storm *s)
 	case 0:
 		for (unsigned i = 1; i <= s->w->nmembers; i++)
 			up += world_member(s->w, i)->condition == MEMBER_UP;
-		if (up > 1 + s->w->nmembers / 3)
-			sim_kill(s->w, m, (enum kill_how)any(s, 3),
-				 any(s, 2) ? KILL_NOW : (enum kill_point)any(s, 7));
+		if (up > 1 + s->w->nmembers / 3) {
+			enum kill_point point = any(s, 2) ? KILL_NOW : (enum kill_point)any(s, 7);
+
+			sim_kill(s->w, m, (enum kill_how)any(s, 3), point);
+		}
 		break;
 	case 1:
 		for (unsigned i = 0; i < MEMBERS_MAX; i++)
@@ -122,18 +125,22 @@ static void spoil_links(struct storm *s)
 
 	if (from == to && from != LINK_MEMBERS)
 		to = LINK_MEMBERS;
-	sim_set_link(s->w,
-		     &(struct link_change){.from = (uint8_t)from,
-					   .to = (uint8_t)to,
-					   .oneway = any(s, 2),
-					   .fields = any(s, 4) ? (uint8_t)any(s, 16) : LINK_ALL,
-					   .link = {.delay_ms = delay,
-						    .delay_max_ms = delay + (int32_t)any(s, 250),
-						    .loss = (uint8_t)any(s, 40),
-						    .duplicate = (uint8_t)any(s, 60),
-						    .reorder = (uint8_t)any(s, 60)}});
-	if (any(s, 4) == 0)
-		sim_cut(s->w, LINK_CLIENT, any_member(s), any(s, 2));
+	struct link_change change = {.from = (uint8_t)from, .to = (uint8_t)to};
+
+	change.oneway = any(s, 2);
+	/* A change must have at least one field. */
+	change.fields = any(s, 4) ? (uint8_t)(1 + any(s, LINK_ALL)) : LINK_ALL;
+	change.link.delay_ms = delay;
+	change.link.delay_max_ms = delay + (int32_t)any(s, 250);
+	change.link.loss = (uint8_t)any(s, 40);
+	change.link.duplicate = (uint8_t)any(s, 60);
+	change.link.reorder = (uint8_t)any(s, 60);
+	sim_set_link(s->w, &change);
+	if (any(s, 4) == 0) {
+		bool is_oneway = any(s, 2);
+
+		sim_cut(s->w, LINK_CLIENT, any_member(s), is_oneway);
+	}
 }
 
 static void reconfigure(struct storm *s)
@@ -218,11 +225,11 @@ struct tally {
 
 static void run(uint64_t seed, bool links, struct tally *t)
 {
-	struct storm s = {.seed = seed, .g = {.state = seed}};
+	struct storm s = {.seed = seed, .g = {test_seed(seed)}};
 	struct config cfg;
 
 	config_init(&cfg);
-	cfg.seed = seed;
+	cfg.seed = test_seed(seed);
 	cfg.members = 2 + any(&s, 4);
 	cfg.snapshot_count = 3 + any(&s, 20);
 	cfg.snapshot_catchup = any(&s, 8);
@@ -262,6 +269,8 @@ static void no_promise_is_broken_whoever_comes_and_goes(void **state)
 	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++)
 		run(seed, false, &t);
+	if (!test_seed_is_default())
+		return;
 	/* The storm was one. */
 	assert_true(t.added > SEEDS / 2);
 	assert_true(t.removed > SEEDS / 8);
@@ -276,7 +285,8 @@ static void no_promise_is_broken_over_bad_links(void **state)
 	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++)
 		run(seed, true, &t);
-	assert_true(t.led > SEEDS * 8 / 10);
+	if (test_seed_is_default())
+		assert_true(t.led > SEEDS * 8 / 10);
 }
 
 int main(void)

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "base/memory/collector.h"
 #include "base/prng.h"
 #include "etcd/mvcc/compaction_hash.h"
@@ -114,7 +115,7 @@ static void assert_intact(const struct node *list)
 static void random_lists_stay_intact_while_holes_are_reused(void **state)
 {
 	struct fixture *f = *state;
-	struct prng g = {1};
+	struct prng g = {test_seed(1)};
 
 	for (int i = 1; i <= 20000; i++) {
 		size_t n = (size_t)prng_below(&g, (uint64_t)1 << prng_below(&g, 13));

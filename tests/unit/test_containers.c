@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "etcd/api/range_tree.h"
 #include "base/agenda.h"
 #include "base/sum/hash.h"
@@ -15,7 +16,7 @@ enum { IDS = 200, ROUNDS = 20000 };
 
 static uint64_t draw(uint64_t round, uint64_t which, uint64_t below)
 {
-	return hash_mix(hash_mix(round, which), round) % below;
+	return hash_mix(hash_mix(test_seed(round), which), round) % below;
 }
 
 static void an_agenda_knows_what_is_first(void **state)

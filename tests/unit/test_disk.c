@@ -1,5 +1,6 @@
 /* Disks that are slow, full, forgetful and damaged: what was acknowledged stays, and what a process
  * reads when it starts is what its disk holds. */
+#include "../suite/seed.h"
 #include "sim/invariants/check.h"
 #include "etcd/server/server.h"
 #include "modes/sim/digest/digest.h"
@@ -70,7 +71,7 @@ static uint64_t last_after_crash(enum lose_unsynced lose, bool *torn, uint64_t s
 	struct talk k = TALK("members 1");
 	struct buf b = {0};
 
-	k.w->prng.state = seed;
+	k.w->prng.state = test_seed(seed);
 	put(&k, "a", "1", 0);
 	rest(&k);
 	change(&k, 1, (struct disk_change){.set_lose = true, .lose = lose});
@@ -110,7 +111,8 @@ static void a_crash_leaves_all_none_or_some(void **state)
 		torn += is_torn;
 		whole += n == 3;
 	}
-	assert_true(torn > 100 && whole > 0);
+	if (test_seed_is_default())
+		assert_true(torn > 100 && whole > 0);
 }
 
 static void the_same_damage_is_drawn_again(void **state)
@@ -402,12 +404,13 @@ static void some_put(struct world *w, struct prng *g)
 {
 	static const char *const keys[] = {"a", "b", "c"};
 	static char long_value[3000];
+	struct bytes key = bytes_of(keys[prng_below(g, 3)]);
 	struct request *q = heap_alloc(w->heap, sizeof *q);
 
 	memset(long_value, 'v', sizeof long_value);
-	*q = (struct request){.kind = REQ_PUT,
-			      .put = {.key = bytes_of(keys[prng_below(g, 3)]),
-				      .value = {long_value, prng_below(g, sizeof long_value)}}};
+	*q = (struct request){
+	    .kind = REQ_PUT,
+	    .put = {.key = key, .value = {long_value, prng_below(g, sizeof long_value)}}};
 	if (prng_below(g, 3) == 0)
 		*q = (struct request){.kind = REQ_RANGE,
 				      .range = {.range = {BYTES("a"), BYTES("z")}}};
@@ -418,10 +421,13 @@ static void some_crash(struct world *w, struct prng *g)
 {
 	unsigned m = 1 + (unsigned)prng_below(g, w->nmembers);
 
-	if (prng_below(g, 2))
-		sim_kill(w, m, (enum kill_how)prng_below(g, 2), (enum kill_point)prng_below(g, 7));
-	else
+	if (prng_below(g, 2)) {
+		enum kill_point point = (enum kill_point)prng_below(g, 7);
+
+		sim_kill(w, m, (enum kill_how)prng_below(g, 2), point);
+	} else {
 		sim_restart(w, m);
+	}
 }
 
 static void look(struct checker *c, struct world *w, uint64_t seed)
@@ -439,12 +445,12 @@ static void look(struct checker *c, struct world *w, uint64_t seed)
 
 static void storm(uint64_t seed, unsigned *full, unsigned *torn)
 {
-	struct prng g = {.state = seed};
+	struct prng g = {test_seed(seed)};
 	struct config cfg;
 	const char *why;
 
 	config_init(&cfg);
-	cfg.seed = seed;
+	cfg.seed = test_seed(seed);
 	cfg.members = (uint8_t)(1 + prng_below(&g, 5));
 	cfg.send_parallel = prng_below(&g, 2);
 	cfg.snapshot_count = 5 + prng_below(&g, 60);
@@ -488,7 +494,8 @@ static void nothing_that_was_acknowledged_is_lost(void **state)
 	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++)
 		storm(seed, &full, &torn);
-	assert_true(full > 0 && torn > 0);
+	if (test_seed_is_default())
+		assert_true(full > 0 && torn > 0);
 }
 
 int main(void)

@@ -10,6 +10,7 @@
 #include <cmocka.h>
 #include <sha2.h>
 
+#include "../suite/seed.h"
 #include "base/prng.h"
 #include "datadir/member/parting.h"
 #include "datadir/member/snapshot.h"
@@ -51,7 +52,7 @@ static void save(struct store *s)
 static int make_store(void **state)
 {
 	struct store *s = *state = xcalloc(1, sizeof *s);
-	struct prng chance = {1};
+	struct prng chance = {test_seed(1)};
 
 	s->heap = heap_new();
 	mvcc_init(&s->image.store, s->heap);

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "etcd/mvcc/mvcc.h"
 #include "tui/model/key_tree.h"
 
@@ -119,7 +120,7 @@ static void counts_are_right_while_keys_change_and_are_listed(void **state)
 {
 	(void)state;
 	for (uint64_t seed = 1; seed <= ROUNDS; seed++)
-		run_round(seed);
+		run_round(test_seed(seed));
 }
 
 int main(void)

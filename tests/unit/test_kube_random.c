@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "../suite/seed.h"
 #include "sim/invariants/check.h"
 #include "kube/components/control.h"
 #include "kube/components/view.h"
@@ -487,7 +488,7 @@ int main(int argc, char **argv)
 	int64_t revisions = 0;
 
 	for (uint64_t seed = first; seed <= last; seed++)
-		failed += !holds(seed, first == last, &revisions);
+		failed += !holds(test_seed(seed), first == last, &revisions);
 	printf("%" PRIu64 " schedules, %" PRId64 " revisions, %" PRIu64 " failed\n",
 	       last - first + 1, revisions, failed);
 	/* In this one a server dies between the two writes that delete a Pod without a node. */

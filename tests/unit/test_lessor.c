@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "base/prng.h"
 #include "etcd/lease/lessor.h"
 
@@ -460,7 +461,7 @@ static void random_step(struct pair *p, struct prng *g, int64_t now)
 static void lessor_and_model_agree(void **state)
 {
 	struct pair pair[2] = {{.m = {.next_seq = 0}}};
-	struct prng g = {42};
+	struct prng g = {test_seed(42)};
 
 	lessor_init(&pair[0].l, lessor(state)->heap, MIN_TTL);
 	lessor_copy(&pair[1].l, &pair[0].l);

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "base/prng.h"
 #include "etcd/mvcc/mvcc.h"
 #include "mvcc_restore.h"
@@ -102,6 +103,18 @@ static void model_write(struct model *m, struct model_row r)
 		r.version = old ? old->version + 1 : 1;
 	}
 	vec_push(&m->rows, r);
+}
+
+/* Returns whether that revision deletes a key and then writes it again. */
+static bool model_recreates_key(const struct model *m, int64_t rev)
+{
+	for (size_t i = 0; i < m->rows.n; i++) {
+		const struct model_row *r = &m->rows.v[i];
+
+		if (r->main == rev && r->dead && model_at(m, r->key, rev) != r)
+			return true;
+	}
+	return false;
 }
 
 static void model_compact(struct model *m, int64_t rev, bool keep_tombstone)
@@ -234,7 +247,8 @@ static void check_reads(struct test *t, const struct world *w)
 
 	assert_same_row(t, mvcc_get(&w->m, t->keys[k], rev),
 			model_get(&w->model, k, rev ? rev : INT64_MAX));
-	check_range(t, w, random_range(t), random_rev(t, w));
+	rev = random_rev(t, w);
+	check_range(t, w, random_range(t), rev);
 }
 
 /* ---- changing ---- */
@@ -242,11 +256,11 @@ static void check_reads(struct test *t, const struct world *w)
 static void write_put(struct test *t, struct world *w, struct mvcc_txn *txn)
 {
 	char value[16];
-	struct model_row r = {.main = w->model.current + 1,
-			      .sub = (int64_t)txn->changes.n,
-			      .key = pick_key(t),
-			      .lease = below(t, 3),
-			      .value = (uint32_t)below(t, 100000)};
+	struct model_row r = {.main = w->model.current + 1, .sub = (int64_t)txn->changes.n};
+
+	r.key = pick_key(t);
+	r.lease = below(t, 3);
+	r.value = (uint32_t)below(t, 100000);
 	int n = snprintf(value, sizeof value, "%u", r.value);
 
 	mvcc_txn_put(txn, t->keys[r.key], (struct bytes){value, (size_t)n}, r.lease);
@@ -293,6 +307,10 @@ static void random_compaction(struct test *t, struct world *w)
 	struct row_list gone = {0};
 	size_t before = w->model.rows.n;
 	int64_t rev = below(t, w->model.current + 2);
+
+	/* There is no right result to compare with: etcd 3.5.16 keeps the tombstone and loses the put. */
+	if (w->m.keep_tombstone_at_compact && model_recreates_key(&w->model, rev))
+		return;
 	enum error e = mvcc_compact(&w->m, rev, &gone);
 
 	if (rev <= w->model.compacted) {
@@ -347,7 +365,7 @@ static void store_and_model_agree(void **state)
 	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
 		struct test *t = xcalloc(1, sizeof *t);
 		t->heap = heap_new();
-		t->rng.state = seed;
+		t->rng.state = test_seed(seed);
 		make_keys(t);
 		for (int i = 0; i < WORLDS; i++) {
 			mvcc_init(&t->worlds[i].m, t->heap);

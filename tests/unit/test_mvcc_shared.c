@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "base/sum/hash.h"
 #include "etcd/mvcc/mvcc.h"
 
@@ -113,7 +114,7 @@ static void shared_stores_hold_what_they_would_alone(void **state)
 {
 	(void)state;
 	for (uint64_t seed = 1; seed <= 12; seed++)
-		live(seed);
+		live(test_seed(seed));
 }
 
 /* Bytes a row for so many members, with a checkpoint every so many puts (0: none). */

@@ -8,6 +8,7 @@
 
 #include <stdlib.h>
 
+#include "../suite/seed.h"
 #include "base/memory/collector.h"
 #include "base/prng.h"
 #include "modes/sim/digest/digest.h"
@@ -191,7 +192,7 @@ static void wander_within(const char *script, int moves, uint64_t seed, size_t m
 {
 	struct player *p = load(script);
 	struct seen_list list = {0};
-	struct prng r = {seed};
+	struct prng r = {test_seed(seed)};
 
 	explore(&list, p);
 	if (memory)
@@ -241,7 +242,7 @@ static void slow_random_moves_through_a_lesson(void **state)
 static void slow_random_moves_through_a_long_script(void **state)
 {
 	struct buf text = {0};
-	struct prng r = {3};
+	struct prng r = {test_seed(3)};
 
 	(void)state;
 	for (int i = 0; i < 300; i++) {
@@ -316,7 +317,7 @@ static void large_values_count_against_the_budget(void **state)
 static void slow_memory_is_given_back(void **state)
 {
 	struct player *p = free_play();
-	struct prng r = {2};
+	struct prng r = {test_seed(2)};
 	size_t most = 0;
 
 	(void)state;
@@ -401,7 +402,7 @@ static void slow_random_moves_through_random_scripts(void **state)
 	for (uint64_t i = 1; i <= 20; i++) {
 		struct buf text = {0};
 		struct seed s;
-		seed_draw(&s, i, &options);
+		seed_draw(&s, test_seed(i), &options);
 		s.settles = false; /* a long wait, and each of its positions is compared */
 		seed_run(&s, false, NULL);
 		seed_print(&text, &s, NULL);
@@ -761,7 +762,7 @@ static void slow_random_moves_where_something_was_inserted(void **state)
 {
 	struct player *p = load(lesson);
 	struct seen_list list = {0};
-	struct prng r = {11};
+	struct prng r = {test_seed(11)};
 	int typed = 0;
 
 	(void)state;

@@ -20,6 +20,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../suite/seed.h"
 #include "modes/sim/digest/digest.h"
 #include "random_commands.h"
 #include "session/interactive/builtin.h"
@@ -96,7 +97,9 @@ static void type_command(struct trial *t, const char *line)
 	struct player_position at = player_at(t->player);
 	const struct command_row *row = command_row_of(bytes_of(line));
 	unsigned loads = session_loads(t->session);
-	bool is_refused = type(t, line) == SESSION_ERROR;
+	/* `source` keeps the commands before the one that fails, so its error is not a refusal. */
+	bool is_source = row && strcmp(row->name, "source") == 0;
+	bool is_refused = type(t, line) == SESSION_ERROR && !is_source;
 	struct player_position now = player_at(t->player);
 
 	if (row && row->layer == LAYER_PLAYER) /* a jump that fails stops on its way */
@@ -334,7 +337,7 @@ static void check_sessions(void (*generate)(struct prng *, struct buf *))
 	unsigned long failed = 0;
 
 	for (unsigned long seed = first_seed; seed < first_seed + sessions; seed++)
-		failed += !holds_for(seed, generate);
+		failed += !holds_for(test_seed(seed), generate);
 	print_message("%lu of %lu sessions have all properties\n", sessions - failed, sessions);
 	assert_int_equal(failed, 0);
 }
@@ -442,7 +445,7 @@ static bool holds_for_examples(uint64_t seed, struct situation where, size_t *ro
 
 static void check_examples(struct situation where, bool inside)
 {
-	uint64_t seed = first_seed;
+	uint64_t seed = test_seed(first_seed);
 	unsigned failed = 0;
 
 	for (size_t row = 0, before = SIZE_MAX; row < command_count() && row != before; seed++) {
@@ -490,7 +493,7 @@ static void slow_examples_replay_in_each_kind_of_exercise(void **state)
  * has opened. */
 static bool opens_run(struct situation where, const char *whatif)
 {
-	struct trial t = {.prng = {first_seed}};
+	struct trial t = {.prng = {test_seed(first_seed)}};
 
 	begin_trial(&t);
 	enter(&t, where);
@@ -498,7 +501,7 @@ static bool opens_run(struct situation where, const char *whatif)
 	type_command(&t, whatif);
 	bool has_opened = player_branches(t.player) > branches;
 	type(&t, "goto end");
-	assert_true(end_trial(&t, first_seed));
+	assert_true(end_trial(&t, test_seed(first_seed)));
 	return has_opened;
 }
 

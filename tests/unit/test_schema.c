@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "../suite/assert_text.h"
+#include "../suite/seed.h"
 #include "etcd/api/schema.h"
 #include "etcd/grpc/rpc.h"
 #include "base/prng.h"
@@ -245,7 +246,8 @@ static void fill(struct chance *c, const struct schema *s, void *to);
 
 static void fill_value(struct chance *c, const struct field *f, char *to)
 {
-	uint64_t v = prng_next(&c->prng) >> prng_below(&c->prng, 64);
+	uint64_t bits = prng_next(&c->prng);
+	uint64_t v = bits >> prng_below(&c->prng, 64);
 	struct bytes text = {heap_dup(c->heap, "\xff text <of> \"any\" sort", 22),
 			     (size_t)prng_below(&c->prng, 22)};
 
@@ -347,7 +349,7 @@ static void goes_round(struct chance *c, const struct schema *s, enum request_ki
 static void every_message_goes_round(void **state)
 {
 	struct world_of_bytes w = begin();
-	struct chance c = {.prng = {1}, .heap = w.heap};
+	struct chance c = {.prng = {test_seed(1)}, .heap = w.heap};
 
 	(void)state;
 	for (int i = 0; i < 200; i++) {

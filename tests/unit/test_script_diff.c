@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../suite/seed.h"
 #include "base/prng.h"
 #include "base/diff.h"
 
@@ -90,7 +91,7 @@ static void patch_makes_the_new_text_of_the_old(void **state)
 	}
 	assert_non_null(mkdtemp(folder));
 	assert_int_equal(chdir(folder), 0);
-	r = (struct prng){7};
+	r = (struct prng){test_seed(7)};
 	for (int round = 0; round < 40; round++) {
 		struct buf old = {0}, new = {0}, out = {0}, part[24] = {{0}};
 		struct diff d;

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../suite/seed.h"
 #include "base/prng.h"
 #include "session/script/reader.h"
 #include "session/script/scope.h"
@@ -269,7 +270,7 @@ static void put_open_lines(struct buf *text, struct prng *random)
 static void slow_earlier_unclosed_lines_do_not_change_where_a_command_ends(void **state)
 {
 	enum { SCRIPTS = 1000 };
-	struct prng random = {1};
+	struct prng random = {test_seed(1)};
 
 	(void)state;
 	for (int i = 0; i < SCRIPTS; i++) {

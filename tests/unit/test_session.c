@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "../suite/seed.h"
 #include "base/os/replace.h"
 #include "base/prng.h"
 #include "modes/sim/digest/digest.h"
@@ -826,7 +827,7 @@ static void slow_interrupted_random_sessions_restore_equal(void **state)
 	write_file("steps.scope", "put a 1\nput a 2\n#? one\nput b 1\nput b 2\n#? two\nwait 2\n"
 				  "put c 1\n#? three\nput d 1\nput d 2\n");
 	for (uint64_t seed = 1; seed <= SESSIONS; seed++) {
-		struct prng prng = {seed};
+		struct prng prng = {test_seed(seed)};
 		struct session *s = begin_quietly();
 		player_interrupt_on(session_player(s), &flag);
 		for (int i = 0; i < LINES; i++)

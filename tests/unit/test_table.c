@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "../suite/seed.h"
 #include "base/prng.h"
 #include "base/text.h"
 #include "shell/output/print.h"
@@ -78,7 +79,7 @@ static void check_random_table(struct prng *prng)
 
 static void random_tables_are_aligned_and_complete(void **state)
 {
-	struct prng prng = {1};
+	struct prng prng = {test_seed(1)};
 
 	(void)state;
 	for (int i = 0; i < TABLES; i++)

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "base/buf.h"
 #include "base/prng.h"
 #include "store_help.h"
@@ -555,7 +556,7 @@ struct client {
 struct history {
 	struct world *w;
 	struct prng g;
-	VEC(const struct row *) all; /* every row that was ever written */
+	VEC(const struct row *) all; /* every row that was written, except as `compact` says */
 	struct client clients[WATCHERS];
 };
 
@@ -618,11 +619,10 @@ static void random_watch(struct history *h, uint64_t id)
 {
 	struct client *c = &h->clients[id];
 	int64_t now = h->w->m.current_rev;
-	struct watcher x = {.id = id,
-			    .range = random_range(&h->g),
-			    .no_put = prng_below(&h->g, 8) == 0,
-			    .no_delete = prng_below(&h->g, 8) == 0};
+	struct watcher x = {.id = id, .range = random_range(&h->g)};
 
+	x.no_put = prng_below(&h->g, 8) == 0;
+	x.no_delete = prng_below(&h->g, 8) == 0;
 	drain(h);
 	watchable_cancel(&h->w->w, id);
 	if (prng_below(&h->g, 2))
@@ -649,6 +649,35 @@ static void random_write(struct history *h)
 	finish(h->w, &t);
 }
 
+static bool is_replaced_in_its_revision(const struct history *h, size_t i)
+{
+	const struct row *r = h->all.v[i];
+
+	for (size_t later = i + 1; later < h->all.n && h->all.v[later]->main == r->main; later++)
+		if (bytes_eq(row_key(h->all.v[later]), row_key(r)))
+			return true;
+	return false;
+}
+
+/* A watcher may start at the compacted revision.  But of that revision etcd 3.4 keeps only each
+ * key's last row, and no tombstone (keyIndex.compact), so the other events are lost. */
+static void compact(struct history *h, int64_t rev)
+{
+	size_t kept = 0;
+
+	drain(h);
+	mvcc_compact(&h->w->m, rev, NULL);
+	for (size_t i = 0; i < h->all.n; i++) {
+		const struct row *r = h->all.v[i];
+		bool is_lost =
+		    r->main == rev && (row_is_tombstone(r) || is_replaced_in_its_revision(h, i));
+
+		if (!is_lost)
+			h->all.v[kept++] = r;
+	}
+	h->all.n = kept;
+}
+
 static void random_step(struct history *h)
 {
 	uint64_t dice = prng_below(&h->g, 100);
@@ -663,7 +692,7 @@ static void random_step(struct history *h)
 	else if (dice < 96)
 		watchable_restore(&h->w->w);
 	else if (dice < 97 && m->current_rev > 60)
-		mvcc_compact(m, m->current_rev - 50, NULL);
+		compact(h, m->current_rev - 50);
 	else
 		drain(h);
 }
@@ -685,8 +714,10 @@ static void check_complete(struct history *h)
 
 static void watches_keep_their_guarantees(void **state)
 {
-	struct history h = {.w = *state, .g = {7}};
+	struct history h = {.w = *state, .g = {test_seed(7)}};
 
+	/* Before etcd 3.6.2, a snapshot starts a watcher of a future revision early (etcd issue 20221). */
+	h.w->w.keeps_future_start = true;
 	for (int i = 0; i < STEPS; i++) {
 		random_step(&h);
 		if (i % 500 == 499)

@@ -8,7 +8,7 @@
  *
  * The replay is judged as a user would judge it, from the output and with a `get`.
  *
- * usage: test_whatif [STATES [FIRST_SEED]]
+ * usage: test_whatif [STATES]
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -16,6 +16,7 @@
 
 #include <cmocka.h>
 
+#include "../suite/seed.h"
 #include "commands/whatif/script.h"
 #include "modes/sim/digest/digest.h"
 #include "random_commands.h"
@@ -24,7 +25,7 @@
 
 enum { STATE_COMMANDS_MAX = 12, REPLAYS = 25 };
 
-static unsigned long states = 15, first_seed = 1;
+static unsigned long states = 15;
 
 /* A write stores the value "fresh" in the key "probe", which no random command uses. */
 static const char *const commands[][WHATIF_COMMANDS_MAX] = {
@@ -190,14 +191,14 @@ static void check_table(struct trial *t, const struct whatif *w)
 	buf_free(&script);
 }
 
-static void check_states(unsigned long first, unsigned long count)
+static void check_states(unsigned long count)
 {
 	struct trial t = {0};
 	struct buf err = {0};
 	unsigned long tables = 0;
 
-	for (unsigned long seed = first; seed < first + count; seed++) {
-		t.prng = (struct prng){seed};
+	for (unsigned long seed = 1; seed <= count; seed++) {
+		t.prng = (struct prng){test_seed(seed)};
 		begin_state(&t);
 		uint64_t hash = world_hash(t.sh->w);
 		const char *const *texts = commands[seed % (sizeof commands / sizeof *commands)];
@@ -213,7 +214,8 @@ static void check_states(unsigned long first, unsigned long count)
 		whatif_free(w);
 		shell_free(t.sh);
 	}
-	assert_true(2 * tables > count && t.errors_stored && t.errors_lost);
+	if (test_seed_is_default())
+		assert_true(2 * tables > count && t.errors_stored && t.errors_lost);
 	buf_free(&t.log);
 	buf_free(&err);
 }
@@ -221,13 +223,13 @@ static void check_states(unsigned long first, unsigned long count)
 static void test_runs_of_a_put_replay_to_their_cells(void **state)
 {
 	(void)state;
-	check_states(1, 2);
+	check_states(2);
 }
 
 static void slow_runs_replay_to_their_cells(void **state)
 {
 	(void)state;
-	check_states(first_seed, states);
+	check_states(states);
 }
 
 /* A watch that resumes before its first event also gets the put of 1, which is not counted. */
@@ -344,6 +346,5 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(test_an_interrupt_stops_it)};
 
 	states = argc > 1 ? strtoul(argv[1], NULL, 10) : states;
-	first_seed = argc > 2 ? strtoul(argv[2], NULL, 10) : first_seed;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -205,6 +205,19 @@ static bool has_gauge(struct frame_row row)
 	return false;
 }
 
+/* Returns -1 if the row is not about one lease.  A waiter may name another lease before its own:
+ * "A waits for lease 2  lease 3". */
+static int64_t lease_of_row(const char *text)
+{
+	const char *last = text;
+
+	if (text_begins(text, "…"))
+		return -1;
+	for (const char *at = text; (at = strstr(at, "lease ")); at++)
+		last = at;
+	return number_after(last, "lease ");
+}
+
 void frame_check_leases(const struct frame *f)
 {
 	struct rect body = f->rig->s.l.body[PANE_WATCH];
@@ -214,7 +227,7 @@ void frame_check_leases(const struct frame *f)
 	for (int y = body.y; y < body.y + body.h; y++) {
 		struct frame_row row = frame_row(f, PANE_WATCH, y);
 		struct frame_text text = row_text(row, 0, row.columns);
-		int64_t id = text_begins(text.s, "…") ? -1 : number_after(text.s, "lease ");
+		int64_t id = lease_of_row(text.s);
 
 		t = id > 0 ? truth_of(f, id) : t;
 		shown += id <= 0 && frame_wire_x(f, row) >= 0;

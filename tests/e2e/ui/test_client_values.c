@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "../../suite/seed.h"
 #include "base/prng.h"
 #include "tui/panes/condense.h"
 
@@ -20,6 +21,9 @@ static const char *const lookalikes[] = {"/srv/app/v2",
 					 "a → b; \"c\""};
 
 enum { LOOKALIKES = sizeof lookalikes / sizeof *lookalikes };
+
+/* The last lookalike, as a watch event quotes it. */
+static const char quoted[] = "a \\xe2\\x86\\x92 b; \\\"c\\\"";
 
 static void load(struct rig *r, const char *text)
 {
@@ -43,7 +47,7 @@ static void put_client(struct buf *out, struct rig *r, int columns, int rows)
 	for (int y = body.y; y < body.y + body.h; y++)
 		for (int x = body.x; x < body.x + body.w; x++) {
 			char utf8[4];
-			uint32_t code = canvas_at(&r->c, x, y)->code;
+			uint32_t code = canvas_at(&r->c, r->s.l.origin[PANE_CLIENT] + x, y)->code;
 
 			if (code != ' ')
 				buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
@@ -53,8 +57,8 @@ static void put_client(struct buf *out, struct rig *r, int columns, int rows)
 /* Does the text begin with a whole value, or with the start of one and the mark of a cut? */
 static bool begins_with_value(const char *text, size_t *whole)
 {
-	for (size_t i = 0; i < LOOKALIKES; i++) {
-		const char *shown = text, *value = lookalikes[i];
+	for (size_t i = 0; i <= LOOKALIKES; i++) {
+		const char *shown = text, *value = i < LOOKALIKES ? lookalikes[i] : quoted;
 
 		while (*value && (*value == ' ' || *value == *shown))
 			shown += *value++ != ' ';
@@ -83,7 +87,7 @@ static void put_random_step(struct buf *script, struct prng *g)
 
 static void values_are_whole_or_marked(void **state)
 {
-	struct prng g = {55};
+	struct prng g = {test_seed(55)};
 	size_t whole = 0;
 
 	(void)state;
@@ -93,7 +97,9 @@ static void values_are_whole_or_marked(void **state)
 
 		put_random_step(&script, &g);
 		load(&r, script.p);
-		put_client(&pane, &r, 50 + (int)prng_below(&g, 70), 20 + (int)prng_below(&g, 20));
+		int rows = 20 + (int)prng_below(&g, 20);
+
+		put_client(&pane, &r, 50 + (int)prng_below(&g, 70), rows);
 		for (const char *at = buf_str(&pane); (at = strchr(at, *BEGIN));)
 			if (!begins_with_value(++at, &whole))
 				fail_msg("%s%s", script.p, buf_str(&r.picture));
@@ -101,7 +107,8 @@ static void values_are_whole_or_marked(void **state)
 		buf_free(&script);
 		buf_free(&pane);
 	}
-	assert_true(whole > 60);
+	if (test_seed_is_default())
+		assert_true(whole > 60);
 }
 
 static void client_has(const char *script, const char *text)

@@ -1,7 +1,7 @@
 /* Random sessions of free play: what a command changed is drawn, everything else is drawn, named or
  * counted, the timeline stays, everything responds to a click, and the panes keep still.
  *
- * usage: test_free_play [SESSIONS [FIRST-SEED]]
+ * usage: test_free_play [SESSIONS]
  */
 #include "support.h"
 
@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../../suite/seed.h"
 #include "base/prng.h"
 #include "tui/diagrams/sequence.h"
 #include "tui/model/lease_life.h"
@@ -19,7 +20,7 @@
 
 enum { COMMANDS = 25, KEYS = 8, THINGS_MAX = 64, NAME = 48 };
 
-static unsigned sessions = 40, first_seed = 1;
+static unsigned sessions = 40;
 
 /* A key, watcher or lease, and a number that changes when it does. */
 struct thing {
@@ -76,6 +77,13 @@ static void put_fault(struct buf *out, struct session_under_test *t)
 		buf_put_u64(out, 1 + pick(t, 3));
 }
 
+static void put_write(struct buf *out, struct session_under_test *t, unsigned key)
+{
+	const char *endpoints = pick(t, 4) ? "" : " --endpoints=S2";
+
+	buf_printf(out, "put /k%u v%u%s", key, pick(t, 100), endpoints);
+}
+
 static void put_command(struct buf *out, struct session_under_test *t)
 {
 	unsigned key = pick(t, KEYS), kind = pick(t, 16);
@@ -99,8 +107,7 @@ static void put_command(struct buf *out, struct session_under_test *t)
 	else if (kind <= 9)
 		put_fault(out, t);
 	else
-		buf_printf(out, "put /k%u v%u%s", key, pick(t, 100),
-			   pick(t, 4) ? "" : " --endpoints=S2");
+		put_write(out, t, key);
 }
 
 /* ---- what there is, by the engine ---- */
@@ -411,8 +418,8 @@ static struct tally run_random_sessions(int columns, int rows)
 {
 	struct tally tally = {0};
 
-	for (unsigned seed = first_seed; seed < first_seed + sessions; seed++) {
-		struct session_under_test t = {columns, rows, &tally, .prng = {seed}};
+	for (unsigned seed = 1; seed <= sessions; seed++) {
+		struct session_under_test t = {columns, rows, &tally, .prng = {test_seed(seed)}};
 
 		begin_session(&t);
 		for (int i = 0; i < COMMANDS; i++) {
@@ -459,6 +466,8 @@ static void random_sessions(void **state)
 		    sizes[i].columns, sizes[i].rows, percent(n.moves, n.commands),
 		    percent(n.moves_up, n.commands), percent(n.crowded, n.commands),
 		    percent(n.timelines, n.commands), percent(n.whole_timelines, n.writes));
+		if (!test_seed_is_default())
+			continue;
 		assert_true(percent(n.moves_up, n.commands) <= sizes[i].moves_up_max);
 		assert_true(percent(n.moves, n.commands) <= sizes[i].moves_max);
 		assert_true(percent(n.crowded, n.commands) <= sizes[i].crowded_max);
@@ -472,7 +481,7 @@ static void a_crowded_session(void **state)
 {
 	enum { ROUNDS = 14 };
 	struct tally tally = {0};
-	struct session_under_test t = {80, 24, &tally, .prng = {1}};
+	struct session_under_test t = {80, 24, &tally, .prng = {test_seed(1)}};
 	char put[NAME];
 
 	(void)state;
@@ -544,6 +553,5 @@ int main(int argc, char **argv)
 	};
 
 	sessions = argc > 1 ? (unsigned)strtoul(argv[1], NULL, 10) : sessions;
-	first_seed = argc > 2 ? (unsigned)strtoul(argv[2], NULL, 10) : first_seed;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
 /* Input during an animation.  The slow suites repeat these tests under the sanitizers.
  *
- * usage: test_interruptions [SESSIONS [SEED]]
+ * usage: test_interruptions [SESSIONS]
  */
 #include "pty.h"
 
@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../../suite/seed.h"
 #include "base/prng.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -17,7 +18,7 @@
 
 static const char *const motion_on[] = {"ETCDSCOPE_MOTION", "on", NULL};
 static const char *const demo4[] = {"demo", "4", NULL};
-static unsigned long sessions = 6, first_seed = 1;
+static unsigned long sessions = 6;
 
 struct input {
 	char bytes[32];
@@ -192,7 +193,7 @@ static void random_session(unsigned long seed)
 	    ":member add S4\r", ":drop w1\r",	":resume w1\r"};
 	/* In none of them does a click hit `quit` in the key bar. */
 	static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 40}, {200, 55}, {50, 17}};
-	struct prng r = {seed};
+	struct prng r = {test_seed(seed)};
 	const int *size = sizes[prng_below(&r, sizeof sizes / sizeof *sizes)];
 	char demo[16];
 
@@ -217,7 +218,7 @@ static void random_session(unsigned long seed)
 static void random_input_at_random_moments(void **state)
 {
 	(void)state;
-	for (unsigned long seed = first_seed; seed < first_seed + sessions; seed++) {
+	for (unsigned long seed = 1; seed <= sessions; seed++) {
 		print_message("seed %lu\n", seed);
 		random_session(seed);
 	}
@@ -234,7 +235,6 @@ int main(int argc, char **argv)
 
 	if (argc > 1) {
 		sessions = strtoul(argv[1], NULL, 10);
-		first_seed = argc > 2 ? strtoul(argv[2], NULL, 10) : 1;
 		cmocka_set_test_filter("random_*");
 	}
 	return cmocka_run_group_tests(tests, list_inputs, remove_state_dir);

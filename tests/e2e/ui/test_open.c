@@ -1,4 +1,5 @@
 /* The screen of `etcdscope open`: as cells, and once on a terminal. */
+#include "../../suite/seed.h"
 #include "base/prng.h"
 #include "modes/open/screen/browse.h"
 #include "tui/screen/keys.h"
@@ -104,7 +105,7 @@ static void test_any_keys_at_any_size(void **state)
 	static const uint32_t special[] = {K_UP,   K_DOWN, K_LEFT,     K_RIGHT,
 					   K_HOME, K_END,  K_PAGE_DOWN};
 	static const char plain[] = "1234567<>[]=MDHU? \n\t\033";
-	struct prng chance = {1};
+	struct prng chance = {test_seed(1)};
 	struct browser b;
 
 	(void)state;

@@ -1,4 +1,5 @@
 /* The four panes against the engine: titles, the marked row, counts, stations. */
+#include "../../suite/seed.h"
 #include "pty.h"
 #include "support.h"
 
@@ -233,7 +234,7 @@ static void random_sessions_match_the_store(void **state)
 {
 	(void)state;
 	for (uint64_t seed = 1; seed <= 20; seed++) {
-		struct prng g = {seed};
+		struct prng g = {test_seed(seed)};
 		struct rig r;
 		rig_open(&r, 3);
 		for (int i = 0; i < 60; i++) {
@@ -242,7 +243,9 @@ static void random_sessions_match_the_store(void **state)
 			const struct mvcc *store = &world_member(player_world(r.p), member)->store;
 
 			r.v.subject = (enum subject)prng_below(&g, SUBJECT_LEASE + 1);
-			rig_draw(&r, 80 + (int)prng_below(&g, 60), 24 + (int)prng_below(&g, 20));
+			int rows = 24 + (int)prng_below(&g, 20);
+
+			rig_draw(&r, 80 + (int)prng_below(&g, 60), rows);
 			expect_titles(&r);
 			expect(&r, PANE_STORE, "of S%u  revision %" PRId64 " ", member,
 			       store->current_rev);
@@ -261,7 +264,7 @@ static void random_lease_lines_match_the_lessor(void **state)
 
 	(void)state;
 	for (uint64_t seed = 1; seed <= 20; seed++) {
-		struct prng g = {seed};
+		struct prng g = {test_seed(seed)};
 		int64_t left[SECONDS];
 		struct lease_life life;
 		struct rig r;

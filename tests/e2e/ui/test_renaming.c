@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../../suite/seed.h"
+
 enum { COMMANDS = 10, NAMES = 3 };
 
 static unsigned long sessions = 20;
@@ -104,7 +106,7 @@ static void random_sessions_differ_only_in_their_names(void **state)
 
 	(void)state;
 	for (unsigned long seed = 1; seed <= sessions; seed++) {
-		struct prng prng = {seed};
+		struct prng prng = {test_seed(seed)};
 
 		open_twins(&t);
 		for (int i = 0; i < COMMANDS; i++) {

@@ -1,6 +1,6 @@
 /* --restore brings back the session that was killed.
  *
- * usage: test_restore [SESSIONS [FIRST_SEED]]
+ * usage: test_restore [SESSIONS]
  */
 #include <signal.h>
 #include <stdio.h>
@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "../../suite/seed.h"
 #include "base/prng.h"
 #include "pty.h"
 
@@ -19,7 +20,7 @@
 #define F3 "\033OR"
 #define PICK(prng, list) (list)[prng_below(prng, sizeof(list) / sizeof *(list))]
 
-static unsigned long sessions = 12, first_seed = 1;
+static unsigned long sessions = 12;
 static const char *const restore[] = {"--restore", NULL};
 
 static void shell(const char *command)
@@ -122,7 +123,7 @@ static bool restores_equal(uint64_t seed)
 	enum { ACTIONS = 40 };
 	static const char *const starts[][3] = {
 	    {NULL}, {"demo", "1"}, {"demo", "3"}, {"--members=5"}};
-	struct prng prng = {seed};
+	struct prng prng = {test_seed(seed)};
 	const char *env[] = {"ETCDSCOPE_MOTION", prng_below(&prng, 2) ? "on" : "off", NULL};
 	struct seen *s = start_as("xterm-256color", 80, 24, PICK(&prng, starts), env);
 
@@ -148,7 +149,7 @@ static void random_sessions_restore_equal(void **state)
 {
 	unsigned long different = 0;
 
-	for (unsigned long seed = first_seed; seed < first_seed + sessions; seed++) {
+	for (unsigned long seed = 1; seed <= sessions; seed++) {
 		assert_int_equal(clean_up(state), 0);
 		if (restores_equal(seed))
 			continue;
@@ -231,7 +232,5 @@ int main(int argc, char **argv)
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);
-	if (argc > 2)
-		first_seed = strtoul(argv[2], NULL, 10);
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
 }

@@ -3,6 +3,7 @@
 
 #include <regex.h>
 
+#include "../../suite/seed.h"
 #include "base/prng.h"
 #include "session/player/forecast.h"
 #include "tui/model/caption/caption.h"
@@ -360,7 +361,7 @@ static void put_random_commands(struct buf *out, uint64_t seed)
 					       "move-leader S3",
 					       "wait 1",
 					       "wait 3"};
-	struct prng prng = {seed};
+	struct prng prng = {test_seed(seed)};
 
 	for (int i = 0; i < COMMANDS; i++)
 		buf_printf(out, "; %s",
@@ -583,7 +584,8 @@ static void every_stop_is_told_and_drawn_truly(void **state)
 		check_session(&c, chosen_sessions[i]);
 	check_random_sessions(&c, 1, 12);
 	check_demos(&c, 1, 1);
-	claims_assert_all_used(&c.uses);
+	if (test_seed_is_default())
+		claims_assert_all_used(&c.uses);
 	regfree(&c.raw);
 }
 

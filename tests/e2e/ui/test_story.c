@@ -1,5 +1,5 @@
 /* Random typed sessions: every sentence of STORY, the path strip and the lock rows must agree with the
- * members' state, and the advice of STORY and `why` must work.  Usage: test_story [SESSIONS [FIRST_SEED]] */
+ * members' state, and the advice of STORY and `why` must work.  Usage: test_story [SESSIONS] */
 #include "support.h"
 
 #include <stdio.h>
@@ -7,6 +7,7 @@
 
 #include "read_claims.h"
 #include "result_claims.h"
+#include "../../suite/seed.h"
 #include "session/player/lessons.h"
 #include "sim/cluster/sim.h"
 #include "story_advice.h"
@@ -17,7 +18,7 @@
 
 enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30 };
 
-static unsigned long sessions = 100, first_seed = 1;
+static unsigned long sessions = 100;
 
 struct session_check {
 	struct rig rig;
@@ -415,7 +416,7 @@ static void run_session(unsigned long seed, bool is_about_clients)
 	struct session_check s = {.has_all_faults = seed % 2, .is_about_clients = is_about_clients};
 	struct buf command = {0};
 
-	s.prng = (struct prng){seed};
+	s.prng = (struct prng){test_seed(seed)};
 	rig_open_bare(&s.rig, members);
 	player_reset_stepping(s.rig.p, RESET_ALWAYS);
 	buf_printf(&s.typed, "seed %lu: new --members=%u", seed, members);
@@ -435,13 +436,15 @@ static void run_session(unsigned long seed, bool is_about_clients)
 static void every_statement_agrees_with_the_members(void **state)
 {
 	(void)state;
-	for (unsigned long seed = first_seed; seed < first_seed + sessions; seed++)
+	for (unsigned long seed = 1; seed <= sessions; seed++)
 		run_session(seed, false);
 	print_message("%u screens, %u sentences, %u pieces of advice, %u failures, %u wrong, "
 		      "%u screens hide the effect\n",
 		      totals.screens, totals.sentences, totals.advice, totals.failures,
 		      totals.wrong, totals.hidden);
 	assert_int_equal(totals.wrong, 0);
+	if (!test_seed_is_default())
+		return;
 	assert_true(totals.sentences > totals.screens);
 	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
@@ -453,13 +456,15 @@ static void every_result_of_a_client_or_lease_is_told(void **state)
 
 	(void)state;
 	memset(&totals, 0, sizeof totals);
-	for (unsigned long seed = first_seed; seed < first_seed + sessions / 2; seed++)
+	for (unsigned long seed = 1; seed <= sessions / 2; seed++)
 		run_session(seed, true);
 	print_message("%u failures, %u ended keep-alives, %u holders, %u cancellations, %u "
 		      "expiries, %u unapplied expiries, %u times, %u wrong\n",
 		      seen->failures, seen->keep_alives, seen->holders, seen->cancellations,
 		      seen->expiries, seen->unapplied_expiries, seen->times, totals.wrong);
 	assert_int_equal(totals.wrong, 0);
+	if (!test_seed_is_default())
+		return;
 	assert_true(seen->failures && seen->keep_alives && seen->holders && seen->cancellations);
 	assert_true(seen->expiries && seen->unapplied_expiries && seen->times);
 }
@@ -866,7 +871,5 @@ int main(int argc, char **argv)
 
 	if (argc > 1)
 		sessions = strtoul(argv[1], NULL, 10);
-	if (argc > 2)
-		first_seed = strtoul(argv[2], NULL, 10);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -54,13 +54,22 @@ static struct lease_facts *lease_of(struct trace_facts *f, int64_t id)
 	return &f->leases[id];
 }
 
+/* A lock puts its key in the success branch of a txn.  No session writes in a failure branch. */
+static void read_write(struct trace_facts *f, const struct request *q)
+{
+	if (q->kind == REQ_PUT)
+		lease_of(f, q->put.lease)->has_had_keys = true;
+	for (size_t i = 0; q->kind == REQ_TXN && i < q->txn.nsuccess; i++)
+		read_write(f, &q->txn.success[i]);
+}
+
 static void read_request(struct trace_facts *f, const struct trace_record *r, int64_t revision)
 {
 	const struct proposal *proposal = r->apply.entry->payload;
 	const struct request *q = proposal->req;
 
-	if (q->kind == REQ_PUT && revision)
-		lease_of(f, q->put.lease)->has_had_keys = true;
+	if (revision)
+		read_write(f, q);
 	if (q->kind == REQ_LEASE_GRANT && !lease_of(f, q->grant.id)->grant_entry) {
 		lease_of(f, q->grant.id)->grant_entry = r->apply.index;
 		lease_of(f, q->grant.id)->granted_ms = r->ms;
