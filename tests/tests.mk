@@ -1,6 +1,7 @@
 # Tests and benchmarks.  Included by the top Makefile; README.md describes the suites.
 
 #: make check [T=NAME]     test every mode, or run the tests that match NAME
+#: make check TEST_SEED=N  give the random tests in C other seeds
 #: make check-all          also run the slow suites (alone: make check-slow)
 #: make check-root         as root: `make run check` on a new Debian SUITE=unstable
 #: make update             rewrite golden output and the README's pictures
@@ -153,7 +154,7 @@ fuzz_env = $(if $(filter keys,$(F)),ASAN_OPTIONS=detect_leaks=0)
 fuzz_flags = $(if $(filter bolt wal directory,$(F)),-max_len=64 -len_control=0 -entropic=0,-max_len=4096)
 fuzz: $(if $(F),$(B)/fuzz-seeds)
 	$(Q)$(if $(F),,echo "F= one of: $(notdir $(fuzzers:.c=))"; exit 2)
-	@$(deps) fuzz
+	@$(deps) clang
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/fuzz CC=clang CFLAGS='-O1 -g -fsanitize=fuzzer-no-link,address,undefined' build/fuzz/libetcdscope.a
 	$(Q)BUILD=$(B) tests/fuzz/seeds $(F) build/fuzz/$(F).corpus
 	clang $(es_cppflags) -std=c11 -O1 -g -fsanitize=fuzzer,address,undefined -o build/fuzz/$(F) \
