@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <strings.h>
 
 #include "base/text.h"
 #include "session/script/open_watch.h"
@@ -256,7 +257,7 @@ bool scope_has_extension(const char *name)
 {
 	const char *dot = strrchr(name, '.');
 
-	return dot && strcmp(dot, ".scope") == 0;
+	return dot && strcasecmp(dot, ".scope") == 0;
 }
 
 struct bytes scope_first_command(const struct scope *s)

@@ -68,7 +68,7 @@ void scope_free(struct scope *s);
 /* The part of the file that follows an item's text. */
 struct bytes scope_following(const struct scope *s, struct bytes text);
 
-/* Whether a file name ends in .scope. */
+/* Whether a file name ends in .scope, in upper or lower case. */
 bool scope_has_extension(const char *name);
 /* The text of the first command; empty if there is none. */
 struct bytes scope_first_command(const struct scope *s);
