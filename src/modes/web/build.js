@@ -65,7 +65,7 @@ const parts = {
   unpacker: zlib.gzipSync(unpacker, { level: 9 }).toString("base64"),
   demos: zlib.gzipSync(JSON.stringify(demos), { level: 9 }).toString("base64"),
   size: program.length,
-  program: base93(execFileSync("xz", ["--format=lzma", "--lzma1=preset=9e,dict=4MiB,lc=4,pb=0,nice=128"], { input: setNumbersApart(program) })),
+  program: base93(execFileSync("xz", ["--format=lzma", "--lzma1=preset=9e,dict=4MiB,lc=4,pb=0,nice=128"], { input: setNumbersApart(program), maxBuffer: Infinity })),
   script: script.slice(1),
 };
 process.stdout.write(read("page.html").replace(/@(\w+)@/g, (mark, name) => parts[name]));
