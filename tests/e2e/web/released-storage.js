@@ -1,12 +1,12 @@
 // node released-storage.js PAGE: see released-storage.sh.
 //
-// That release's page wrote each golden session in Chromium, at /page.html and with `lesson` as its own.  `restored` and `linked` are
+// A release's page wrote each golden session in Chromium, at /page.html and with `lesson` as its own.  `restored` and `linked` are
 // the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, check } = require("./chromium.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = JSON.parse(fs.readFileSync("tests/golden/released/c1e30246/page-storage.json", "utf8"));
+const sessions = ["c1e30246", "0161b7eb"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
