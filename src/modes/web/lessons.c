@@ -7,6 +7,7 @@
 #include "modes/web/state.h"
 #include "modes/web/web.h"
 #include "session/interactive/course.h"
+#include "session/interactive/exercises.h"
 #include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
@@ -175,6 +176,16 @@ void web_return_to_exercise(void)
 	prepare(a);
 	player_return_to_exercise(a->p);
 	show_lesson(a);
+}
+
+void web_keep_solution(int replaces_failing)
+{
+	struct buf result = {0};
+
+	session_keep_opened_solution(page.app.session, replaces_failing);
+	session_sync(page.app.session, &result);
+	app_add_notice(&page.app, buf_str(&result));
+	buf_free(&result);
 }
 
 const char *web_error(void)

@@ -103,26 +103,22 @@ function adopt(record) {
   protectSolutions();
 }
 
-// A built-in exercise is opened with today's goals, which are those that --grade checks.
-function withBuiltInExercise({ id, work }) {
+// Whether the record was begun in this page, or in a page with another version of its exercise.
+function isOwnAttempt({ id, work }) {
+  try { return id.startsWith("page ") && namesOwnExercise(work); } catch { return false; } // the engine reports the damage
+}
+
+const precedesCorrection = (record) => isOwnAttempt(record) && record.work.exercise.script !== ownExercise().script;
+
+// The page's own exercise and the built-in ones are opened with today's rules, which are those that --grade checks.
+function withTodaysExercise({ id, work }) {
+  if (isOwnAttempt({ id, work })) return { ...work, exercise: ownExercise() };
   return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
-}
-
-function precedesCorrection({ id, work }) {
-  if (!id.startsWith("page ") || work.exercise?.script === ownExercise()?.script) return false;
-  try { return namesOwnExercise(work); } catch { return false; } // the engine reports the damage
-}
-
-// Opens an attempt with the page's corrected exercise.  Returns false if the attempt would then lack a command.
-function openWithCorrection(work) {
-  const ok = callWith(JSON.stringify({ ...work, exercise: ownExercise() }), calls.web_open_lesson, 0);
-  return ok && commandsOf(openWork()) === commandsOf(work);
 }
 
 // Returns the error, or "".  What does not open whole is not overwritten.
 function openRecord(record, limitSeconds = 0) {
-  const ok = (precedesCorrection(record) && openWithCorrection(record.work)) ||
-    callWith(JSON.stringify(withBuiltInExercise(record)), calls.web_open_lesson, limitSeconds);
+  const ok = callWith(JSON.stringify(withTodaysExercise(record)), calls.web_open_lesson, limitSeconds);
   const error = ok ? "" : engine.get(calls.web_error());
   emptyOutbox();
   if (ok) {
@@ -139,6 +135,8 @@ function restore(record) {
   if (error) notice("Your work cannot be opened, and stays under My work: " + error);
   else if (hasForeignExercise()) notice("This attempt has the rules of another or an older page. " + whereToSolve());
   else if (precedesCorrection(record)) notice("The exercise has been corrected since this attempt. Commands that are no longer allowed do not run.");
+  // An attempt that was begun in this very page replaces nothing: a solution that fails here may be for a newer version.
+  if (!error && record.key && isOwnAttempt(record)) calls.web_keep_solution(record.id !== ownId);
   return !error;
 }
 

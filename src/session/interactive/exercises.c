@@ -165,6 +165,20 @@ void session_keep_solution(struct session *s)
 	session_keep_unfinished(s);
 }
 
+void session_keep_opened_solution(struct session *s, bool replaces_failing)
+{
+	const struct exercise *e = player_exercise(s->player);
+	struct buf old = {0};
+
+	s->is_solved = player_has_solved(s->player);
+	if (!e || !s->is_solved || player_steps(s->player))
+		return;
+	if (!solutions_read(e->name, &old) ||
+	    (replaces_failing && passes_with(e, buf_bytes(&old), GRADE_FULLY) < 0))
+		write_solution(s);
+	buf_free(&old);
+}
+
 enum restore_result session_restore_solution(struct session *s, const struct exercise *e,
 					     struct bytes text)
 {

@@ -19,6 +19,10 @@ bool exercise_is_solved(const struct exercise *e);
 /* Writes the solution if the attempt has just been solved, unless a shorter one is there.  Keeps an
  * unfinished program (unfinished.h).  A failure becomes a warning of the session. */
 void session_keep_solution(struct session *s);
+/* Writes the solution of a solved attempt that has just been opened, if none is stored.  With
+ * `replaces_failing` it also replaces one that fails the exercise, but never one that passes.  The
+ * result becomes a warning of the session. */
+void session_keep_opened_solution(struct session *s, bool replaces_failing);
 
 enum restore_result {
 	RESTORE_KEPT,

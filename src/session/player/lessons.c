@@ -11,6 +11,27 @@ void player_reset_stepping(struct player *p, enum stepping_reset when)
 	p->stepping_reset = when;
 }
 
+/* A corrected exercise may reject a stored command.  The command then stays in the branch and prints
+ * its error, as a line of a script does. */
+static enum shell_result insert_stored(struct player *p, const struct command_line *l,
+				       struct buf *out, struct buf *err)
+{
+	size_t inputs = p->b->inputs.n;
+
+	p->left_inside = true;
+	enum shell_result result = player_insert(p, l, FROM_PERSON, out, err);
+	if (p->b->inputs.n > inputs || !player_exercise(p))
+		return result;
+	struct input *in = input_new(ITEM_COMMAND, l->text, inputs + 1);
+
+	in->typed = true;
+	p->left_inside = false;
+	branch_insert(p->b, inputs, in, !p->b->script);
+	player_run_to(p, player_end(p));
+	buf_clear(err);
+	return SHELL_OK;
+}
+
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err)
 {
@@ -22,8 +43,7 @@ bool player_replay_in_branch(struct player *p, const struct command_line *l, boo
 	} else {
 		if (first)
 			player_fork(p, p->at);
-		p->left_inside = true;
-		result = player_insert(p, l, FROM_PERSON, &out, err);
+		result = insert_stored(p, l, &out, err);
 	}
 	buf_free(&out);
 	return result != SHELL_MALFORMED;

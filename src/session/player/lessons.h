@@ -14,7 +14,8 @@ enum stepping_reset {
 void player_reset_stepping(struct player *p, enum stepping_reset when);
 
 /* Runs a command of a stored branch.  The first one begins the branch at the current position; no
- * other begins one.  Returns false, with a message in err, for a malformed command. */
+ * other begins one.  A command that an exercise rejects is kept, and does not run.  Returns false,
+ * with a message in err, for any other malformed command. */
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err);
 

@@ -28,6 +28,8 @@ async function press(...names) {
 
 // ---- a corrected page
 
+const assertPasses = async () => assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+
 async function openOldest() {
   await click("My work");
   await value("[...$('dialog-content').querySelectorAll('p > button:first-child')].at(-1).click()");
@@ -50,37 +52,150 @@ async function correctedExercise() {
   await shows("hw does not pass");
   await run("move-leader S2");
   await download("hw.replaced.scope");
-  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+  await assertPasses();
   await openOldest();
   await shows("The exercise has been corrected");
   assert.deepStrictEqual(commandsIn(await saved()), ["exercise hw", "kill S1", "wait 5"]);
   await run("kill S1");
   await shows("is not allowed");
-  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+  await assertPasses();
 }
 
-// The corrected exercise would reject the second branch, so the attempt keeps its rules.
-async function oldRulesReplaceNoSolution() {
-  exportExercise("put, faults");
+const exerciseWith = (lines, name = "hw") => `# Homework\n#! exercise ${name} make\nset etcd 3.6\n#? Reach the goals.\n${lines}`;
+const noQuorum = (allowed, error = "context deadline exceeded") =>
+  exerciseWith(`#! allow ${allowed}\n#! goal A put fails.\n#!   response put * -> Error: ${error}\n`);
+const keyGoal = (name) => `#! goal ${name} is good.\n#!   probe get ${name} --print-value-only -> good\n`;
+const goodKeys = (...names) => exerciseWith("#! allow put\n" + names.map(keyGoal).join(""));
+
+// Exports the exercise, which the grader then uses too, and opens its page.
+async function publish(exercise) {
+  exportPage(["demo", write("hw.scope", exercise)], [], "--no-answers");
   await open(homework);
-  await run("put a 1", "put b 1", "back", "kill S3", "restart S3");
-  const before = commandsIn(await saved());
-  exportExercise("put, timeout, move-leader");
-  await reload();
-  await run("put a 1", "move-leader S2");
+}
+
+async function passingAttemptIsStored() {
+  for (const start of [[], ["put a 1", "back"]]) {
+    await newTab();
+    await publish(noQuorum("put, kill", "deadline exceeded"));
+    await run(...start, "kill S2", "kill S3", "put a 1");
+    await shows("GOALS 0 of 1");
+    await publish(noQuorum("put, kill"));
+    await openOldest();
+    await shows("GOALS solved");
+    await shows("Solution saved");
+    await assertPasses();
+  }
+}
+
+async function passingAttemptReplacesFailingSolution() {
+  await publish(goodKeys("/a"));
+  await run("put /b good", "exercise hw", "put /a good");
+  await publish(goodKeys("/b"));
+  await openOldest();
+  assert.match(fs.readFileSync(await download("hw.replaced.scope"), "utf8"), /put \/a good/);
+  await assertPasses();
+}
+
+async function attemptWithUndoHasTodaysRules() {
+  await publish(noQuorum("put, faults"));
+  await run("put a 1", "back", "partition S1", "put a 1");
   await shows("Solution saved");
+  await publish(noQuorum("put, kill"));
   await openOldest();
-  await shows("the rules of another or an older page");
-  assert.deepStrictEqual(commandsIn(await saved()), before);
-  await run("exercise hw", "kill S1", "wait 5");
-  await shows("the solution was not kept");
-  await open(page);
+  await shows("GOALS 0 of 1");
+  await press("r");
+  await run("kill S2", "kill S3", "put a 1");
+  await download("hw.replaced.scope");
+  await assertPasses();
+}
+
+// The correction forbids `partition`, and removes S5.
+async function rejectedCommandsStayInEveryBranch() {
+  const attempt = () => value("({ ...openWork(), exercise: null })");
+  await publish(noQuorum("put, faults").replace("set etcd 3.6", "new --etcd=3.6 --members=5"));
+  await run("partition S2", "back", "kill S5", "say a note", "put a 1", "back", "partition S3", "put b 1", "back", "partition S4", "back");
+  const before = await attempt();
+  assert.strictEqual(before.branches.length, 4);
+  await publish(noQuorum("put, kill"));
+  for (const again of [openOldest, reload]) {
+    await again();
+    await shows("is not allowed");
+    assert.deepStrictEqual(await attempt(), before);
+  }
+  await run("back", "back", "kill S2", "kill S3", "put a 1");
+  await assertPasses();
+}
+
+async function solvedAttemptWithForbiddenCommandIsNotStored() {
+  await publish(noQuorum("put, del, kill", "deadline exceeded"));
+  await run("put a 1", "back", "del a", "kill S2", "kill S3", "put a 1");
+  await publish(noQuorum("put, kill"));
   await openOldest();
-  await shows("the rules of another or an older page");
-  await run("kill S1", "wait 5");
   await shows("the solution was not kept");
+  await click("Hand in");
+  await shows("no exercise is solved yet");
+}
+
+async function solveCorrection() {
+  await publish(goodKeys("/a", "/b"));
+  await run("exercise hw", "put /b good", "put /a good");
+  await shows("Solution saved");
+}
+
+async function oldFileReplacesNoSolution() {
+  await solveCorrection();
+  await value(`openFile(new File([${JSON.stringify(goodKeys("/a"))}], "old.scope"))`);
+  await run("put /a good");
+  await shows("the solution was not kept");
+  await assertPasses();
+}
+
+async function anotherPageReplacesNoSolution() {
+  await publish(goodKeys("/a"));
+  await run("put /c 1");
+  await solveCorrection();
+  exportPage(["demo", write("other.scope", exerciseWith("#! allow put\n" + keyGoal("/z"), "other"))], [], "--no-answers");
   await open(homework);
-  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+  await openOldest();
+  await shows("the rules of another or an older page");
+  for (const start of [[], ["exercise hw"]]) {
+    await run(...start, "put /a good");
+    await shows("the solution was not kept");
+  }
+  await assertPasses();
+}
+
+async function olderPageReplacesNoSolution() {
+  await publish(goodKeys("/a"));
+  const older = write("older.html", fs.readFileSync(homework));
+  for (const start of [[], ["put /c 1", "back"]]) {
+    await newTab();
+    await publish(goodKeys("/a", "/b"));
+    await run(...start, "put /a good");
+    await solveCorrection();
+    await open(older);
+    for (const again of [openOldest, reload]) {
+      await again();
+      await shows("GOALS solved");
+      await run("goals");
+      await assertPasses();
+    }
+  }
+}
+
+// The older page reopens its solved attempt by itself, and there the new solution fails.
+async function visitOfOlderPageReplacesNoSolution() {
+  await publish(goodKeys("/a"));
+  const older = write("older.html", fs.readFileSync(homework));
+  await run("put /c 1", "back", "put /a good");
+  await publish(goodKeys("/b"));
+  await run("put /b good");
+  await download("hw.replaced.scope");
+  await openOldest();
+  await open(older);
+  await shows("GOALS solved");
+  await run("goals");
+  await assertPasses();
 }
 
 // The page of 1.0.2 stored a restarted attempt like one at a dropped file.
@@ -99,7 +214,7 @@ async function anotherVersionReplacesNoSolution() {
   await shows("the solution was not kept");
   await value(`openFile(new File([${JSON.stringify(await saved())}], "mine.scope"))`);
   await lacks("Restored 1");
-  assert.deepStrictEqual(await handIn("--exercises=" + process.env.TMPDIR), ["hw"]);
+  await assertPasses();
 }
 
 async function versionsOfAFileStayApart() {
@@ -253,6 +368,9 @@ async function ownExerciseReturnsAfterNew() {
   }
 }
 
-check(correctedExercise, oldRulesReplaceNoSolution, anotherVersionReplacesNoSolution, versionsOfAFileStayApart, correctedDemo,
+check(correctedExercise, passingAttemptIsStored, passingAttemptReplacesFailingSolution, attemptWithUndoHasTodaysRules,
+  rejectedCommandsStayInEveryBranch, solvedAttemptWithForbiddenCommandIsNotStored,
+  oldFileReplacesNoSolution, anotherPageReplacesNoSolution, olderPageReplacesNoSolution, visitOfOlderPageReplacesNoSolution,
+  anotherVersionReplacesNoSolution, versionsOfAFileStayApart, correctedDemo,
   backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
   textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);
