@@ -320,12 +320,18 @@ void tty_beep(struct tty *t)
 	beep();
 }
 
+/* The mask includes the unused buttons: after an event outside it, ncurses 6.4 and 6.5 block in getch()
+ * despite its timeout.  ALL_MOUSE_EVENTS would merge a quick press and release into one event. */
 void tty_mouse(struct tty *t, bool on)
 {
+	const mmask_t used = BUTTON1_PRESSED | BUTTON1_RELEASED | WHEEL_UP | WHEEL_DOWN;
+	const mmask_t unused =
+	    BUTTON2_PRESSED | BUTTON2_RELEASED | BUTTON3_PRESSED | BUTTON3_RELEASED;
+
 	if (t->mouse == on)
 		return;
 	t->mouse = on;
-	mousemask(on ? BUTTON1_PRESSED | BUTTON1_RELEASED | WHEEL_UP | WHEEL_DOWN : 0, NULL);
+	mousemask(on ? used | unused : 0, NULL);
 	mouseinterval(0);
 	prepare_restore(t);
 }

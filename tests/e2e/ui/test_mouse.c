@@ -144,6 +144,32 @@ static void the_wheel_scrolls(void **state)
 }
 
 /* M gives it back at once, and it stays so. */
+/* No key may follow a report, because that would end a blocked read. */
+static void unused_buttons_do_not_stop_a_demo(void **state)
+{
+	static const char *const play_and_report[] = {
+	    "a\033[<2;40;10M\033[<2;40;10m", /* the right button */
+	    "a\033[<1;40;10M\033[<1;40;10m", /* the middle button */
+	    "a\033[<18;40;10M",		     /* the right button, held with Ctrl */
+	    "a\033[<66;40;10M",		     /* scrolling left */
+	};
+	enum { REPORTS = sizeof play_and_report / sizeof *play_and_report };
+	struct seen *demos[REPORTS];
+
+	(void)state;
+	for (int i = 0; i < REPORTS; i++) {
+		demos[i] = start(80, 24, demo1);
+		sync_screen(demos[i]);
+		type(demos[i], play_and_report[i]);
+	}
+	for (int i = 0; i < REPORTS; i++) {
+		while (!shows(demos[i], "step 1 of 10") && pump(demos[i], PATIENCE_MS))
+			;
+		assert_shows(demos[i], "step 1 of 10");
+		stop(demos[i]);
+	}
+}
+
 static void it_can_be_off(void **state)
 {
 	struct seen *s = start(80, 24, demo1);
@@ -174,6 +200,7 @@ int main(void)
 	    cmocka_unit_test(dragging_says_how_text_is_selected),
 	    cmocka_unit_test(panes_rows_and_the_timeline),
 	    cmocka_unit_test(the_wheel_scrolls),
+	    cmocka_unit_test(unused_buttons_do_not_stop_a_demo),
 	    cmocka_unit_test(it_can_be_off),
 	};
 
