@@ -60,7 +60,7 @@ static int get_key(EditLine *el, wchar_t *c)
 			continue;
 		if (*c != L'\t')
 			buf_clear(&l->candidates);
-		if (too_many_digits(l, *c))
+		if (!l->searching && too_many_digits(l, *c))
 			continue;
 		if (!line_is_text(*c) || line_span(l).n < LINE_LIMIT)
 			return 1;

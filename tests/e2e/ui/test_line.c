@@ -324,6 +324,14 @@ static void search(void **state)
 	assert_string_equal(typed(L"\x12\x17x\n", 1), "x");
 }
 
+static void search_for_a_long_number(void **state)
+{
+	(void)state;
+	line_history_add(typist.line, "put k1000 a");
+	line_history_add(typist.line, "put k1001 b");
+	assert_string_equal(typed(L"\x12k1000\n", 1), "put k1000 a");
+}
+
 static void long_lines(void **state)
 {
 	static wchar_t keys[3002];
@@ -443,6 +451,7 @@ int main(void)
 	    cmocka_unit_test_setup_teardown(a_plain_history_stays_plain, setup, teardown),
 	    cmocka_unit_test_setup_teardown(completion, setup, teardown),
 	    cmocka_unit_test_setup_teardown(search, setup, teardown),
+	    cmocka_unit_test_setup_teardown(search_for_a_long_number, setup, teardown),
 	    cmocka_unit_test_setup_teardown(long_lines, setup, teardown),
 	    cmocka_unit_test_setup_teardown(pasting, setup, teardown),
 	    cmocka_unit_test_setup_teardown(pastes_that_do_not_fit, setup, teardown),
