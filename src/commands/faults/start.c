@@ -44,7 +44,8 @@ static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned
 	} else if (d->cluster) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "a member has already started from %s: `restart` starts that member "
-			     "again, and any other needs its own restore",
+			     "again; any other needs `member add`, or its own restore if "
+			     "--initial-cluster listed it",
 			     d->name);
 	} else if (own && own != m) {
 		command_fail(s, j, STATUS_BAD_ARGS,
