@@ -46,6 +46,19 @@ class Control(Case):
         self.assertIn("S2", result["output"])
         self.ctl("wait 5")
 
+    def test_a_partition_names_the_member_that_is_cut_off(self):
+        self.ctl("pause")  # no event separates the first partition from its repetition
+        for sides, line in [("S1", "S1 is cut off from S2 and S3.\n"), ("S3", "S3 is cut off from S1 and S2.\n"),
+                            ("S1,S3", "S2 is cut off from S1 and S3.\n"), ("S2,S3", "S1 is cut off from S2 and S3.\n")]:
+            self.assertEqual(self.ctl("partition", sides), (0, line))
+            self.assertIn(line, self.ctl("show activity")[1])
+            self.assertEqual(self.ctl("heal"), (0, "The links are repaired.\n"))
+
+    def test_a_fault_of_one_member_begins_with_its_name(self):
+        for command, line in [("disk leader --delay=20ms", "S1 fault disk --delay=20ms"), ("cut leader follower", "S1 fault cut S2"),
+                              ("kill S2", "S2 was killed"), ("restart S2", "S2 fault restart")]:
+            self.assertEqual(self.ctl(command), (0, line + "\n"))
+
     def test_a_repeated_follower_is_not_two_members(self):
         for line in ("kill follower follower", "kill follower S2", "pause-member S2,follower", "partition follower,follower",
                      "partition follower,S2", "disk follower S2"):

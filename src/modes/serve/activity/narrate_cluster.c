@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "modes/serve/activity/narrate.h"
 #include "shell/output/locks.h"
+#include "tui/model/caption/caption.h"
 
 static const struct activity_subject everybody;
 
@@ -25,7 +26,31 @@ static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 	buf_free(&text);
 }
 
-static void narrate_fault(struct serving *sv, const struct trace_record *r)
+/* Scripts read the member from the start of a fault's line.  A partition's records are of the members
+ * that are not on S1's side, whichever side was cut off. */
+static bool is_fault_of_member(const struct trace_record *r)
+{
+	return r->member && r->fault.kind != FAULT_PARTITION;
+}
+
+/* Each side of a partition gets one line.  The caption's rank cannot decide that: it would also hide a
+ * partition that is healed and repeated within one event. */
+static bool repeats_side(const struct trace_record *r)
+{
+	return r->fault.kind == FAULT_PARTITION && r->member != __builtin_ctz(r->fault.side);
+}
+
+static void narrate_caption(struct serving *sv, const struct trace *t, uint64_t record)
+{
+	struct buf text = {0};
+
+	caption_write(&text, t, record);
+	if (text.n)
+		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "%s", text.p);
+	buf_free(&text);
+}
+
+static void narrate_member_fault(struct serving *sv, const struct trace_record *r)
 {
 	static const char *const sentences[FAULT_KIND_COUNT] = {
 	    [FAULT_KILL] = "was killed",      [FAULT_TERMINATE] = "was stopped",
@@ -45,11 +70,15 @@ static void narrate_fault(struct serving *sv, const struct trace_record *r)
 	buf_free(&line);
 }
 
-static void narrate_record(struct serving *sv, const struct trace_record *r)
+static void narrate_record(struct serving *sv, const struct trace *t, uint64_t record)
 {
+	const struct trace_record *r = trace_get(t, record);
+
 	sv->activity.now_ms = r->ms;
-	if (r->kind == TRACE_FAULT) {
-		narrate_fault(sv, r);
+	if (r->kind == TRACE_FAULT && is_fault_of_member(r)) {
+		narrate_member_fault(sv, r);
+	} else if (r->kind == TRACE_FAULT && !repeats_side(r)) {
+		narrate_caption(sv, t, record);
 	} else if (r->kind == TRACE_ROLE && r->role.state == STATE_LEADER) {
 		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody,
 			     "S%u is the leader in term %" PRIu64, r->member, r->role.term);
@@ -94,7 +123,7 @@ void narrate_cluster(struct serving *sv)
 
 	for (uint64_t i = sv->narrated_trace > t->first ? sv->narrated_trace : t->first; i < t->end;
 	     i++)
-		narrate_record(sv, trace_get(t, i));
+		narrate_record(sv, t, i);
 	sv->narrated_trace = t->end;
 	sv->activity.now_ms = w->now_ms;
 	for (unsigned i = 0; i < w->nmembers; i++)
