@@ -149,6 +149,8 @@ const struct command_row cmd_lock = {
     .subject = SUBJECT_LEASE,
     .usage = "lock <lockname> [exec-command arg1 arg2 ...]",
     .summary = "Waits for a named lock, and holds it until interrupted or while a command runs",
+    .description = "The command must be an etcdctl command that exits, such as put. Real etcdctl "
+		   "can run any program.",
     .example = "lock mylock --ttl=5 &",
     .stream = true,
     .holds = "the lock",

@@ -66,13 +66,6 @@ static void put_usage(struct buf *out, const struct command_row *row)
 static const char *const meanings[CAUSE_KIND_COUNT] = {
     [CAUSE_BAD_NUMBER] = "A number was expected. Lease IDs are hexadecimal, without 0x; revisions "
 			 "and TTLs are decimal.",
-    [CAUSE_BAD_MEMBER_ID] = "The argument is neither a member's name nor a hexadecimal ID, so "
-			    "nothing was sent. `member list` shows the members.",
-    [CAUSE_BAD_URL] = "A peer URL has a scheme, a host and a port, and no path, as in "
-		      "http://127.0.0.1:42380. Nothing was sent.",
-    [CAUSE_NO_FILE] =
-	"Nothing was sent to the cluster. The path does not exist; `show files` lists "
-	"the simulated files.",
     [CAUSE_COUNT_FORMAT] = "etcdctl prints the count only with `-w fields`.",
     [CAUSE_TXN_UNFINISHED] =
 	"Nothing was sent: an empty line is missing. One ends each of the three "
@@ -91,6 +84,28 @@ static const char *const meanings[CAUSE_KIND_COUNT] = {
 			   "`alarm list` shows the alarms.",
 };
 
+/* Causes whose explanation follows the statement that the command sent no request. */
+static const char *const reasons_not_sent[CAUSE_KIND_COUNT] = {
+    [CAUSE_BAD_MEMBER_ID] = "The argument is neither a member's name nor a hexadecimal ID. `member "
+			    "list` shows the members.",
+    [CAUSE_BAD_URL] =
+	"A peer URL has a scheme, a host and a port, and no path, as in http://127.0.0.1:42380.",
+    [CAUSE_NO_FILE] = "The path does not exist; `show files` lists the simulated files.",
+    [CAUSE_CANNOT_NEST] =
+	"Here the simulator runs only an etcdctl command that exits, such as put.",
+};
+
+static void put_not_sent(struct buf *out, const struct command_error *e)
+{
+	buf_puts(out, e->cause.is_under_lock
+			  ? "The lock was acquired, but its command sent no request."
+			  : "Nothing was sent to the cluster.");
+	if (reasons_not_sent[e->cause.kind])
+		buf_printf(out, " %s", reasons_not_sent[e->cause.kind]);
+	else if (e->row && !command_is_own(e->row))
+		put_usage(out, e->row);
+}
+
 void why_typed(struct buf *out, const struct command_error *e)
 {
 	if (meanings[e->cause.kind]) {
@@ -99,11 +114,9 @@ void why_typed(struct buf *out, const struct command_error *e)
 		put_flag(out, e->row, bytes_of(e->cause.flag));
 	} else if (e->cause.kind == CAUSE_REFUSED_START) {
 		buf_puts(out, refusals[e->cause.refusal]);
-	} else if (e->call) {
+	} else if (e->call && !reasons_not_sent[e->cause.kind]) {
 		buf_puts(out, "The client reported this after its last request.");
 	} else {
-		buf_puts(out, "Nothing was sent to the cluster.");
-		if (e->row && !command_is_own(e->row))
-			put_usage(out, e->row);
+		put_not_sent(out, e);
 	}
 }

@@ -20,6 +20,7 @@ enum cause_kind {
 	CAUSE_COUNT_FORMAT, /* get --count-only without -w fields */
 	CAUSE_TXN_UNFINISHED,
 	CAUSE_COMPARE_FAILED, /* a txn's FAILURE, which is no error */
+	CAUSE_CANNOT_NEST, /* the command was given to another, such as `lock`, which cannot run it */
 	CAUSE_LOCK_KEY_DELETED,
 	CAUSE_WAIT_COMPACTED, /* the watch by which `lock` or `elect` waits */
 	CAUSE_REFUSED_START,
@@ -44,7 +45,8 @@ enum cause_kind {
 
 struct error_cause {
 	enum cause_kind kind;
-	uint8_t member; /* the member that refused to start */
+	uint8_t member;	    /* the member that refused to start */
+	bool is_under_lock; /* the command was run by `lock`, which had acquired the lock */
 	enum start_refusal refusal;
 	const char *flag;      /* the unknown flag's name, in the world's heap */
 	int64_t session_lease; /* the lease that `lock` or `elect` has lost; 0: none */

@@ -238,6 +238,7 @@ void accounting_note_error(struct shell *s, const struct job *j, struct bytes te
 	s->last_error_row = j->row;
 	s->last_error_cause = j->cause;
 	s->last_error_cause.session_lease = j->lost_lease;
+	s->last_error_cause.is_under_lock = j->after != NULL;
 	put_command(&s->explanation.subject, j->text.n ? j->text : bytes_of(j->row->name));
 	buf_puts(&s->explanation.subject, " failed: ");
 }

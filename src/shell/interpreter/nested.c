@@ -98,10 +98,12 @@ bool nested_run(struct shell *s, struct job *j, struct bytes text)
 	command_end(j);
 	if (ok && s->keeps_results && !j->spelling)
 		j->spelling = spelling_of(s->w, &l);
-	if (ok)
+	if (ok) {
 		j->row = l.row;
-	else
+	} else {
+		j->cause.kind = CAUSE_CANNOT_NEST;
 		command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&err));
+	}
 	ok = ok && command_parse(s, j, &l, &p);
 	if (ok)
 		l.row->run(s, j, &p);
