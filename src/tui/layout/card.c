@@ -66,22 +66,39 @@ static void draw_line(struct canvas *c, struct rect r, const struct card_line *l
 		draw_gauge(c, (struct rect){x + 1, r.y, end - x - 2, 1}, line);
 }
 
-/* The role and the term, on the top edge. */
-static void draw_badges(struct canvas *c, struct rect r, const struct card *card)
+static const char *badge_padding(struct rect r)
 {
 	enum { PADDED_FROM = 27 };
-	const char *pad = r.w >= PADDED_FROM ? " " : "";
-	struct buf text = {0};
-	int end = r.x + r.w - 1;
 
-	if (card->term) {
-		buf_printf(&text, "%sterm %" PRIu64 "%s", pad, card->term, pad);
-		end = canvas_puts_right(c, end, r.y, term_style(card->term), buf_str(&text)) - 1;
-		buf_clear(&text);
-	}
-	buf_printf(&text, "%s%s%s %s%s", pad, role_glyph(card->role), card->name,
-		   card->role_text ? card->role_text : role_word(card->role), pad);
-	draw_bytes(c, r.x + 1, r.y, end - r.x - 1, role_style(card->role), buf_bytes(&text), false);
+	return r.w >= PADDED_FROM ? " " : "";
+}
+
+/* Draws the name and the role on the top edge, and returns the column after them. */
+static int draw_name(struct canvas *c, struct rect r, const struct card *card)
+{
+	const char *pad = badge_padding(r);
+	const char *role = card->role_text ? card->role_text : role_word(card->role);
+	enum style style = role_style(card->role);
+	int x = canvas_printf(c, r.x + 1, r.y, style, "%s%s", pad, role_glyph(card->role));
+	int name_end = r.x + r.w - 2 - (int)(strlen(role) + strlen(pad));
+	struct buf name = {0};
+
+	member_name_put(c, &name, card->name, name_end - x);
+	x = canvas_printf(c, x, r.y, style, "%s %s%s", buf_str(&name), role, pad);
+	buf_free(&name);
+	return x;
+}
+
+/* The term is on the top edge if it fits after column `after`, and otherwise on the bottom edge. */
+static void draw_term(struct canvas *c, struct rect r, int after, uint64_t term)
+{
+	const char *pad = badge_padding(r);
+	struct buf text = {0};
+
+	buf_printf(&text, "%sterm %" PRIu64 "%s", pad, term, pad);
+	int x = r.x + r.w - 1 - (int)text.n;
+
+	canvas_puts(c, x, x > after ? r.y : r.y + r.h - 1, term_style(term), text.p);
 	buf_free(&text);
 }
 
@@ -95,7 +112,10 @@ static enum style border_style(enum role role)
 void draw_card(struct canvas *c, struct rect r, const struct card *card)
 {
 	draw_frame(c, r, border_style(card->role));
-	draw_badges(c, r, card);
+	int name_end = draw_name(c, r, card);
+
+	if (card->term)
+		draw_term(c, r, name_end, card->term);
 	for (int i = 0; i < card->nlines && i < r.h - 2; i++)
 		draw_line(c, (struct rect){r.x + 2, r.y + 1 + i, card_text_columns(r.w), 1},
 			  &card->lines[i]);

@@ -8,6 +8,7 @@
 #ifndef TUI_LAYOUT_CARD_H
 #define TUI_LAYOUT_CARD_H
 
+#include "tui/layout/member_name.h"
 #include "tui/layout/scene.h"
 
 enum { CARD_LINES = 6, CARD_TEXT = 64, CARD_MIN_COLUMNS = 22 };
@@ -20,7 +21,7 @@ struct card_line {
 };
 
 struct card {
-	const char *name;
+	struct member_name name;
 	enum role role;
 	const char *role_text; /* NULL: the role's word */
 	uint64_t term;	       /* 0: unknown */

@@ -141,7 +141,7 @@ static void claim_for_kubernetes(struct layout_wants *w, const struct occasion *
 	w->subject = PART_CLIENT;
 }
 
-/* A real cluster has no logs to show.  Its changes get the spare rows. */
+/* A real cluster has no logs to show.  The keys get the spare rows, unless WATCH has the focus. */
 static void claim_for_observed(struct layout_wants *w, const struct occasion *n, int rows)
 {
 	enum { CARD_ROWS = 6, CARD_COLUMNS = 22 };
@@ -153,11 +153,11 @@ static void claim_for_observed(struct layout_wants *w, const struct occasion *n,
 	w->rows[PART_SEQUENCE] = (struct row_claim){0};
 	w->rows[PART_CLIENT] =
 	    seen->command ? (struct row_claim){2, 4, 0, 0} : (struct row_claim){1, 1, 0, 0};
-	w->rows[PART_STORE] = (struct row_claim){3, 5, rows / 4, 0};
-	w->rows[PART_WATCH] = (struct row_claim){3, 5, ANY_ROWS, 0};
+	w->rows[PART_STORE] = (struct row_claim){3, 5, ANY_ROWS, 0};
+	w->rows[PART_WATCH] = (struct row_claim){3, 5, rows / 3, 0};
 	w->subject = n->s->v->focus == PANE_STORE ? PART_STORE : PART_LOGS;
-	if (n->s->v->focus == PANE_STORE)
-		w->rows[PART_STORE].most = ANY_ROWS;
+	if (n->s->v->focus == PANE_WATCH)
+		w->rows[PART_WATCH].most = ANY_ROWS;
 }
 
 /* A counterexample is read whole, so it takes the rows of the other panes. */

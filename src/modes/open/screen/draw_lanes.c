@@ -7,6 +7,7 @@
  */
 #include "modes/open/screen/private.h"
 #include "modes/open/commands/entry.h"
+#include "tui/layout/member_name.h"
 
 struct lanes {
 	int left, cell; /* columns of the labels, and of an entry */
@@ -70,16 +71,35 @@ static void draw_entry(struct canvas *c, struct rect cell, const struct source *
 			      cell.y + height - 1, STYLE_REMOVED, "×%" PRIu64, lost->term);
 }
 
+/* Returns the column after the name. */
+static int draw_name(const struct inspector *in, struct canvas *c, struct rect r, size_t source)
+{
+	struct buf own = {0}, text = {0};
+
+	inspector_put_name(&own, in, source);
+	struct member_name name = {.text = buf_bytes(&own)};
+
+	for (size_t i = 0; i < in->n; i++) {
+		inspector_put_name(&text, in, i);
+		member_name_distinguish(&name, buf_bytes(&text));
+		buf_clear(&text);
+	}
+	member_name_put(c, &text, name, r.w);
+	int x = canvas_text(c, r.x, r.y, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
+
+	buf_free(&own);
+	buf_free(&text);
+	return x;
+}
+
 static void draw_label(const struct browser *b, struct canvas *c, struct rect r, size_t source)
 {
 	const struct source *s = b->in->sources[source];
 	struct rect clip = canvas_clip(c, r);
-	struct buf name = {0}, text = {0};
+	struct buf name = {0};
+	int term_columns = (int)strlen("  t") + digits(s->log.state.term);
+	int x = draw_name(b->in, c, (struct rect){1, r.y, r.w - 1 - term_columns, 1}, source);
 
-	inspector_put_name(&name, b->in, source);
-	canvas_shorten(c, &text, buf_bytes(&name), r.w - 6, true);
-	int x = canvas_text(c, 1, r.y, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
-	buf_clear(&name);
 	inspector_put_member(&name, b->in, s->log.state.vote);
 	if (source_has_log(s)) {
 		x = canvas_printf(c, x, r.y, STYLE_NORMAL, "  t%" PRIu64, s->log.state.term);
@@ -89,12 +109,11 @@ static void draw_label(const struct browser *b, struct canvas *c, struct rect r,
 		if (s->has_store && x + 10 + digits(source_applied(s)) <= r.w)
 			canvas_printf(c, x, r.y + 1, STYLE_HINT, "  applied %" PRIu64,
 				      source_applied(s));
-	} else {
-		canvas_puts(c, x, r.y, STYLE_HINT, "  no log");
 	}
 	canvas_clip(c, clip);
+	if (!source_has_log(s)) /* its lane is empty, so the text may extend into it */
+		canvas_puts(c, x, r.y, STYLE_HINT, "  no log");
 	buf_free(&name);
-	buf_free(&text);
 }
 
 static void draw_details(struct browser *b, struct canvas *c, struct rect r)

@@ -27,6 +27,15 @@ static const char *state_word(const struct observed_member *m)
 	return m->role == OBSERVED_NOT_DIALED && !m->started ? "unstarted" : roles[m->role].word;
 }
 
+static struct member_name name_of(const struct observation *o, const struct observed_member *m)
+{
+	struct member_name name = {.text = bytes_of(m->name)};
+
+	for (unsigned i = 0; i < o->nmembers; i++)
+		member_name_distinguish(&name, bytes_of(o->members[i].name));
+	return name;
+}
+
 static bool any_has_diverged(const struct observation *o)
 {
 	for (unsigned i = 0; i < o->nmembers; i++)
@@ -95,7 +104,7 @@ static void add_status(struct card *card, const struct observed_member *m, int c
 static void draw_member_card(const struct observation *o, struct canvas *c, struct rect r,
 			     const struct observed_member *m)
 {
-	struct card card = {.name = m->name,
+	struct card card = {.name = name_of(o, m),
 			    .role = roles[m->role].role,
 			    .role_text = state_word(m),
 			    .term = m->role > OBSERVED_SILENT ? m->term : 0};
@@ -114,6 +123,15 @@ static void draw_member_card(const struct observation *o, struct canvas *c, stru
 }
 
 /* ---- rows ---- */
+
+static void draw_name(struct canvas *c, int x, int y, int columns, struct member_name name)
+{
+	struct buf text = {0};
+
+	member_name_put(c, &text, name, columns);
+	canvas_puts(c, x, y, STYLE_NORMAL, buf_str(&text));
+	buf_free(&text);
+}
 
 /* The newest second is at the right end of the row. */
 static void draw_samples(struct canvas *c, struct rect r, const struct observed_member *m)
@@ -173,13 +191,13 @@ static void draw_rows(const struct observation *o, struct canvas *c, struct rect
 	int n = (int)o->nmembers, pitch = !has_cards && r.h >= 2 * n ? 2 : 1, names = 0, urls = 0;
 
 	for (const struct observed_member *m = o->members; m < o->members + n; m++) {
-		names = clamp_int((int)strlen(m->name), names, NAME_COLUMNS);
+		names = clamp_int((int)strlen(m->name), names, has_cards ? r.w / 3 : NAME_COLUMNS);
 		urls = clamp_int(m->url ? (int)strlen(m->url) : 0, urls, r.w / 2);
 	}
 	for (int i = 0; i < n && i < r.h; i++) {
 		const struct observed_member *m = &o->members[i];
 		int y = r.y + i * pitch, x = r.x + names + 2;
-		draw_bytes(c, r.x + 1, y, names, STYLE_NORMAL, bytes_of(m->name), true);
+		draw_name(c, r.x + 1, y, names, name_of(o, m));
 		if (has_cards)
 			draw_bytes(c, x, y, urls, STYLE_HINT, bytes_of(m->url ? m->url : ""), true);
 		x = 1 + (has_cards ? x + urls : draw_numbers(o, c, x, y, m));

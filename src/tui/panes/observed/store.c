@@ -127,14 +127,19 @@ static void draw_key(const struct observation *o, struct canvas *c, struct rect 
 		     const struct row *row, bool selected)
 {
 	const struct row *full = with_value(o, row, selected);
-	int x = middle_of(r), end = r.x + r.w - (r.w >= COLUMNS_STANDARD ? NUMBER_COLUMNS : 0);
+	int x = middle_of(r), end = r.x + r.w;
+	struct buf numbers = {0};
 
+	if (r.w >= COLUMNS_STANDARD) {
+		buf_printf(&numbers, "mod %" PRId64 " version %" PRIu32, row->main, row->version);
+		end -= max_int(NUMBER_COLUMNS, (int)numbers.n);
+		canvas_puts(c, end, r.y, STYLE_HINT, numbers.p);
+	}
 	if (full)
 		draw_value(c, x, r.y, end - x - 1, observed_row_style(o, row), full);
 	else
 		canvas_puts(c, x, r.y, STYLE_HINT, MARK_OMITTED);
-	canvas_printf(c, end, r.y, STYLE_HINT, "mod %" PRId64 " version %" PRIu32, row->main,
-		      row->version);
+	buf_free(&numbers);
 }
 
 /* The bar is the prefix's share of all keys. */

@@ -1,0 +1,71 @@
+"""The screens of connect and open with the long names and large numbers of a production cluster."""
+
+import re
+import unittest
+
+from harness import Case, SeriesCase, end_process, endpoints
+
+SIZES = "80x24", "100x30", "200x55"
+
+
+class Names(Case):
+    def check_names(self, names, part):
+        """`part` is what must remain of each name.  Both have %d for the member's number."""
+        members = self.cluster(3, names=names)
+        for size in SIZES:
+            screen = self.etcdscope("connect", endpoints(members), lines="show screen %s\n" % size)[1]
+            for number in 1, 2, 3:
+                self.assertRegex(screen, part % number + r"\S* +([0-9a-f]+ +)?(LEADER|follower)")
+        for member in members:
+            end_process(member.process)
+        lanes = self.etcdscope("open", *(str(member.data) for member in members), lines="show lanes 80x24\n")[1]
+        for number in 1, 2, 3:
+            self.assertRegex(lanes, part % number + r"\S*  t\d")
+
+    def test_names_that_differ_at_the_start(self):
+        self.check_names("etcd-%d.prod.eu-west.example.com", "etcd-%d")
+
+    def test_names_that_differ_in_the_middle(self):
+        self.check_names("production-control-plane-%d.eu-west.compute.internal", "plane-%d")
+
+    def test_names_that_differ_at_the_end(self):
+        self.check_names("production-eu-west-control-plane-%d", "plane-%d")
+
+    def test_a_long_name_leaves_room_for_the_term(self):
+        member, peer = self.cluster(2, names="etcd-%d.prod.example.com")
+        end_process(peer.process)
+        end_process(member.process)
+        member.flags += ["--pre-vote=false", "--heartbeat-interval=1", "--election-timeout=10"]
+        member.start()
+        member.expect("became candidate at term 150")
+        end_process(member.process)
+        self.assertRegex(self.etcdscope("open", str(member.data), lines="show lanes 80x24\n")[1], r"etcd-1\S*  t\d{3}")
+
+
+class Store(SeriesCase):
+    series = "3.5"
+
+    def test_a_version_is_whole_beside_a_large_revision(self):
+        member = self.member()
+        backup = str(self.directory / "backup.db")
+        member.ctl("snapshot", "save", backup)
+        member.stop()
+        member.data = self.directory / "restored"
+        member.ctl("snapshot", "restore", backup, "--data-dir=%s" % member.data, "--bump-revision=12345600000", "--mark-compacted")
+        member.start()
+        member.wait()
+        for _ in range(12):
+            member.put_json("a", "1")
+        fields = dict(re.findall(r'"(\w+)" : (\d+)', member.ctl("get", "a", "-w", "fields")))
+        for size in SIZES:
+            self.assertIn("mod %(ModRevision)s version %(Version)s" % fields, self.pipe(member, "show screen %s\n" % size))
+
+    def test_a_tall_screen_has_room_for_keys(self):
+        member = self.member()
+        keys = ["key%02d" % i for i in range(18)]
+        member.fill(keys)
+        self.assertEqual(re.findall(r"key\d\d", self.pipe(member, "show screen 200x55\n")), keys)
+
+
+if __name__ == "__main__":
+    unittest.main()
