@@ -251,6 +251,8 @@ static void fill_value(struct chance *c, const struct field *f, char *to)
 	struct bytes text = {heap_dup(c->heap, "\xff text <of> \"any\" sort", 22),
 			     (size_t)prng_below(&c->prng, 22)};
 
+	if (f == &schema_row.fields[0] && !text.n) /* a key is never empty: see must_be_there */
+		text.n = 1;
 	if (f->type == FIELD_BOOL)
 		*(bool *)to = v & 1;
 	else if (f->type == FIELD_ENUM)
