@@ -12,10 +12,13 @@
 #include "base/path.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/files.h"
+#include "session/script/heading.h"
 #include "session/script/release.h"
 #include "session/script/script_file.h"
 
 #define COMPILED_IN "compiled in: "
+
+enum { MARK = sizeof "# " - 1 };
 
 static void copy(char *dst, size_t size, struct bytes src)
 {
@@ -29,35 +32,29 @@ static void copy(char *dst, size_t size, struct bytes src)
 	dst[src.n] = 0;
 }
 
-/* "1: Write path - put, commit"; returns the number. */
-static int read_heading(struct demo *d, struct bytes line, size_t from)
+/* Returns false if the line is not the heading of a demo or of a built-in incident. */
+static bool read_heading(struct demo *d, struct bytes line)
 {
-	const char *end = line.p + line.n, *colon = memchr(line.p, ':', line.n);
-	const char *title = colon ? colon + 1 : end;
-	const char *dash = bytes_find((struct bytes){title, (size_t)(end - title)}, BYTES(" - "));
+	if (!bytes_starts(line, BYTES("# ")))
+		return false;
+	struct heading h = heading_parse((struct bytes){line.p + MARK, line.n - MARK});
+	bool is_incident = h.kind == HEADING_INCIDENT && !d->own && h.summary.n;
 
-	if (dash)
-		copy(d->summary, sizeof d->summary,
-		     (struct bytes){dash + 3, (size_t)(end - dash - 3)});
-	copy(d->title, sizeof d->title,
-	     (struct bytes){title, (size_t)((dash ? dash : end) - title)});
-	return (int)strtol(line.p + from, NULL, 10);
-}
+	if (h.kind != HEADING_DEMO && !is_incident)
+		return false;
+	int prefix =
+	    is_incident ? snprintf(d->title, sizeof d->title, "Incident %d ", h.number) : 0;
 
-static void read_incident(struct demo *d, struct bytes line, size_t from)
-{
-	struct buf title = {0};
-
-	d->number = 0;
-	d->incident = read_heading(d, line, from);
-	buf_printf(&title, "Incident %d %s", d->incident, d->title);
-	copy(d->title, sizeof d->title, buf_bytes(&title));
-	buf_free(&title);
+	d->number = is_incident ? 0 : h.number;
+	d->incident = is_incident ? h.number : 0;
+	copy(d->title + prefix, sizeof d->title - (size_t)prefix, h.title);
+	copy(d->summary, sizeof d->summary, h.summary);
+	return true;
 }
 
 struct bytes demos_plain_title(struct bytes line)
 {
-	enum { TITLE_MAX = 60, MARK = sizeof "# " - 1 };
+	enum { TITLE_MAX = 60 };
 
 	while (line.n && line.p[line.n - 1] == ' ')
 		line.n--;
@@ -69,22 +66,15 @@ struct bytes demos_plain_title(struct bytes line)
 
 void demos_describe(struct demo *d, struct bytes text)
 {
-	const struct bytes demo = BYTES("# Demo "), incident = BYTES("# Incident ");
 	struct scope s;
 	struct buf ignored = {0};
 	struct bytes rest = text, line = {"", 0};
 
 	scope_next_line(&rest, &line);
-	bool is_numbered = true;
-	if (bytes_starts(line, demo))
-		d->number = read_heading(d, line, demo.n);
-	else if (!d->own && bytes_starts(line, incident) && bytes_find(line, BYTES(" - ")))
-		read_incident(d, line, incident.n);
-	else
-		is_numbered = false;
+	bool has_heading = read_heading(d, line);
 	memcpy(d->name, d->title, sizeof d->name);
 	scope_parse(&s, "demo", text, &ignored);
-	if (!is_numbered && s.has_questions && demos_plain_title(line).n)
+	if (!has_heading && s.has_questions && demos_plain_title(line).n)
 		copy(d->title, sizeof d->title, demos_plain_title(line));
 	d->steps = s.steps;
 	scope_free(&s);

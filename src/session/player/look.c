@@ -3,6 +3,8 @@
 #include "base/text.h"
 #include "session/exercise/notes.h"
 #include "session/player/lessons.h"
+#include "session/script/heading.h"
+#include "session/script/rows.h"
 #include "sim/cluster/sim.h"
 
 #include <stdio.h>
@@ -50,7 +52,7 @@ bool player_has_finished_stepping(const struct player *p)
 
 	if (!p->at.input) /* as in a player that only draws another's shell */
 		return false;
-	if (p->b->script || p->under_way || sh->held || sim_pending(sh->w))
+	if (player_is_narrated(p) || p->under_way || sh->held || sim_pending(sh->w))
 		return false;
 	return account_is_continued(&sh->account) &&
 	       sh->account.command.step_number == sh->commands;
@@ -409,6 +411,20 @@ bool player_is_lesson(const struct player *p)
 	const struct branch *b = p->b;
 
 	return b->script && b->starts.n && b->inputs.v[b->starts.v[0]]->kind == ITEM_QUESTION;
+}
+
+/* A lesson that was saved with options, such as --seed, has a `new` above its heading. */
+bool player_has_numbered_heading(const struct player *p)
+{
+	for (size_t i = 0; i < p->b->inputs.n; i++) {
+		struct input *in = p->b->inputs.v[i];
+
+		if (in->kind == ITEM_NARRATION)
+			return heading_parse(input_text(in)).is_numbered;
+		if (in->kind == ITEM_COMMAND && input_facts(in)->row != &cmd_new)
+			break;
+	}
+	return false;
 }
 
 size_t player_first_step_input(const struct player *p)

@@ -392,18 +392,24 @@ static uint64_t work_at(const struct player *p, struct player_position at)
 
 enum { STEPS_TRACED = 32, STEPPING_TRACED = STEPS_TRACED_MAX - STEPS_TRACED };
 
-/* In free play, goes back from step k over `step` commands, towards the command that they continue. */
+/* Whether the first command of step k is `step`.  Narration may precede it. */
+static bool begins_with_step(const struct branch *b, size_t k)
+{
+	for (size_t i = branch_step_begin(b, k).input; i < branch_step_end(b, k).input; i++)
+		if (b->inputs.v[i]->kind == ITEM_COMMAND)
+			return input_facts(b->inputs.v[i])->row == &cmd_step;
+	return false;
+}
+
+/* Goes back from step k over `step` commands, towards the command that they continue. */
 static size_t start_of_stepping(const struct player *p, size_t k)
 {
 	size_t first = k;
 
-	for (; !p->b->script && first > 1 && k - first < STEPPING_TRACED; first--) {
-		const struct command_facts *facts =
-		    input_facts(p->b->inputs.v[branch_step_begin(p->b, first).input]);
-
-		if (!facts || facts->row != &cmd_step)
-			break;
-	}
+	if (player_is_narrated(p))
+		return k;
+	while (first > 1 && k - first < STEPPING_TRACED && begins_with_step(p->b, first))
+		first--;
 	return first;
 }
 

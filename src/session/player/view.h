@@ -39,7 +39,8 @@ const struct trace *player_trace(const struct player *p);
 /* Returns a summary of the recent trace, including earlier steps.  The call brings it up to
  * date. */
 const struct recent *player_recent(struct player *p);
-/* Returns true in free play if the last `step` has finished a command, and no event is due. */
+/* Returns true if the last `step` has finished a command, and no event is due.  Always false in a
+ * script with questions, whose author has chosen what each step covers. */
 bool player_has_finished_stepping(const struct player *p);
 /* Returns the current step's mark; if player_has_finished_stepping, that of the whole command. */
 struct player_mark player_mark(const struct player *p);
@@ -61,6 +62,8 @@ size_t player_first_traced(const struct player *p);
 uint64_t player_step_record(const struct player *p, size_t k);
 /* True for a script whose steps are marked by its author, such as a demo. */
 bool player_is_lesson(const struct player *p);
+/* Returns true if the branch begins with "# Demo N:" or "# Incident N:". */
+bool player_has_numbered_heading(const struct player *p);
 /* Whether the latest command is one that the user has added to a script without questions.  Such a
  * command stays in the script's branch and step. */
 bool player_continues_script(const struct player *p);

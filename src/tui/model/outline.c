@@ -28,8 +28,8 @@ static void add_name(struct distinct_texts *names, const char *name)
 		names->v[names->n++] = name;
 }
 
-/* A script is about leases once it uses one, even in its set-up; a bare grant is just a write.
- * In free play a plain get does not yet make the store the subject. */
+/* A fixed layout is about leases once its script uses one, even in the set-up; a bare grant is just
+ * a write.  In free play a plain get does not yet make the store the subject. */
 static enum subject implied_subject(const struct command_facts *f, bool has_fixed_layout,
 				    bool is_set_up)
 {
@@ -65,11 +65,29 @@ static void read_names(struct outline_reader *r, const struct command_facts *f)
 	r->has_backup |= f->row == &cmd_snapshot_save;
 }
 
-/* The NAME of `layout NAME` or `set layout NAME`. */
+/* `layout NAME` or `set layout NAME`. */
+static bool names_layout(const struct command_facts *f)
+{
+	return f && strcmp(f->setting, "layout") == 0;
+}
+
 static enum subject named_subject(const struct command_facts *f)
 {
-	return strcmp(f->setting, "layout") == 0 ? subject_named(bytes_of(f->argument))
-						 : SUBJECT_AUTO;
+	return names_layout(f) ? subject_named(bytes_of(f->argument)) : SUBJECT_AUTO;
+}
+
+static bool needs_fixed_layout(const struct player *p)
+{
+	size_t end = player_end(p).input;
+
+	if (!player_steps(p))
+		return false;
+	if (player_has_numbered_heading(p) || player_submission(p).is_counterexample)
+		return true;
+	for (size_t i = 0; i < end && i < INPUTS_READ; i++)
+		if (names_layout(player_input_facts(p, i)))
+			return true;
+	return false;
 }
 
 bool outline_writes_below(const struct player *p, struct bytes prefix)
@@ -88,7 +106,7 @@ bool outline_writes_below(const struct player *p, struct bytes prefix)
 /* Free play is read from its last `new` on. */
 static size_t first_input_of_free_play(const struct player *p)
 {
-	size_t end = player_end(p).input, i = player_inputs_begun(p);
+	size_t end = player_inputs_begun(p), i = end;
 
 	while (i > 0 && end - i < INPUTS_READ && player_input_at(p, i - 1).row != &cmd_new)
 		i--;
@@ -97,11 +115,11 @@ static size_t first_input_of_free_play(const struct player *p)
 
 static struct outline outline_of_inputs(const struct player *p)
 {
-	struct outline_reader r = {.outline.has_fixed_layout = player_steps(p) > 0};
+	struct outline_reader r = {.outline.has_fixed_layout = needs_fixed_layout(p)};
 	struct outline *o = &r.outline;
-	size_t first = o->has_fixed_layout ? 0 : first_input_of_free_play(p),
-	       end = player_end(p).input;
 	size_t begun = player_inputs_begun(p), set_up_end = player_first_step_input(p);
+	size_t first = o->has_fixed_layout ? 0 : first_input_of_free_play(p);
+	size_t end = o->has_fixed_layout ? player_end(p).input : begun;
 	enum subject named = SUBJECT_AUTO;
 
 	for (size_t i = first; i < end && i - first < INPUTS_READ; i++) {

@@ -1,20 +1,22 @@
 /* A summary of the parsed commands of a demo, an exercise or free play, from which the panes get their
- * heights.  It covers the commands that have yet to run, so it is the same at every step.  In free
- * play its counts only grow until the next `new`. */
+ * heights.  For a fixed layout it covers the commands that have yet to run, so it is the same at every
+ * step.  Otherwise it covers those that have run since the last `new`. */
 #ifndef TUI_MODEL_OUTLINE_H
 #define TUI_MODEL_OUTLINE_H
 
 #include "tui/model/subject.h"
 
 struct outline {
-	bool has_fixed_layout; /* all commands are known, so the counts are exact */
-	enum subject subject;  /* never SUBJECT_AUTO */
-	bool has_faults;       /* a command stops, cuts off, slows or replaces a member */
-	bool names_member;     /* one of them does so by name */
+	/* True for a script with a numbered heading or a `layout` line, and for a counterexample.  Other
+	 * scripts are drawn as free play, so that a recording looks as it did when it was typed. */
+	bool has_fixed_layout;
+	enum subject subject; /* never SUBJECT_AUTO */
+	bool has_faults;      /* a command stops, cuts off, slows or replaces a member */
+	bool names_member;    /* one of them does so by name */
 	bool has_kube, has_events_store;
 	int keys, writes; /* the numbers of distinct written keys (at most 16), and of writes */
 	int watchers;	  /* the number of watchers, including `informers` */
-	/* The numbers of informers and of leases.  In a script, an informer counts only if a
+	/* The numbers of informers and of leases.  In a fixed layout, an informer counts only if a
 	 * command writes one of its keys. */
 	int informers, leases;
 	int clients; /* the number of clients, named with `as`, that run a get or txn */

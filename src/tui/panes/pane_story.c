@@ -32,10 +32,9 @@ static void put_first(const struct scene *s, struct buf *b)
 }
 
 /* The first line of a demo names it; the header does that too. */
-static const char *without_name(const char *told)
+static const char *without_name(const struct player *p, const char *told)
 {
-	bool named = strncmp(told, "Demo ", 5) == 0 || strncmp(told, "Incident ", 9) == 0;
-	const char *next = named ? strchr(told, '\n') : NULL;
+	const char *next = player_has_numbered_heading(p) ? strchr(told, '\n') : NULL;
 
 	return next ? next + 1 : told;
 }
@@ -107,7 +106,7 @@ static struct story story_at_rest(const struct scene *s)
 	if (s->v->welcome && player_steps(s->p) == 0)
 		put_welcome(&t.told, s->v);
 	else if (told[0])
-		buf_puts(&t.told, player_step_number(s->p) ? told : without_name(told));
+		buf_puts(&t.told, player_step_number(s->p) ? told : without_name(s->p, told));
 	else if (s->v->live && player_steps(s->p) && player_step_number(s->p) == 0 &&
 		 player_next_text(s->p)[0])
 		put_first(s, &t.told);
@@ -282,7 +281,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	bool focused = s->v->focus == PANE_STORY;
 	struct story t = story_of(s);
 
-	if (s->is_free_play && !focused && all_rows(c, &t, inside.w) > r.h) {
+	if (s->is_free_play && !player_steps(s->p) && !focused && all_rows(c, &t, inside.w) > r.h) {
 		story_free(&t);
 		t = story_without_hints(s);
 	}

@@ -1,8 +1,10 @@
 #include "tui/screen/film.h"
 
+#include "session/player/live.h"
 #include "session/player/long_runs.h"
 #include "tui/model/observation.h"
 #include "tui/screen/animation.h"
+#include "tui/screen/free_play_claims.h"
 #include "tui/screen/screen.h"
 
 enum { ANIMATED_STEPS_MAX = 50 };
@@ -14,6 +16,7 @@ static void show_still(const struct film *f)
 	canvas_reset(f->c, f->c->columns, f->c->rows);
 	scene_init(&s, f->p, f->v, NULL);
 	scene_draw(&s, f->c);
+	hold_rows(&f->v->held, &s);
 	f->frame(f->arg, f->c, s.l.prompt, reading_time_ms(f->p));
 }
 
@@ -59,6 +62,7 @@ void film_play(const struct film *f)
 	/* These belong to the present step only. */
 	f->v->said[0] = f->v->asked[0] = 0;
 	f->v->asks = f->v->reveal = false;
+	f->v->held = (struct held_rows){0};
 	player_batch_progress(p, true);
 	player_goto(p, 0, UINT64_MAX);
 	for (size_t step = 1; is_before(player_at(p), here); step++) {
@@ -68,13 +72,17 @@ void film_play(const struct film *f)
 			break;
 		show_still(f);
 		struct animation_start start = animation_start_here(p);
+		uint32_t worlds = player_worlds(p);
 		if (!run_step(p, step, here))
 			break;
+		if (player_worlds(p) != worlds)
+			f->v->held = (struct held_rows){0};
 		if (animated)
 			show_animation(f, &start);
 	}
 	player_seek(p, here);
 	player_batch_progress(p, false);
+	last.held = f->v->held;
 	*f->v = last;
 	show_still(f);
 }

@@ -87,11 +87,30 @@ static int usual_client_rows(int rows)
 	return max_int(2, (rows - 26) / 6);
 }
 
+static bool has_several_commands(const struct player *p)
+{
+	int commands = 0;
+
+	for (size_t i = player_step_input(p); i < player_inputs_begun(p) && commands < 2; i++)
+		commands += player_input_at(p, i).text != NULL;
+	return commands > 1;
+}
+
 static void claim_for_client(struct row_claim *claim, const struct scene *s, int rows)
 {
 	int needed = is_query(s) || program_listing_rows(s) ? claim->least : 0;
+	bool gains_row =
+	    rows >= ROWS_FRAMED && player_is_lesson(s->p) && has_several_commands(s->p);
 
-	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows), needed)};
+	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows) + gains_row, needed)};
+}
+
+/* A marked thing may take one of the rows of STORY, unless an author's text needs it. */
+static void claim_for_story(struct row_claim *claim, const struct scene *s, int columns)
+{
+	claim->least--;
+	if (player_narration(s->p)[0] || player_next_question(s->p)[0])
+		claim->least = clamp_int(story_rows(s, columns), claim->least, claim->most);
 }
 
 void claim_for_free_play(struct layout_wants *w, const struct scene *s, int columns, int rows)
@@ -115,7 +134,7 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 		w->rows[PART_STORE].useful = w->rows[PART_STORE].most;
 	}
 	w->rows[PART_HINT].least = w->rows[PART_HINT].most && rows >= ROWS_TALL;
-	w->rows[PART_STORY].least--; /* a marked thing may take one of its rows */
+	claim_for_story(&w->rows[PART_STORY], s, columns);
 	claim_for_client(&w->rows[PART_CLIENT], s, rows);
 }
 

@@ -212,8 +212,7 @@ void plain_narrative(struct plain *t)
 	buf_free(&b);
 }
 
-/* A question is asked before its step. */
-/* The question of the next step. */
+/* Asks the question of the next step. */
 static void plain_question(struct plain *t)
 {
 	plain_prose(t, "Question: ", player_next_question(t->p));
@@ -269,6 +268,8 @@ void plain_step(struct plain *t, bool events)
 	if (events)
 		plain_events(t);
 	tell_output(t);
+	if (!player_narration(p)[0])
+		plain_error(t);
 	plain_members(t, false);
 	tell_flights(t);
 	plain_prose(t, "", player_narration(p));

@@ -5,6 +5,7 @@
 #include "shell/output/html.h"
 #include "commands/simulator/rows.h"
 #include "session/player/lessons.h"
+#include "session/script/heading.h"
 #include "tui/screen/export_canvas.h"
 #include "tui/screen/legend.h"
 #include "tui/screen/screen.h"
@@ -84,7 +85,7 @@ static void put_introduction(const struct worksheet *w)
 	const char *kind = w->is_key ? "Answer key: " : "Worksheet: ";
 	struct bytes story = bytes_of(player_narration(w->p)), heading;
 
-	if (bytes_starts(story, BYTES("Demo ")) || bytes_starts(story, BYTES("Incident ")))
+	if (heading_parse(story).is_numbered)
 		scope_next_line(&story, &heading);
 	buf_puts(w->out, head);
 	put_element(w->out, "title", kind, bytes_of(player_title(w->p)));

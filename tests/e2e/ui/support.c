@@ -60,10 +60,26 @@ void rig_open(struct rig *r, unsigned members)
 	buf_free(&err);
 }
 
+static void load_text(struct rig *r, const char *name)
+{
+	struct buf err = {0};
+
+	if (!scope_parse(&r->scope, name, buf_bytes(&r->text), &err) ||
+	    !player_load(r->p, &r->scope, &err))
+		fail_msg("%s", buf_str(&err));
+	buf_free(&err);
+}
+
+void rig_open_script(struct rig *r, const char *script)
+{
+	begin(r, 3);
+	buf_puts(&r->text, script);
+	load_text(r, "script");
+}
+
 void rig_open_demo(struct rig *r, int number)
 {
 	char pattern[64];
-	struct buf err = {0};
 	glob_t found;
 
 	begin(r, 3);
@@ -71,10 +87,8 @@ void rig_open_demo(struct rig *r, int number)
 		 abs(number));
 	assert_int_equal(glob(pattern, 0, NULL, &found), 0);
 	assert_int_equal(buf_read_file(&r->text, found.gl_pathv[0]), 0);
-	assert_true(scope_parse(&r->scope, found.gl_pathv[0], buf_bytes(&r->text), &err));
-	assert_true(player_load(r->p, &r->scope, &err)); /* the scope's name is the file's */
+	load_text(r, found.gl_pathv[0]);
 	globfree(&found);
-	buf_free(&err);
 }
 
 void rig_close(struct rig *r)

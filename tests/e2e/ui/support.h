@@ -28,6 +28,8 @@ struct rig {
 void rig_open(struct rig *r, unsigned members);
 /* The same without any watcher. */
 void rig_open_bare(struct rig *r, unsigned members);
+/* Loads the text of a script, and runs its set-up. */
+void rig_open_script(struct rig *r, const char *script);
 /* A negative number opens that incident. */
 void rig_open_demo(struct rig *r, int number);
 void rig_close(struct rig *r);

@@ -42,8 +42,9 @@ static void a_jump_shows_its_way_and_stops(void **state)
 	type(s, "\033OF");
 	wait_for(s, "Ctrl-C stops");
 	type(s, "\003");
-	wait_for(s, "Stopped");
+	wait_for(s, "continues");
 	sync_screen(s);
+	assert_shows(s, "Stopped");
 	assert_shows(s, "step 2 of 20002");
 	stop(s);
 }

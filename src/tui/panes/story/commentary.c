@@ -96,11 +96,14 @@ static bool is_proposal_on_cut_link(const struct world *w)
 
 static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 {
-	if (player_next_text(s->p)[0] && !player_steps(s->p) && s->v->live)
+	bool has_next = player_next_text(s->p)[0];
+
+	if (has_next && player_next_question(s->p)[0]) /* the outlook could answer it */
+		return;
+	if (has_next && !player_steps(s->p) && s->v->live)
 		buf_puts(out, "You have stepped back: SPACE replays your next command, and a new "
 			      "command starts a branch.");
-	else if (player_next_text(s->p)[0] ||
-		 (narrative_lacks_quorum(s->w) &&
+	else if ((narrative_lacks_quorum(s->w) &&
 		  narrative_put_outlook(out, player_shell(s->p), story_offers_space(s))) ||
 		 s->v->clock_runs || (s->kube && put_kube_hint(s, out)))
 		return;
@@ -113,7 +116,7 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 	else if (sim_under_way(s->w))
 		buf_printf(out, "Messages or disk writes are in flight: %s advances the clock.",
 			   story_offers_space(s) ? "SPACE" : "`wait 1`");
-	else if (put_lease_hint(s, out) || player_exercise(s->p))
+	else if (put_lease_hint(s, out) || has_next || player_exercise(s->p))
 		return;
 	else if (has_narrative)
 		put_key_hint(s, out);

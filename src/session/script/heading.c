@@ -1,0 +1,57 @@
+#include "session/script/heading.h"
+
+#include <limits.h>
+
+#include "base/split.h"
+
+/* Removes a prefix from the text.  Returns false if the text does not begin with it. */
+static bool skip(struct bytes *text, struct bytes prefix)
+{
+	if (!bytes_starts(*text, prefix))
+		return false;
+	*text = (struct bytes){text->p + prefix.n, text->n - prefix.n};
+	return true;
+}
+
+/* Removes the leading spaces and digits, as far as an int can hold their value. */
+static int take_number(struct bytes *text)
+{
+	int number = 0;
+
+	while (skip(text, BYTES(" ")))
+		continue;
+	while (text->n && *text->p >= '0' && *text->p <= '9' && number < INT_MAX / 10) {
+		number = 10 * number + (*text->p++ - '0');
+		text->n--;
+	}
+	return number;
+}
+
+static void read_title(struct heading *h, struct bytes text)
+{
+	const struct bytes separator = BYTES(" - ");
+	const char *end = bytes_find(text, separator);
+
+	h->title = (struct bytes){text.p, end ? (size_t)(end - text.p) : text.n};
+	if (end)
+		h->summary = (struct bytes){end + separator.n, text.n - h->title.n - separator.n};
+}
+
+struct heading heading_parse(struct bytes narration)
+{
+	struct heading h = {.title = BYTES(""), .summary = BYTES("")};
+	struct bytes line = BYTES(""), before_colon;
+
+	bytes_split(&narration, '\n', &line);
+	if (skip(&line, BYTES("Demo ")))
+		h.kind = HEADING_DEMO;
+	else if (skip(&line, BYTES("Incident ")))
+		h.kind = HEADING_INCIDENT;
+	else
+		return h;
+	h.number = take_number(&line);
+	h.is_numbered = h.number && bytes_starts(line, BYTES(":"));
+	if (bytes_split(&line, ':', &before_colon) && line.n)
+		read_title(&h, line);
+	return h;
+}

@@ -1,0 +1,310 @@
+/* A saved session replays with the picture that its author saw.
+ *
+ * Steps are compared going forward, as they were typed.  Going back, WATCH gives up its blank rows,
+ * and it does so in free play too.  No session types `layout`, which is a preference and is not
+ * recorded. */
+#include "support.h"
+
+#include <stdio.h>
+
+#include "../../suite/seed.h"
+#include "base/prng.h"
+#include "session/script/release.h"
+#include "tui/panes/story/commentary.h"
+
+enum { SESSIONS = 8, STEPS_MAX = 64, COMMANDS = 14 };
+
+/* ---- pictures ---- */
+
+struct screenshot {
+	struct buf text;       /* for the message of a failure */
+	struct buf cells;      /* of the strip and panes 1 to 4, with their styles and places */
+	struct buf commentary; /* of STORY, without advice on keys */
+	bool ends_stepping;
+};
+
+static void put_cells(struct buf *out, struct canvas *c, struct rect r)
+{
+	buf_add(out, &r, sizeof r);
+	for (int y = r.y; y < r.y + r.h; y++)
+		for (int x = r.x; x < r.x + r.w; x++) {
+			const struct cell *cell = canvas_at(c, x, y);
+			uint32_t fields[] = {cell->code, cell->style, cell->attr};
+
+			buf_add(out, fields, sizeof fields);
+		}
+}
+
+static struct screenshot capture(struct rig *r, struct rect size)
+{
+	struct screenshot shot = {.ends_stepping = player_has_finished_stepping(r->p)};
+	const struct layout *l = &r->s.l;
+
+	buf_puts(&shot.text, rig_draw(r, size.w, size.h));
+	put_cells(&shot.cells, &r->c, (struct rect){0, l->path, size.w, l->path >= 0});
+	for (enum pane_number pane = PANE_CLIENT; pane <= PANE_STORE; pane++)
+		put_cells(&shot.cells, &r->c, layout_pane_area(l, pane));
+	r->v.live = false;
+	commentary_put(&r->s, &shot.commentary);
+	r->v.live = true;
+	return shot;
+}
+
+static void discard(struct screenshot *shot)
+{
+	buf_free(&shot->text);
+	buf_free(&shot->cells);
+	buf_free(&shot->commentary);
+}
+
+/* ---- sessions ---- */
+
+/* What the author types before each command. */
+enum annotation { NOTHING, NARRATION, QUESTIONS };
+
+struct rehearsal {
+	struct rig r;
+	struct rect size;
+	enum annotation annotation;
+	struct screenshot steps[STEPS_MAX];
+	size_t nsteps;
+};
+
+static void begin_rehearsal(struct rehearsal *t, struct rect size, enum annotation annotation)
+{
+	struct buf err = {0};
+
+	*t = (struct rehearsal){.size = size, .annotation = annotation};
+	rig_open_bare(&t->r, 3);
+	assert_int_equal(player_set_up(t->r.p, BYTES("set etcd 3.6"), &err), SHELL_OK);
+	buf_free(&err);
+}
+
+static void type_step(struct rehearsal *t, const char *command)
+{
+	if (t->annotation == QUESTIONS)
+		player_annotate(t->r.p, BYTES("#? What happens?"));
+	if (t->annotation != NOTHING)
+		player_annotate(t->r.p, BYTES("# This happens."));
+	rig_type(&t->r, command);
+	assert_true(t->nsteps < STEPS_MAX);
+	t->steps[t->nsteps++] = capture(&t->r, t->size);
+	assert_int_equal(player_step_number(t->r.p), t->nsteps);
+}
+
+static void type_stepped_put(struct rehearsal *t)
+{
+	type_step(t, "stepping on");
+	type_step(t, "put k stepped");
+	while (!player_has_finished_stepping(t->r.p))
+		type_step(t, "step 4");
+	type_step(t, "stepping off");
+}
+
+static void compare_step(struct rehearsal *t, struct rig *replay, struct screenshot *typed)
+{
+	struct screenshot shot = capture(replay, t->size);
+	/* With questions, the author chooses which events a step covers, and STORY omits the outlook. */
+	bool asks = t->annotation == QUESTIONS;
+	bool has_same_panes = bytes_eq(buf_bytes(&typed->cells), buf_bytes(&shot.cells));
+
+	if (!has_same_panes && !(asks && typed->ends_stepping)) {
+		fprintf(stderr, "%s%s%s", replay->text.p, typed->text.p, shot.text.p);
+		fail_msg("step %zu differs", player_step_number(replay->p));
+	}
+	if (!asks)
+		assert_string_equal(buf_str(&typed->commentary), buf_str(&shot.commentary));
+	discard(&shot);
+}
+
+/* Saves the session, compares each step of the script with it, and frees it. */
+static void compare_with_replay(struct rehearsal *t)
+{
+	struct buf script = {0};
+	struct rig replay;
+
+	player_write_all(t->r.p, &script);
+	buf_puts(&script, RELEASE_LINE "\n");
+	rig_open_script(&replay, buf_str(&script));
+	assert_int_equal(player_steps(replay.p), t->nsteps);
+	for (size_t i = 0; i < t->nsteps; i++) {
+		assert_true(player_step(replay.p));
+		compare_step(t, &replay, &t->steps[i]);
+		discard(&t->steps[i]);
+	}
+	rig_close(&replay);
+	rig_close(&t->r);
+	buf_free(&script);
+}
+
+static const char *random_command(struct prng *prng, const struct world *w)
+{
+	static const char *const commands[] = {"put k a",
+					       "put k2 b",
+					       "put k3 c --endpoints=S2",
+					       "put k d &",
+					       "del k",
+					       "get k",
+					       "get k --prefix",
+					       "get k --rev=2",
+					       "watch k",
+					       "watch k --prefix",
+					       "lease grant 5",
+					       "put k4 e --lease=1",
+					       "compact 2",
+					       "as A lock job --ttl=5 &",
+					       "as B get k",
+					       "wait 3",
+					       "wait 6",
+					       "partition S1",
+					       "heal",
+					       "member list -w table"};
+
+	if (prng_below(prng, 8) == 0)
+		return world_member(w, 1)->condition == MEMBER_DOWN ? "restart S1" : "kill S1";
+	return commands[prng_below(prng, sizeof commands / sizeof *commands)];
+}
+
+static const struct rect small = {.w = 80, .h = 24}, framed = {.w = 100, .h = 30},
+			 large = {.w = 200, .h = 55};
+
+static void check_session(unsigned number, struct rect size, enum annotation annotation)
+{
+	struct rehearsal t;
+	struct prng prng = {test_seed(number)};
+
+	begin_rehearsal(&t, size, annotation);
+	if (number % 4 == 0)
+		type_stepped_put(&t);
+	for (int i = 0; i < COMMANDS; i++)
+		type_step(&t, random_command(&prng, player_world(t.r.p)));
+	compare_with_replay(&t);
+}
+
+static void random_sessions_replay_as_typed(void **state)
+{
+	(void)state;
+	for (unsigned number = 1; number <= SESSIONS; number++)
+		for (enum annotation annotation = NOTHING; annotation <= QUESTIONS; annotation++) {
+			check_session(number, small, annotation);
+			check_session(number, number % 3 ? framed : large, annotation);
+		}
+}
+
+/* The trace begins again at every 32nd step, unless a stepped command crosses it. */
+static void a_late_stepped_command_replays_whole(void **state)
+{
+	struct rehearsal t;
+
+	(void)state;
+	begin_rehearsal(&t, framed, NARRATION);
+	while (t.nsteps < 28)
+		type_step(&t, "put k a");
+	type_stepped_put(&t);
+	compare_with_replay(&t);
+}
+
+static void later_commands_move_no_pane_of_kubernetes(void **state)
+{
+	struct rehearsal t;
+
+	(void)state;
+	begin_rehearsal(&t, small, NOTHING);
+	type_step(&t, "kube on");
+	type_step(&t, "watch k");
+	type_step(&t, "kubectl create deployment web --image=web:1");
+	type_step(&t, "kill S1");
+	compare_with_replay(&t);
+}
+
+/* ---- single scripts ---- */
+
+static void open_at(struct rig *r, const char *script, size_t step, struct rect size)
+{
+	rig_open_script(r, script);
+	player_goto(r->p, step, 0);
+	rig_draw(r, size.w, size.h);
+}
+
+/* The fixed layout of these commands is about the watch, and has no strip for the election. */
+static bool shows_election(const char *beginning)
+{
+	struct buf script = {0};
+	struct rig r;
+
+	buf_printf(&script, "%s\n#?\nwatch k\nput k a\nkill S1\n#? Who wins?\nwait 3\n", beginning);
+	open_at(&r, buf_str(&script), 2, framed);
+	bool shows = rig_shows(&r, "ELECTION");
+
+	rig_close(&r);
+	buf_free(&script);
+	return shows;
+}
+
+static void a_number_or_a_named_layout_fixes_the_layout(void **state)
+{
+	(void)state;
+	assert_true(shows_election("# A crash"));
+	assert_true(shows_election("# Demo of a crash: three members"));
+	assert_true(shows_election("# Demo 3 members"));
+	assert_true(shows_election("put a 1\n# Demo 3: Later"));
+	assert_false(shows_election("# Demo 40: A crash"));
+	assert_false(shows_election("# Incident 40: A crash - of the leader"));
+	assert_false(shows_election("new --seed=5\n# Demo 40: A crash"));
+	assert_false(shows_election("set layout auto"));
+	assert_false(shows_election("layout watch"));
+}
+
+static void the_outlook_answers_no_question(void **state)
+{
+	static const char outlook[] = "cannot commit";
+	struct rig r;
+
+	(void)state;
+	open_at(&r, "partition S1\nput k a\n", 1, large);
+	assert_contains(r.picture.p, outlook);
+	rig_close(&r);
+	open_at(&r, "#?\npartition S1\n#? Does it succeed?\nput k a\n", 1, large);
+	assert_false(rig_shows(&r, outlook));
+	rig_close(&r);
+}
+
+static void story_keeps_a_long_first_command(void **state)
+{
+	char script[400];
+	struct rig r;
+
+	(void)state;
+	snprintf(script, sizeof script, "put k %0300d\n", 1);
+	open_at(&r, script, 0, small);
+	assert_contains(r.picture.p, "SPACE runs step 1 of 1: put k");
+	rig_close(&r);
+}
+
+static void a_framed_screen_has_room_for_an_authors_step(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	open_at(&r, "#?\n# One.\n# Two.\n# Three.\nput k a\nget k\nget k2\n#? Next?\ndel k\n", 1,
+		framed);
+	assert_contains(r.picture.p, "Three.");
+	assert_contains(r.picture.p, "? Next?");
+	assert_contains(r.picture.p, "> put k a");
+	rig_close(&r);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(random_sessions_replay_as_typed),
+	    cmocka_unit_test(a_late_stepped_command_replays_whole),
+	    cmocka_unit_test(later_commands_move_no_pane_of_kubernetes),
+	    cmocka_unit_test(a_number_or_a_named_layout_fixes_the_layout),
+	    cmocka_unit_test(the_outlook_answers_no_question),
+	    cmocka_unit_test(story_keeps_a_long_first_command),
+	    cmocka_unit_test(a_framed_screen_has_room_for_an_authors_step),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
