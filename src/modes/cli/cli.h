@@ -155,4 +155,7 @@ int start_sim(struct arguments *a, struct buf *err);
 int start_theme(struct arguments *a, struct buf *err);
 int start_why(struct arguments *a, struct buf *err);
 
+/* Ends the errors of those who take the command `record` for a mode or an option. */
+#define HOW_TO_RECORD "to record a session, type `record FILE` at the prompt"
+
 #endif

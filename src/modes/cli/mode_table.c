@@ -32,6 +32,8 @@ static bool check_mode_name(const char *word, struct buf *err)
 {
 	if (access(word, F_OK) == 0)
 		return true;
+	if (strcmp(word, "record") == 0)
+		return invalid(err, "record is neither a mode nor a file: " HOW_TO_RECORD);
 	for (enum mode m = MODE_SCREEN + 1; m < MODE_COUNT; m++) {
 		const char *name = mode_table[m].name;
 		size_t mistakes = mistakes_between(bytes_of(word), bytes_of(name));

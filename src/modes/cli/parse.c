@@ -199,6 +199,8 @@ static bool reject_foreign(struct parser *p)
 		mode_put_name(p->err, m);
 		separator = ", ";
 	}
+	if (bytes_is(s.name, "record"))
+		buf_puts(p->err, "; " HOW_TO_RECORD);
 	return false;
 }
 

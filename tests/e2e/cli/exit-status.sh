@@ -41,6 +41,10 @@ usage '--verify and --update are mutually exclusive' run --verify --update x
 usage '--update cannot write to standard input: name the file' run --update -
 usage 'invalid value --trace=some: expected story, raft or all' run --trace=some x
 usage 'invalid value --write-out=yaml: expected simple, json, fields or table' run -w yaml x
+advice='to record a session, type `record FILE` at the prompt'
+usage "record is neither a mode nor a file: $advice" record x.scope
+usage "--record is not an option of etcdscope without a mode: it applies to serve; $advice" --record x.scope
+usage "--record is not an option of repl: it applies to serve; $advice" repl --record=x.scope
 usage '--verify is not an option of etcdscope without a mode: it applies to run, run --endpoints' --verify
 usage 'repl takes no script: etcdscope run FILE runs one' repl x
 usage 'expected one script; to run several: etcdscope run FILE...' a b
