@@ -8,11 +8,13 @@
 struct output player_input_output(const struct player *p, size_t i)
 {
 	const struct input *in = p->b->inputs.v[i];
+	const struct shell *sh = p->stage.sh;
 
-	return i < p->at.input ? (struct output){.text = {in->output, in->noutput},
-						 .parts = in->parts,
-						 .nparts = in->nparts}
-			       : shell_output(p->stage.sh);
+	if (i < p->at.input)
+		return (struct output){
+		    .text = {in->output, in->noutput}, .parts = in->parts, .nparts = in->nparts};
+	/* The running clock is one long wait, which prints the background's lines only at its end. */
+	return p->clock ? output_of(&sh->late, &sh->late_parts) : shell_output(sh);
 }
 
 struct output_parts *player_line_parts(struct player *p)

@@ -71,7 +71,8 @@ struct app {
 	} clock;
 	struct {
 		int x, y;
-	} selecting_click; /* the click that made the selection; x is -1 after a key */
+	} selecting_click;	   /* the click that made the selection; x is -1 after a key */
+	bool is_selection_implied; /* a pane's number has made it, and the user has not moved it */
 	struct example example;
 	struct animation animation; /* of a step, also of the start page's script */
 	bool opening_plays;	    /* the start page's script has not come to rest */

@@ -22,7 +22,7 @@ void app_stop_clock(struct app *a)
 	a->panes = PANES_CHANGED;
 }
 
-/* STORY keeps the text about the last command until that has been read. */
+/* STORY keeps the text of `say`, or that about the last command, until that has been read. */
 static bool start_stretch(struct app *a)
 {
 	struct scene s = app_scene(a);
@@ -35,7 +35,7 @@ static bool start_stretch(struct app *a)
 		commentary_put(&s, &story);
 	bool has_started = player_clock_start(a->p);
 
-	if (has_started && player_clock(a->p) == CLOCK_IN_LAST_STEP)
+	if (has_started && player_clock(a->p) == CLOCK_IN_LAST_STEP && !a->v.said[0])
 		app_say(a, buf_str(&story));
 	buf_free(&story);
 	a->clock.began_ms = a->clock.real_ms = monotonic_ms();

@@ -11,6 +11,7 @@
 #include "tui/screen/screen.h"
 #include "tui/app/app.h"
 #include "tui/panes/pane.h"
+#include "tui/panes/store/store.h"
 #include "tui/app/rows.h"
 
 static void do_stage(struct app *a, const char *arg)
@@ -78,6 +79,16 @@ static void select_in_next_pane(struct app *a, int direction)
 	}
 }
 
+static void select_by_number(struct app *a, enum pane_number pane)
+{
+	enum selection_kind before = a->v.selected.kind;
+
+	if (!app_select_in_pane(a, pane))
+		app_notice(a, "That pane has nothing to select yet.");
+	else if (a->v.selected.kind != before)
+		a->is_selection_implied = true;
+}
+
 static void do_focus(struct app *a, const char *arg)
 {
 	enum pane_number pane = pane_named(arg);
@@ -89,8 +100,20 @@ static void do_focus(struct app *a, const char *arg)
 		tell_panes(a);
 	else if (!has_rows_to_select(a, pane) || a->v.zoom)
 		focus_pane(a, pane);
-	else if (!app_select_in_pane(a, pane))
-		app_notice(a, "That pane has nothing to select yet.");
+	else
+		select_by_number(a, pane);
+}
+
+/* A selection narrows a pane to its own entries, but `4 z` asks for the whole pane.  The tree of
+ * keys needs the selection as its cursor. */
+static void drop_implied_selection(struct app *a)
+{
+	if (!a->is_selection_implied || !has_rows_to_select(a, a->v.focus))
+		return;
+	struct scene s = app_scene(a);
+
+	if (!store_shows_tree(&s))
+		app_select(a, (struct selection){0});
 }
 
 static void do_zoom(struct app *a, const char *arg)
@@ -99,11 +122,13 @@ static void do_zoom(struct app *a, const char *arg)
 		a->v.zoom = true;
 		do_focus(a, arg);
 		a->v.zoom = a->v.focus != PANE_STAGE;
-		return;
+	} else {
+		if (a->v.focus == PANE_STAGE)
+			a->v.focus = PANE_MEMBERS;
+		a->v.zoom = !a->v.zoom;
 	}
-	if (a->v.focus == PANE_STAGE)
-		a->v.focus = PANE_MEMBERS;
-	a->v.zoom = !a->v.zoom;
+	if (a->v.zoom)
+		drop_implied_selection(a);
 }
 
 /* Lines that can be moved over. */

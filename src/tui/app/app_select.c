@@ -16,6 +16,7 @@ static enum pane_number pane_of(enum selection_kind kind)
 void app_select(struct app *a, struct selection thing)
 {
 	selection_keep(&a->v.selected, thing);
+	a->is_selection_implied = false;
 	a->v.menu_line = 0;
 	if (thing.kind && (thing.kind != SELECT_ENTRY || !a->v.zoom))
 		a->v.focus = pane_of(thing.kind);

@@ -101,17 +101,17 @@ struct view {
 	uint64_t dismissed; /* violation that was seen: 1 + its event; 0: none */
 	/* m: whose store is shown, as long as the world's own view is that one; 0: the world's */
 	unsigned member, member_over;
-	char find[VIEW_TEXT];	    /* what / looks for in a pane */
-	char rejected[VIEW_TEXT];   /* the line that was just typed, if it was not run */
-	char said[256], asked[256]; /* by the commands say and ask */
-	struct buf notice;	    /* one message: an error of the line, a new branch ... */
-	struct bytes followed;	    /* the real client or key prefix of `follow`; empty: all */
-	const char *clients;	    /* what real clients do, as the story; NULL: none are served */
-	const char *prompt_text;    /* the line under edit, UTF-8, made by the caller; "" */
-	int prompt_cursor;	    /* in columns; -1: no cursor */
-	const char *prompt;	    /* "" or the editor's own question */
-	const char *hint;	    /* rest of the syntax */
-	const char *candidates;	    /* of the last completion */
+	char find[VIEW_TEXT];	      /* what / looks for in a pane */
+	char rejected[VIEW_TEXT];     /* the line that was just typed, if it was not run */
+	char said[1024], asked[1024]; /* by the commands say and ask */
+	struct buf notice;	      /* one message: an error of the line, a new branch ... */
+	struct bytes followed;	      /* the real client or key prefix of `follow`; empty: all */
+	const char *clients;	 /* what real clients do, as the story; NULL: none are served */
+	const char *prompt_text; /* the line under edit, UTF-8, made by the caller; "" */
+	int prompt_cursor;	 /* in columns; -1: no cursor */
+	const char *prompt;	 /* "" or the editor's own question */
+	const char *hint;	 /* rest of the syntax */
+	const char *candidates;	 /* of the last completion */
 };
 
 #endif

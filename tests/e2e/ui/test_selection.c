@@ -301,6 +301,64 @@ static void the_clock_runs_and_is_recorded(void **state)
 	stop(s);
 }
 
+static void the_running_clock_shows_background_output(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"kube on\rkubectl get pods -w &\rkubectl run web --image=web:1\r", "1/1 "},
+	    {"kill S2 S3\rput a 2 &\r", "Error: context deadline exceeded"},
+	    {"lease grant 2\rput m/1 x --lease=1\rlock m &\r", "lock m &: m/2"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct seen *s = start_with(120, 50, cases[i][0]);
+
+		press(s, "zoom client\r");
+		assert_false(shows(s, cases[i][1]));
+		press(s, "play 16\r");
+		await(s, cases[i][1]);
+		assert_shows(s, "playing");
+		stop(s);
+	}
+}
+
+static void the_running_clock_keeps_a_long_remark(void **state)
+{
+	struct seen *s = start_with(200, 55, "put a 1\rplay 16\r");
+	char line[400];
+
+	(void)state;
+	snprintf(line, sizeof line, "say %0300d Finis.\r", 0);
+	press(s, line);
+	await(s, "clock 1");
+	assert_shows(s, "Finis.");
+	stop(s);
+}
+
+static void a_number_and_z_zoom_the_whole_pane(void **state)
+{
+	struct seen *s =
+	    start_with(80, 24, "watch a\rwatch b\rput a one\rput a two\rput b 3\rcompact 3\r");
+	struct buf whole = {0};
+
+	(void)state;
+	press(s, "\033");
+	for (const char *pane = "234"; *pane; pane++) {
+		press(s, (char[]){'z', *pane, 0});
+		buf_clear(&whole);
+		buf_puts(&whole, screen_text(s));
+		press(s, (char[]){'0', *pane, 'z', 0});
+		assert_string_equal(screen_text(s), buf_str(&whole));
+		press(s, "0");
+	}
+	press(s, "4z");
+	assert_shows(s, "removed × (2,0)");
+	press(s, "04" DOWN "z");
+	assert_shows(s, "selected: key b");
+	buf_free(&whole);
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -317,6 +375,9 @@ int main(void)
 	    cmocka_unit_test(an_exercise_offers_only_what_it_allows),
 	    cmocka_unit_test(a_quiz_hides_the_selection),
 	    cmocka_unit_test(the_clock_runs_and_is_recorded),
+	    cmocka_unit_test(the_running_clock_shows_background_output),
+	    cmocka_unit_test(the_running_clock_keeps_a_long_remark),
+	    cmocka_unit_test(a_number_and_z_zoom_the_whole_pane),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
