@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "commands/why/why.h"
+#include "etcd/raft/conf_set.h"
 #include "sim/cluster/client/obstacle.h"
 
 /* Term of what a member's log holds at an index; of one that is down, what its disk holds.  0:
@@ -120,14 +121,18 @@ static bool is_on_a_disk(const struct world *w, const struct call *c)
 	return false;
 }
 
-/* Names the members whose log has the entry, on disk or not.  Returns their number. */
+/* Names the voters whose log has the entry, on disk or not.  Returns their number. */
 static unsigned put_holders(struct buf *out, const struct world *w, const struct call *c,
 			    bool on_disk, const char *before)
 {
+	const struct conf_state *conf = server_conf(newest_in_log(w, c));
 	unsigned n = 0;
 
 	for (unsigned i = 1; i <= w->nmembers; i++) {
-		if (has_entry(w, c, i) && is_synced(world_member(w, i), c) == on_disk) {
+		const struct member *m = world_member(w, i);
+
+		if (conf_is_voter(conf, m->id) && has_entry(w, c, i) &&
+		    is_synced(m, c) == on_disk) {
 			buf_printf(out, "%sS%u", n ? ", " : before, i);
 			n++;
 		}
@@ -138,11 +143,14 @@ static unsigned put_holders(struct buf *out, const struct world *w, const struct
 static void put_open_entry(struct buf *out, const struct world *w, const struct call *c)
 {
 	unsigned stored = put_holders(out, w, c, true, "is stored on ");
-	unsigned voters = server_conf(newest_in_log(w, c))->nvoters;
+	const struct conf_state *conf = server_conf(newest_in_log(w, c));
+	unsigned voters = conf->nvoters;
 
 	if (stored)
-		buf_printf(out, " (%u of %u members, quorum %u) and", stored, voters,
-			   voters / 2 + 1);
+		buf_printf(out, " (%u of %u %s, quorum %u) and", stored, voters,
+			   conf->nlearners ? "voters" : "members", voters / 2 + 1);
+	else if (is_on_a_disk(w, c))
+		buf_puts(out, "is not on any voter's disk, but");
 	else
 		buf_puts(out, "is not on any disk yet, but");
 	buf_puts(out, " may still be committed.");

@@ -46,8 +46,3 @@ size_t player_step_of_input(const struct player *p, size_t i)
 {
 	return branch_step(p->b, (struct player_position){i + 1, 0});
 }
-
-int64_t player_input_ms(const struct player *p, size_t i)
-{
-	return p->b->inputs.v[i]->mark.ms;
-}

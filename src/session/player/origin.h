@@ -19,7 +19,5 @@ struct origin_query {
 size_t player_find_origin(const struct player *p, struct origin_query query, size_t end);
 /* Returns the number of the step that has input i; 0 for the set-up. */
 size_t player_step_of_input(const struct player *p, size_t i);
-/* Returns the simulated time at which input i began; it must have begun. */
-int64_t player_input_ms(const struct player *p, size_t i);
 
 #endif

@@ -181,14 +181,21 @@ void sheet_put_cell(struct canvas *c, struct rect r, bool done, const char *text
 
 /* --- members */
 
+/* The snapshot also covers the entries that the log keeps for slow followers.  One that the member has
+ * just received replaces its log before it is stored. */
+static uint64_t newest_snapshot_index(const struct member *m)
+{
+	return max_u64(m->storage.to_send.index, server_first_index(m) - 1);
+}
+
 /* What precedes a member's cells: older entries, or a snapshot. */
 static void draw_older(const struct log_columns *h, struct canvas *c, int y, const struct member *m)
 {
-	unsigned long long snapshot = server_first_index(m) - 1, last = server_last_index(m);
+	unsigned long long snapshot = newest_snapshot_index(m), last = server_last_index(m);
 	int covered = 0;
 	char text[40];
 
-	while (covered < h->n && h->index[covered] <= snapshot)
+	while (covered < h->n && h->index[covered] < server_first_index(m))
 		covered++;
 	if (last && (!h->n || last < h->index[0])) {
 		canvas_printf(c, h->x[0], y, STYLE_HINT, "log ends at %llu", last);

@@ -1,5 +1,7 @@
 #include "tui/model/entry.h"
 
+#include "etcd/raft/conf_set.h"
+
 const struct entry *entry_at(const struct world *w, uint64_t index)
 {
 	const struct entry *found = NULL;
@@ -73,12 +75,18 @@ struct rival entry_rival(const struct world *w, uint64_t index)
 	return rival;
 }
 
-unsigned entry_disks(const struct world *w, const struct entry *e)
+struct disk_count entry_disks(const struct world *w, const struct entry *e)
 {
-	unsigned n = 0;
+	struct disk_count n = {0};
 
-	for (unsigned i = 0; i < w->nmembers; i++)
-		n += has_entry(w->members[i], e) && e->index <= w->members[i]->wal.durable;
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct member *m = w->members[i];
+
+		if (has_entry(m, e) && e->index <= m->wal.durable) {
+			n.all++;
+			n.voters += conf_is_voter(world_conf(w), m->id);
+		}
+	}
 	return n;
 }
 

@@ -21,8 +21,13 @@ struct rival entry_rival(const struct world *w, uint64_t index);
 const struct request *entry_request(const struct entry *e);
 /* Returns a static word for the entry's content, such as "put", "grant" or "empty". */
 const char *entry_kind(const struct entry *e);
-/* Returns the number of members that have fsynced an entry with e's index and term. */
-unsigned entry_disks(const struct world *w, const struct entry *e);
+
+struct disk_count {
+	unsigned all, voters;
+};
+
+/* Counts the members that have fsynced an entry with e's index and term. */
+struct disk_count entry_disks(const struct world *w, const struct entry *e);
 /* Returns true if some member has e in its log and knows that it is committed. */
 bool entry_is_committed(const struct world *w, const struct entry *e);
 /* Returns the record of what applying an entry did to the store.  Returns NULL if none is kept, or

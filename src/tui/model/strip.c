@@ -314,6 +314,7 @@ static void entry_strip(struct strip *s, struct player *p, const struct touch *t
 	const struct world *w = player_world(p);
 	const struct entry *e = entry_at(w, index);
 	const struct made *made = recent_entry(player_recent(p), index);
+	unsigned disks = entry_disks(w, e).voters;
 	bool is_committed = entry_is_committed(w, e), is_told = false;
 
 	for (size_t i = 0; made && i < w->watches.n && !is_told; i++)
@@ -322,8 +323,8 @@ static void entry_strip(struct strip *s, struct player *p, const struct touch *t
 	strip_begin(s, STRIP_RAFT, 0, "");
 	snprintf(s->title, sizeof s->title, "ENTRY %" PRIu64, index);
 	strip_add(s, "append", true);
-	snprintf(strip_add(s, "WAL fsync", entry_disks(w, e) > 0)->detail, STRIP_TEXT, " %u of %u",
-		 entry_disks(w, e), w->nmembers);
+	snprintf(strip_add(s, "WAL fsync", disks > 0)->detail, STRIP_TEXT, " %u of %u", disks,
+		 world_conf(w)->nvoters);
 	strip_add(s, "commit", is_committed);
 	strip_add(s, "apply", made || index <= world_member(w, world_counters_member(w))->applied);
 	if (!made || made->after > made->before) {

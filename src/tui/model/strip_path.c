@@ -1,7 +1,17 @@
 /* The strip of a path (strip.h, stations.h). */
 #include <stdio.h>
 
+#include "etcd/raft/conf_set.h"
 #include "tui/model/stations.h"
+
+/* In the argument and the result, bit i stands for S(i). */
+static unsigned voters_among(const struct world *w, unsigned members)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (!conf_is_voter(world_conf(w), world_member(w, i)->id))
+			members &= ~(1U << i);
+	return members;
+}
 
 /* Only the current station has a count.  The acks are counted once one has arrived. */
 static void election_strip(struct strip *s, const struct world *w, const struct path *path)
@@ -17,11 +27,12 @@ static void election_strip(struct strip *s, const struct world *w, const struct 
 	strip_add_kind(s, AT_EMPTY_ENTRY, path_has_passed(path, PATH_APPEND));
 	strip_add(s, "ack", path_has_passed(path, PATH_ACK));
 	strip_add(s, "commit", path_has_passed(path, PATH_COMMIT));
+	unsigned counted = voters_among(w, path->counted);
 	bool counts_acks = path_has_passed(path, PATH_ACK) && !path_has_passed(path, PATH_COMMIT) &&
-			   __builtin_popcount(path->counted) > 1;
+			   __builtin_popcount(counted) > 1;
 
 	if (leads ? counts_acks : s->current > 0)
-		station_set_count(&s->stations[s->current], w, path->counted);
+		station_set_count(&s->stations[s->current], w, counted);
 	strip_finish(s, false);
 }
 

@@ -35,7 +35,7 @@ static void put_watch_request(struct buf *out, const struct scene *s)
 		buf_printf(out, ": last seen %lld, plus 1", from - 1);
 }
 
-/* "step 7, at 0 s" or "steps 4, 5, 11" */
+/* "step 7" or "steps 4, 5, 11" */
 static void put_steps_of_selection(struct buf *out, const struct scene *s)
 {
 	const struct made *made =
@@ -54,10 +54,6 @@ static void put_steps_of_selection(struct buf *out, const struct scene *s)
 		else if (step != previous)
 			buf_printf(out, ", %zu", step);
 		previous = step;
-	}
-	if (n == 1) {
-		buf_puts(out, ", at ");
-		time_put_clock(out, player_input_ms(s->p, s->inputs[0]));
 	}
 }
 

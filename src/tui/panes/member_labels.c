@@ -15,6 +15,13 @@ bool member_is_removed(const struct world *w, const struct member *m)
 		!conf_is_voter(world_conf(w), m->id) && !member_is_learner(w, m));
 }
 
+enum role member_role_in_cluster(const struct world *w, const struct member *m)
+{
+	enum role own = member_role(m);
+
+	return own == ROLE_FOLLOWER && member_is_learner(w, m) ? ROLE_LEARNER : own;
+}
+
 static const char *member_word(const struct world *w, const struct member *m, int columns)
 {
 	if (member_is_removed(w, m))
@@ -23,7 +30,7 @@ static const char *member_word(const struct world *w, const struct member *m, in
 		return "PAUSED"; /* the glyph says what it believes to be */
 	if (m->condition == MEMBER_UNSTARTED)
 		return "new";
-	if (member_role(m) == ROLE_LEARNER)
+	if (member_role_in_cluster(w, m) == ROLE_LEARNER)
 		return "learner";
 	return member_role(m) == ROLE_CANDIDATE && columns < (int)sizeof "CS1 candidate" - 1
 		   ? "cand."

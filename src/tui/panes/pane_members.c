@@ -226,7 +226,7 @@ static void draw_timer(const struct scene *s, struct canvas *c, struct rect r,
 		       const struct member *m)
 {
 	enum { TEXT = sizeof "1.0 s" - 1, GAUGE_MAX = 10, GLYPH_HEAVY_RULE = 0x2501 };
-	enum role role = member_role(m);
+	enum role role = member_role_in_cluster(s->w, m);
 
 	if (r.w < TEXT - 1 || role == ROLE_DOWN || role == ROLE_LEADER || role == ROLE_LEARNER ||
 	    (raft_election_elapsed(m->raft) <= 1 && world_leader(s->w)))

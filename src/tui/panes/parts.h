@@ -31,6 +31,8 @@ bool member_has_started(const struct member *m);
 bool member_is_removed(const struct world *w, const struct member *m);
 /* Returns true if the cluster's configuration lists the member as a learner, even if it is down. */
 bool member_is_learner(const struct world *w, const struct member *m);
+/* Returns member_role, or ROLE_LEARNER for a learner that has not yet applied its own addition. */
+enum role member_role_in_cluster(const struct world *w, const struct member *m);
 /* Appends a label for the member's first problem, if it has any: its removal, or a fault of its
  * disk, process or clock.  `columns` is the width available for the label.  A small one selects a
  * shorter wording, which may still be too wide.  `delay_columns` is passed to put_disk_word.  `out`

@@ -12,6 +12,7 @@
 #include "session/player/whatif.h"
 #include "tui/model/caption/caption.h"
 #include "commands/why/story/narrative.h"
+#include "tui/panes/parts.h"
 #include "tui/panes/story/event_story.h"
 #include "tui/screen/plain_facts.h"
 #include "commands/simulator/endpoints/describe.h"
@@ -46,9 +47,9 @@ void plain_say(struct plain *t, const char *line)
 
 /* ---- members ---- */
 
-static struct said look_at(const struct member *m)
+static struct said look_at(const struct world *w, const struct member *m)
 {
-	return (struct said){.role = member_role(m),
+	return (struct said){.role = member_role_in_cluster(w, m),
 			     .paused = m->condition == MEMBER_PAUSED,
 			     .rate_ppm = m->clock.rate_ppm,
 			     .term = server_term(m),
@@ -119,7 +120,7 @@ void plain_members(struct plain *t, bool all)
 	if (t->bugs != w->cfg.bugs)
 		tell_bugs(t, w->cfg.bugs);
 	for (unsigned i = 0; i < w->nmembers && !w->sole_endpoint; i++) {
-		struct said now = look_at(w->members[i]);
+		struct said now = look_at(w, w->members[i]);
 		if (!all && i < t->nmembers && same(&now, &t->said[i]))
 			continue;
 		buf_printf(

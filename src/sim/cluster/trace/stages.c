@@ -1,4 +1,5 @@
 /* Advances the records of progress (stages.h). */
+#include "etcd/raft/conf_set.h"
 #include "sim/cluster/private.h"
 
 static void pass(const struct world *w, struct call_progress *p, enum call_stage stage)
@@ -330,11 +331,17 @@ static void confirm_read(struct world *w, const struct read_view *read, const st
 	}
 }
 
+/* The leader's configuration decides, because a new learner does not yet know that it is one. */
+static bool is_voter_for(const struct member *leader, const struct member *m)
+{
+	return conf_is_voter(server_conf(leader), m->id);
+}
+
 /* msg is the leader's heartbeat, or the voter's response to one. */
 static void confirm_reads(struct world *w, const struct member *leader, const struct member *voter,
 			  const struct message *msg)
 {
-	if (msg->term != raft_term(leader->raft) || server_is_learner(voter))
+	if (msg->term != raft_term(leader->raft) || !is_voter_for(leader, voter))
 		return;
 	for (size_t i = 0; i < raft_nreads(leader->raft); i++) {
 		struct read_view read = raft_read(leader->raft, i);
@@ -373,7 +380,7 @@ static void count_ack(struct world *w, const struct member *leader, const struct
 	uint64_t committed = raft_commit(leader->raft);
 
 	if (ack->index <= committed || ack->term != raft_term(leader->raft) ||
-	    server_is_learner(follower))
+	    !is_voter_for(leader, follower))
 		return;
 	for (uint64_t index = ack->index; index > committed; index--) {
 		struct call_progress *p = progress_of(w, leader, server_entry(leader, index));

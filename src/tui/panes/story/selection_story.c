@@ -120,7 +120,7 @@ static void put_fate(struct buf *out, const struct scene *s, const struct row *r
 	if (row_is_tombstone(row) || !later || later->main != row->main)
 		return;
 	if (!next) {
-		buf_puts(out, "It is the current value. ");
+		buf_printf(out, "It is %s's newest value. ", scene_store_name(s));
 		return;
 	}
 	buf_printf(out, "The value was %s at revision %" PRId64,
@@ -176,7 +176,7 @@ static void put_entry(struct buf *out, const struct scene *s)
 	const struct entry *e = entry_at(s->w, (uint64_t)s->selection.id);
 	const struct made *made = recent_entry(player_recent(s->p), e->index);
 	const struct request *q = entry_request(e);
-	unsigned disks = entry_disks(s->w, e);
+	unsigned disks = entry_disks(s->w, e).all;
 
 	put_rival(out, s, e);
 	buf_printf(out, "Entry %" PRIu64 " of term %" PRIu64 " is on %u disk%s", e->index, e->term,
@@ -204,7 +204,7 @@ static void put_key(struct buf *out, const struct scene *s)
 	if (s->touch.rows->number)
 		buf_printf(out, "Entry %" PRId64 " ", s->touch.rows->number);
 	else
-		buf_puts(out, "The last write ");
+		buf_printf(out, "%s's last write ", scene_store_name(s));
 	put_change(out, row);
 	buf_printf(out, " at revision %" PRId64, row->main);
 	put_lease_cause(out, s, mvcc_row_before(store, row), row->main);
@@ -344,7 +344,7 @@ static void put_member(struct buf *out, const struct scene *s)
 		return;
 	}
 	buf_printf(out, "S%u is %s%s", m->number, m->condition == MEMBER_PAUSED ? "paused as " : "",
-		   roles[member_role(m)]);
+		   roles[member_role_in_cluster(s->w, m)]);
 	if (member_role(m) != ROLE_DOWN)
 		buf_printf(out, " in term %" PRIu64, server_term(m));
 	buf_printf(out,
