@@ -205,7 +205,8 @@ const struct command_row cmd_branch = {
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,
     .usage = "branch [name]",
-    .summary = "Lists the branches, or switches to one",
+    .summary =
+	"Lists the branches, or switches to one; on the screen, `lesson` returns to the demo",
     .description =
 	"A branch is an alternative history of the session. Typing a command during a demo, or "
 	"after stepping back, creates a new branch. The original branch is named main.",

@@ -298,7 +298,10 @@ const struct command_row cmd_say = {
     .layer = LAYER_SCREEN,
     .usage = "say <text>",
     .summary = "Displays your text in the story pane",
-    .example = "say 'watch the revision'",
+    .description =
+	"Put the text in double quotes; otherwise it loses its apostrophes, and a semicolon ends "
+	"it. A typed line that begins with `#` needs no quotes, and is saved as narration too.",
+    .example = "say \"Watch S1's revision.\"",
     .arguments = "TEXT",
     .annotates = "#",
     .on_screen = do_say,
@@ -310,7 +313,9 @@ const struct command_row cmd_ask = {
     .layer = LAYER_SCREEN,
     .usage = "ask <text>",
     .summary = "Displays your question in the story pane",
-    .example = "ask 'which revision?'",
+    .description = "Put the text in double quotes, as for `say`. A typed line that begins with "
+		   "`#?` needs no quotes, and is saved as a question too.",
+    .example = "ask \"What is S1's revision?\"",
     .arguments = "TEXT",
     .annotates = "#?",
     .on_screen = do_ask,
@@ -331,7 +336,7 @@ const struct command_row cmd_quiz = {
     .modes = IN_SIMULATOR,
     KEY_COMMAND,
     .usage = "quiz [on | off]",
-    .summary = "Toggles quiz mode, in which each step shows its question first",
+    .summary = "Controls quiz mode, in which each step shows its question first",
     .example = "quiz on",
     .arguments = "on|off",
     .on_screen = do_quiz,
@@ -343,7 +348,7 @@ const struct command_row cmd_notes = {
     KEY_COMMAND,
     .usage = "notes [on | off]",
     .summary =
-	"Toggles the teacher's notes, which show the quiz answer and the next command in advance",
+	"Controls the teacher's notes, which show the quiz answer and the next command in advance",
     .example = "notes on",
     .arguments = "on|off",
     .on_screen = do_notes,
@@ -408,7 +413,9 @@ const struct command_row cmd_trace_pane = {
     KEY_COMMAND,
     .looks = true,
     .usage = "trace-pane [list | ladder | off]",
-    .summary = "Opens the trace as a timeline (`ladder`), then as a list, and then closes it",
+    .summary = "Shows the trace as a timeline (`ladder`) or as a list",
+    .description =
+	"Without an argument, it goes from the timeline to the list, and then closes the trace.",
     .example = "trace-pane list",
     .arguments = "list|ladder|off", /* in the order of enum trace_mode */
     .on_screen = do_trace_pane,

@@ -506,6 +506,8 @@ const struct command_row cmd_save = {
     .usage = "save <file> [--all | --solutions] [--force]",
     .summary = "Saves the session's commands and their output as a script (current branch only; "
 	       "see `help branch`)",
+    .description =
+	"Commands that you have undone are saved too, until a new command starts another branch.",
     .example = "save lesson.scope",
     .arguments = "@file",
     .flags = save_flags,
