@@ -14,6 +14,7 @@
 #include "session/interactive/files.h"
 #include "session/script/heading.h"
 #include "session/script/release.h"
+#include "session/script/scope.h"
 #include "session/script/script_file.h"
 
 #define COMPILED_IN "compiled in: "
@@ -141,9 +142,9 @@ static void add_files(struct demo_list *list, const struct buf *folder, bool own
 	DIR *dir = opendir(buf_str(folder));
 
 	for (struct dirent *e; dir && (e = readdir(dir));) {
-		const char *dot = strrchr(e->d_name, '.');
-		if (dot && dot != e->d_name && strcmp(dot, ".scope") == 0 &&
-		    !has_file(list, e->d_name))
+		bool has_stem = strrchr(e->d_name, '.') != e->d_name;
+
+		if (has_stem && scope_has_extension(e->d_name) && !has_file(list, e->d_name))
 			add_file(list, buf_str(folder), e->d_name, own);
 	}
 	if (dir)
@@ -354,8 +355,7 @@ bool demos_means_file(const struct demo_list *list, const char *which)
 {
 	struct buf ignored = {0};
 	const struct demo *d = demos_named(list, which, &ignored);
-	const char *dot = strrchr(which, '.');
-	bool like_path = strchr(which, '/') || (dot && strcmp(dot, ".scope") == 0);
+	bool like_path = strchr(which, '/') || scope_has_extension(which);
 	bool exists = access(which, F_OK) == 0;
 
 	buf_free(&ignored);

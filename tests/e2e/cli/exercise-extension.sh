@@ -1,4 +1,4 @@
-# Exercises are found whatever the case of their files' extension.
+# Exercises and demos are found whatever the case of their files' extension.
 . tests/e2e/cli/expect.inc
 export XDG_DATA_HOME="$work/data"
 own=$XDG_DATA_HOME/etcdscope/demos
@@ -15,4 +15,8 @@ for name in HW.SCOPE Hw.Scope; do
 	has out Homework
 	rm "$own/$name"
 done
+
+printf '%s\n' '# My talk' '#? Does it succeed?' 'put a 1' >"$own/TALK.SCOPE"
+echo demo | "$ETCDSCOPE" repl >out
+has out 'My talk'
 finish
