@@ -156,6 +156,12 @@ static void put_as_etcdctl(struct shell *s, const struct watch_note *n,
 	vec_free(&events);
 }
 
+static struct output_marker event_marker(struct output_parts *parts, size_t begin)
+{
+	return (struct output_marker){parts,
+				      {.begin = begin, .kind = OUTPUT_EVENT, .is_late = true}};
+}
+
 static void print_note(struct shell *s, const struct watch_note *n)
 {
 	const struct watch_client *c = world_watch(s->w, n->watcher);
@@ -165,8 +171,7 @@ static void print_note(struct shell *s, const struct watch_note *n)
 	if (s->out.n && s->out.p[s->out.n - 1] != '\n') /* behind an answer in protobuf */
 		buf_putc(&s->out, '\n');
 	const struct watch_format *format = s->watch_formats.n ? format_of(s, n->watcher) : NULL;
-	struct output_marker marker = {&s->parts,
-				       {.begin = s->out.n, .kind = OUTPUT_EVENT, .is_late = true}};
+	struct output_marker marker = event_marker(&s->parts, s->out.n);
 
 	if (format)
 		put_as_etcdctl(s, n, format);
@@ -178,6 +183,19 @@ static void print_note(struct shell *s, const struct watch_note *n)
 		accounting_note_cancellation(s, n->watcher, n->reason);
 		if (n->watcher == s->started_watch)
 			s->exit_status = STATUS_INTERRUPTED;
+	}
+}
+
+void shell_put_unprinted_events(const struct shell *s, struct buf *out, struct output_parts *parts,
+				size_t most)
+{
+	for (size_t i = 0; i < s->w->notes.n && out->n < most; i++) {
+		const struct watch_note *n = &s->w->notes.v[i];
+		const struct watch_client *c = world_watch(s->w, n->watcher);
+		struct output_marker marker = event_marker(parts, out->n);
+
+		if (c && !c->outside && n->kind != NOTE_CREATED)
+			put_note(out, &marker, n, c->prev_kv, kube_is_on(s->w));
 	}
 }
 

@@ -173,6 +173,10 @@ void shell_interrupt(struct shell *s);
  * Called at the end of each command by shell_step; callers need it only after stepping events by
  * hand. */
 void shell_flush_notes(struct shell *s);
+/* Appends the watchers' lines that wait for shell_flush_notes, in their order of arrival and in the
+ * simulator's format.  Stops once out has `most` bytes. */
+void shell_put_unprinted_events(const struct shell *s, struct buf *out, struct output_parts *parts,
+				size_t most);
 
 /* The latest error, which may be that of a background command.  Valid until the next one. */
 struct command_error shell_last_error(const struct shell *s);

@@ -187,6 +187,18 @@ static void add_silent_wait(struct exchange *e, const struct scene *s,
 	}
 }
 
+/* The running clock is one long wait, which prints the watchers' events only at its end. */
+static void add_unprinted_events(struct exchange *e, const struct scene *s)
+{
+	struct buf text = {0};
+	struct output_parts parts = {0};
+
+	shell_put_unprinted_events(player_shell(s->p), &text, &parts, reply_bytes_in_sight(s));
+	add_output(e, e, s, output_of(&text, &parts), reply_bytes_in_sight(s));
+	buf_free(&text);
+	vec_free(&parts);
+}
+
 /* The exchange of input `first`, with the output of the inputs up to `end`.  The result of a
  * stepped command precedes what others have printed meanwhile, as it does without stepping. */
 static struct exchange read_exchange(const struct scene *s, size_t first, size_t end)
@@ -207,6 +219,8 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 	output_append(&e.reply, &e.parts, exchange_reply(&meanwhile));
 	buf_free(&meanwhile.reply);
 	vec_free(&meanwhile.parts);
+	if (newest && s->v->clock_runs)
+		add_unprinted_events(&e, s);
 	if (newest) {
 		add_pending(&e, s);
 		add_silent_wait(&e, s, row);

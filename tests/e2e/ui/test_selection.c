@@ -307,6 +307,7 @@ static void the_running_clock_shows_background_output(void **state)
 	    {"kube on\rkubectl get pods -w &\rkubectl run web --image=web:1\r", "1/1 "},
 	    {"kill S2 S3\rput a 2 &\r", "Error: context deadline exceeded"},
 	    {"lease grant 2\rput m/1 x --lease=1\rlock m &\r", "lock m &: m/2"},
+	    {"lease grant 2\rput k v --lease=1\rwatch k &\r", "w1: DELETE k (mod 3)"},
 	};
 
 	(void)state;
