@@ -107,7 +107,7 @@ static void etcdutl_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	bool has_etcdutl = etcd_has(p->etcd_version, ETCDUTL_EXISTS);
 	if (!has_etcdutl && n && !match_name("hashkv", words, n) && !match_name("help", words, n)) {
-		nested_run(s, j, nested_line(s, p->args.v, p->args.n));
+		nested_run(s, j, nested_line(s, p->args.v, p->args.n), CAUSE_NONE);
 		return;
 	}
 	for (size_t i = 0; i < SUBCOMMANDS; i++) {

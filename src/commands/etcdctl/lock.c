@@ -95,7 +95,8 @@ static void run_command(struct shell *s, struct job *j)
 	j->after = unlock;
 	save_client(j);
 	j->login = LOGIN_NOT; /* the command logs in if it has a --user of its own */
-	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v)))
+	if (!nested_run(s, j, nested_fill(s, recipe(j)->command, v, sizeof v / sizeof *v),
+			CAUSE_CANNOT_NEST))
 		j->failed = false; /* it has not run, so it has no exit status */
 }
 

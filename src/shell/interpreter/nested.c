@@ -84,7 +84,7 @@ static bool may_run(const struct command_row *row, struct buf *err)
 	return false;
 }
 
-bool nested_run(struct shell *s, struct job *j, struct bytes text)
+bool nested_run(struct shell *s, struct job *j, struct bytes text, enum cause_kind cause)
 {
 	struct command_line l = {0};
 	struct parsed p = {0};
@@ -101,7 +101,7 @@ bool nested_run(struct shell *s, struct job *j, struct bytes text)
 	if (ok) {
 		j->row = l.row;
 	} else {
-		j->cause.kind = CAUSE_CANNOT_NEST;
+		j->cause.kind = cause;
 		command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&err));
 	}
 	ok = ok && command_parse(s, j, &l, &p);

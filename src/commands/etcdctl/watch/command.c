@@ -17,7 +17,7 @@ enum { RUNS_MAX = 1000 }; /* in one instant */
 
 static void begin(struct shell *s, struct job *j)
 {
-	nested_run(s, j, j->text);
+	nested_run(s, j, j->text, CAUSE_CANNOT_NEST);
 }
 
 /* A job that begins as soon as the instant is at rest. */
