@@ -1,9 +1,15 @@
 #include "tui/layout/member_name.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "shell/glossary/legend.h"
+
+static bool ends_word(char c, bool is_number)
+{
+	return is_number ? !isdigit((unsigned char)c) : strchr(".-_:/", c) != NULL;
+}
 
 void member_name_distinguish(struct member_name *name, struct bytes other)
 {
@@ -14,7 +20,9 @@ void member_name_distinguish(struct member_name *name, struct bytes other)
 		return;
 	while (n < text.n && n < other.n && text.p[n] == other.p[n])
 		n++;
-	while (n < text.n && !strchr(".-_:/", text.p[n]))
+	bool is_number = n < text.n && isdigit((unsigned char)text.p[n]);
+
+	while (n < text.n && !ends_word(text.p[n], is_number))
 		n++;
 	if (n > name->distinct)
 		name->distinct = n;

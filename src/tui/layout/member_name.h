@@ -7,11 +7,10 @@
 
 struct member_name {
 	struct bytes text; /* untrusted; not owned */
-	size_t
-	    distinct; /* the length in bytes of a prefix that identifies the member; 0 at first */
+	size_t distinct;   /* the bytes of a prefix that identifies the member; 0 at first */
 };
 
-/* Extends the identifying prefix to the end of the first word in which the name differs from `other`.
+/* Extends the identifying prefix to the end of the first word or number in which the name differs from `other`.
  * An equal name changes nothing. */
 void member_name_distinguish(struct member_name *name, struct bytes other);
 /* Appends the escaped name in at most `columns`.  A longer name loses its end, and also its start if

@@ -31,6 +31,9 @@ class Names(Case):
     def test_names_that_differ_at_the_end(self):
         self.check_names("production-eu-west-control-plane-%d", "plane-%d")
 
+    def test_names_without_separators(self):
+        self.check_names("etcd%dproductionclusterfrankfurt", "etcd%d")
+
     def test_a_long_name_leaves_room_for_the_term(self):
         member, peer = self.cluster(2, names="etcd-%d.prod.example.com")
         end_process(peer.process)
