@@ -40,8 +40,9 @@ static const char *member_word(const struct world *w, const struct member *m, in
 int draw_badge(struct canvas *c, int x, int y, int columns, const struct world *w,
 	       const struct member *m)
 {
-	enum style st = role_style(m->condition == MEMBER_PAUSED ? ROLE_DOWN : member_role(m));
-	const char *glyph = role_glyph(member_role(m)), *word = member_word(w, m, columns);
+	enum role role = member_role_in_cluster(w, m);
+	enum style st = role_style(m->condition == MEMBER_PAUSED ? ROLE_DOWN : role);
+	const char *glyph = role_glyph(role), *word = member_word(w, m, columns);
 
 	canvas_fill(c, (struct rect){x, y, columns, 1}, st, ' ');
 	if ((int)strlen(word) + 4 >

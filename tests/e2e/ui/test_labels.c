@@ -51,7 +51,7 @@ static void a_learner_is_one_from_its_start(void **state)
 	struct rig r;
 
 	(void)state;
-	assert_contains(play(&r, LEARNER), "S4 learner");
+	assert_contains(play(&r, LEARNER), "◌S4 learner");
 	assert_contains(choose(&r, SELECT_MEMBER, 4), "S4 is a learner");
 	rig_close(&r);
 }
@@ -63,8 +63,8 @@ static void a_learner_does_not_count_towards_a_quorum(void **state)
 	(void)state;
 	play(&r, LEARNER "wait 1; kill S2 S3; put a 1");
 	assert_contains(rig_draw(&r, 100, 40), "on S1 (1 of 3 voters, quorum 2)");
-	assert_contains(choose(&r, SELECT_ENTRY, 3), "1 of 3");
-	assert_contains(r.picture.p, "is on 2 disks");
+	assert_contains(choose(&r, SELECT_ENTRY, 3), "fsync 1 of 3");
+	assert_contains(r.picture.p, "is on 2 disks (1 of 3 voters)");
 	rig_type_each(&r, "kill S1; disk S1 --wipe; why");
 	assert_non_null(bytes_find(player_output(r.p), BYTES("voter's disk")));
 	rig_close(&r);

@@ -176,11 +176,13 @@ static void put_entry(struct buf *out, const struct scene *s)
 	const struct entry *e = entry_at(s->w, (uint64_t)s->selection.id);
 	const struct made *made = recent_entry(player_recent(s->p), e->index);
 	const struct request *q = entry_request(e);
-	unsigned disks = entry_disks(s->w, e).all;
+	struct disk_count disks = entry_disks(s->w, e);
 
 	put_rival(out, s, e);
 	buf_printf(out, "Entry %" PRIu64 " of term %" PRIu64 " is on %u disk%s", e->index, e->term,
-		   disks, plural(disks));
+		   disks.all, plural(disks.all));
+	if (disks.voters < disks.all)
+		buf_printf(out, " (%u of %u voters)", disks.voters, world_conf(s->w)->nvoters);
 	buf_puts(out, entry_is_committed(s->w, e) ? ". " : ", and is not committed. ");
 	if (made && made->after > made->before)
 		put_revision(out, s, made->after);
