@@ -132,8 +132,11 @@ async function solvedAttemptWithForbiddenCommandIsNotStored() {
   await publish(noQuorum("put, kill"));
   await openOldest();
   await shows("the solution was not kept");
+  await shows("`exercise hw`");
   await click("Hand in");
   await shows("no exercise is solved yet");
+  await run("exercise hw", "kill S2", "kill S3", "put a 1");
+  await assertPasses();
 }
 
 async function solveCorrection() {
