@@ -309,7 +309,8 @@ static void random_compaction(struct test *t, struct world *w)
 	int64_t rev = below(t, w->model.current + 2);
 
 	/* There is no right result to compare with: etcd 3.5.16 keeps the tombstone and loses the put. */
-	if (w->m.keep_tombstone_at_compact && model_recreates_key(&w->model, rev))
+	if (rev > w->model.compacted && w->m.keep_tombstone_at_compact &&
+	    model_recreates_key(&w->model, rev))
 		return;
 	enum error e = mvcc_compact(&w->m, rev, &gone);
 
