@@ -3,7 +3,6 @@
 #include "base/text.h"
 #include "session/exercise/notes.h"
 #include "session/player/lessons.h"
-#include "session/script/heading.h"
 #include "session/script/rows.h"
 #include "sim/cluster/sim.h"
 
@@ -414,17 +413,17 @@ bool player_is_lesson(const struct player *p)
 }
 
 /* A lesson that was saved with options, such as --seed, has a `new` above its heading. */
-bool player_has_numbered_heading(const struct player *p)
+struct heading player_heading(const struct player *p)
 {
 	for (size_t i = 0; i < p->b->inputs.n; i++) {
 		struct input *in = p->b->inputs.v[i];
 
 		if (in->kind == ITEM_NARRATION)
-			return heading_parse(input_text(in)).is_numbered;
+			return heading_parse(input_text(in));
 		if (in->kind == ITEM_COMMAND && input_facts(in)->row != &cmd_new)
 			break;
 	}
-	return false;
+	return heading_parse(BYTES(""));
 }
 
 size_t player_first_step_input(const struct player *p)

@@ -6,6 +6,7 @@
 #ifndef SESSION_PLAYER_VIEW_H
 #define SESSION_PLAYER_VIEW_H
 
+#include "session/script/heading.h"
 #include "shell/interpreter/shell.h"
 #include "session/exercise/search.h"
 #include "session/player/facts.h"
@@ -62,8 +63,8 @@ size_t player_first_traced(const struct player *p);
 uint64_t player_step_record(const struct player *p, size_t k);
 /* True for a script whose steps are marked by its author, such as a demo. */
 bool player_is_lesson(const struct player *p);
-/* Returns true if the branch begins with "# Demo N:" or "# Incident N:". */
-bool player_has_numbered_heading(const struct player *p);
+/* Returns the heading with which the branch begins, or one of HEADING_NONE.  It points into the player. */
+struct heading player_heading(const struct player *p);
 /* Whether the latest command is one that the user has added to a script without questions.  Such a
  * command stays in the script's branch and step. */
 bool player_continues_script(const struct player *p);

@@ -13,18 +13,19 @@ static bool skip(struct bytes *text, struct bytes prefix)
 	return true;
 }
 
-/* Removes the leading spaces and digits, as far as an int can hold their value. */
-static int take_number(struct bytes *text)
+/* Removes the leading spaces, and as many digits as an int can hold.  Returns false if there is no digit. */
+static bool take_number(struct bytes *text, int *number)
 {
-	int number = 0;
-
 	while (skip(text, BYTES(" ")))
 		continue;
-	while (text->n && *text->p >= '0' && *text->p <= '9' && number < INT_MAX / 10) {
-		number = 10 * number + (*text->p++ - '0');
+	size_t length = text->n;
+
+	*number = 0;
+	while (text->n && *text->p >= '0' && *text->p <= '9' && *number < INT_MAX / 10) {
+		*number = 10 * *number + (*text->p++ - '0');
 		text->n--;
 	}
-	return number;
+	return text->n < length;
 }
 
 static void read_title(struct heading *h, struct bytes text)
@@ -49,8 +50,7 @@ struct heading heading_parse(struct bytes narration)
 		h.kind = HEADING_INCIDENT;
 	else
 		return h;
-	h.number = take_number(&line);
-	h.is_numbered = h.number && bytes_starts(line, BYTES(":"));
+	h.is_numbered = take_number(&line, &h.number) && bytes_starts(line, BYTES(":"));
 	if (bytes_split(&line, ':', &before_colon) && line.n)
 		read_title(&h, line);
 	return h;

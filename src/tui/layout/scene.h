@@ -41,10 +41,9 @@ struct scene {
 	enum subject subject;	 /* of the demo or the newest command; never SUBJECT_AUTO */
 	struct bytes keys;	 /* subject_keys, with Kubernetes; else empty */
 	unsigned store_endpoint; /* the address whose store is shown instead of a member's, or 0 */
-	bool
-	    is_free_play; /* it is drawn as free play: no fixed layout, Kubernetes or real client */
-	bool renews;	  /* the step has a `lease keep-alive`; other renewals are routine */
-	bool is_quiet;	  /* the step has no request, and at most keep-alives have happened in it */
+	bool is_free_play;	 /* or is drawn so: no fixed layout, Kubernetes or real client */
+	bool renews;		 /* the step has a `lease keep-alive`; other renewals are routine */
+	bool is_quiet; /* the step has no request, and at most keep-alives have happened in it */
 	struct selection
 	    selection; /* the user's; SELECT_NONE: the panes show what the step changed */
 	size_t inputs[SELECTION_INPUTS_MAX], ninputs; /* its selection_inputs */

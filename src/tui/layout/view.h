@@ -112,6 +112,7 @@ struct view {
 	const char *prompt;	 /* "" or the editor's own question */
 	const char *hint;	 /* rest of the syntax */
 	const char *candidates;	 /* of the last completion */
+	int extra_client_rows;	 /* for a printed picture, which cannot be scrolled */
 };
 
 #endif

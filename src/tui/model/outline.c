@@ -82,7 +82,7 @@ static bool needs_fixed_layout(const struct player *p)
 
 	if (!player_steps(p))
 		return false;
-	if (player_has_numbered_heading(p) || player_submission(p).is_counterexample)
+	if (player_heading(p).is_numbered || player_submission(p).is_counterexample)
 		return true;
 	for (size_t i = 0; i < end && i < INPUTS_READ; i++)
 		if (names_layout(player_input_facts(p, i)))

@@ -32,9 +32,11 @@ static void put_first(const struct scene *s, struct buf *b)
 }
 
 /* The first line of a demo names it; the header does that too. */
-static const char *without_name(const struct player *p, const char *told)
+static const char *narration_without_title(const struct player *p)
 {
-	const char *next = player_has_numbered_heading(p) ? strchr(told, '\n') : NULL;
+	const char *told = player_narration(p);
+	bool has_title = !player_step_number(p) && player_heading(p).title.n;
+	const char *next = has_title ? strchr(told, '\n') : NULL;
 
 	return next ? next + 1 : told;
 }
@@ -88,7 +90,7 @@ static bool follows_rejected_line(const struct scene *s)
 static struct story story_at_rest(const struct scene *s)
 {
 	bool answered = s->v->quiz && !s->v->asks; /* of a step of a quiz that has run */
-	const char *told = player_narration(s->p),
+	const char *told = narration_without_title(s->p),
 		   *question = answered ? player_question(s->p) : player_next_question(s->p),
 		   *answer = answered ? player_answer(s->p) : player_next_answer(s->p);
 	struct story t = {.answered = answered};
@@ -106,7 +108,7 @@ static struct story story_at_rest(const struct scene *s)
 	if (s->v->welcome && player_steps(s->p) == 0)
 		put_welcome(&t.told, s->v);
 	else if (told[0])
-		buf_puts(&t.told, player_step_number(s->p) ? told : without_name(s->p, told));
+		buf_puts(&t.told, told);
 	else if (s->v->live && player_steps(s->p) && player_step_number(s->p) == 0 &&
 		 player_next_text(s->p)[0])
 		put_first(s, &t.told);

@@ -87,22 +87,25 @@ static int usual_client_rows(int rows)
 	return max_int(2, (rows - 26) / 6);
 }
 
-static bool has_several_commands(const struct player *p)
+int earlier_commands_of_step(const struct player *p)
 {
+	enum { COUNTED_MAX = 6 };
+	size_t end = player_inputs_begun(p);
 	int commands = 0;
 
-	for (size_t i = player_step_input(p); i < player_inputs_begun(p) && commands < 2; i++)
+	for (size_t i = player_step_input(p); i < end && commands <= COUNTED_MAX; i++)
 		commands += player_input_at(p, i).text != NULL;
-	return commands > 1;
+	return max_int(commands - 1, 0);
 }
 
 static void claim_for_client(struct row_claim *claim, const struct scene *s, int rows)
 {
 	int needed = is_query(s) || program_listing_rows(s) ? claim->least : 0;
 	bool gains_row =
-	    rows >= ROWS_FRAMED && player_is_lesson(s->p) && has_several_commands(s->p);
+	    rows >= ROWS_FRAMED && player_is_lesson(s->p) && earlier_commands_of_step(s->p);
+	int least = max_int(usual_client_rows(rows) + gains_row, needed);
 
-	*claim = (struct row_claim){.least = max_int(usual_client_rows(rows) + gains_row, needed)};
+	*claim = (struct row_claim){.least = least + s->v->extra_client_rows};
 }
 
 /* A marked thing may take one of the rows of STORY, unless an author's text needs it. */

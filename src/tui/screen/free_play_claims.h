@@ -12,5 +12,7 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 /* Saves the height of WATCH in an arranged scene, for the next scene to keep.  Does nothing if the
  * layout is temporary, as during a zoom, a selection or stepping. */
 void hold_rows(struct held_rows *held, const struct scene *s);
+/* Returns how many commands the step has run before its newest one, up to six. */
+int earlier_commands_of_step(const struct player *p);
 
 #endif

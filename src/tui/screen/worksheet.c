@@ -7,6 +7,7 @@
 #include "session/player/lessons.h"
 #include "session/script/heading.h"
 #include "tui/screen/export_canvas.h"
+#include "tui/screen/free_play_claims.h"
 #include "tui/screen/legend.h"
 #include "tui/screen/screen.h"
 
@@ -59,7 +60,10 @@ static void put_panes(const struct worksheet *w)
 	for (int i = 0; i < PANE_COUNT; i++)
 		v.place[i].follow = true;
 	scene_init(&s, w->p, &v, NULL);
-	canvas_init(&c, COLUMNS, ROWS_WITHOUT_MEMBERS + (int)s.w->nmembers, false);
+	v.extra_client_rows = s.is_free_play ? earlier_commands_of_step(w->p) : 0;
+	int rows = ROWS_WITHOUT_MEMBERS + (int)s.w->nmembers + v.extra_client_rows;
+
+	canvas_init(&c, COLUMNS, rows, false);
 	scene_draw_stage(&s, &c);
 	c.rows = s.l.title[PANE_STORY];
 	export_canvas(&c, &w->theme, "svg", w->out);
@@ -85,7 +89,7 @@ static void put_introduction(const struct worksheet *w)
 	const char *kind = w->is_key ? "Answer key: " : "Worksheet: ";
 	struct bytes story = bytes_of(player_narration(w->p)), heading;
 
-	if (heading_parse(story).is_numbered)
+	if (heading_parse(story).title.n)
 		scope_next_line(&story, &heading);
 	buf_puts(w->out, head);
 	put_element(w->out, "title", kind, bytes_of(player_title(w->p)));

@@ -249,10 +249,22 @@ static void a_number_or_a_named_layout_fixes_the_layout(void **state)
 	assert_true(shows_election("# Demo 3 members"));
 	assert_true(shows_election("put a 1\n# Demo 3: Later"));
 	assert_false(shows_election("# Demo 40: A crash"));
+	assert_false(shows_election("# Demo 0: A crash"));
 	assert_false(shows_election("# Incident 40: A crash - of the leader"));
 	assert_false(shows_election("new --seed=5\n# Demo 40: A crash"));
 	assert_false(shows_election("set layout auto"));
 	assert_false(shows_election("layout watch"));
+}
+
+static void story_does_not_repeat_a_title(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	open_at(&r, "# Demo 2b: Leases\n# They expire.\n#? When?\nput k a\n", 0, small);
+	assert_contains(rig_row(&r, r.s.l.body[PANE_STORY].y), "They expire.");
+	assert_false(rig_shows(&r, "Demo 2b"));
+	rig_close(&r);
 }
 
 static void the_outlook_answers_no_question(void **state)
@@ -301,6 +313,7 @@ int main(void)
 	    cmocka_unit_test(a_late_stepped_command_replays_whole),
 	    cmocka_unit_test(later_commands_move_no_pane_of_kubernetes),
 	    cmocka_unit_test(a_number_or_a_named_layout_fixes_the_layout),
+	    cmocka_unit_test(story_does_not_repeat_a_title),
 	    cmocka_unit_test(the_outlook_answers_no_question),
 	    cmocka_unit_test(story_keeps_a_long_first_command),
 	    cmocka_unit_test(a_framed_screen_has_room_for_an_authors_step),
