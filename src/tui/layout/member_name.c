@@ -1,14 +1,21 @@
 #include "tui/layout/member_name.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "shell/glossary/legend.h"
 
-static bool ends_word(char c, bool is_number)
+/* Returns the offset of the next separator, or of a character a few bytes on if that is nearer. */
+static size_t end_of_word(struct bytes text, size_t from)
 {
-	return is_number ? !isdigit((unsigned char)c) : strchr(".-_:/", c) != NULL;
+	enum { BYTES_MAX = 6, UTF8_MASK = 0xc0, UTF8_CONTINUATION = 0x80 };
+	size_t end = from;
+
+	while (end < text.n && end - from < BYTES_MAX && !strchr(".-_:/", text.p[end]))
+		end++;
+	while (end < text.n && (text.p[end] & UTF8_MASK) == UTF8_CONTINUATION)
+		end++;
+	return end;
 }
 
 void member_name_distinguish(struct member_name *name, struct bytes other)
@@ -20,10 +27,7 @@ void member_name_distinguish(struct member_name *name, struct bytes other)
 		return;
 	while (n < text.n && n < other.n && text.p[n] == other.p[n])
 		n++;
-	bool is_number = n < text.n && isdigit((unsigned char)text.p[n]);
-
-	while (n < text.n && !ends_word(text.p[n], is_number))
-		n++;
+	n = end_of_word(text, n);
 	if (n > name->distinct)
 		name->distinct = n;
 }

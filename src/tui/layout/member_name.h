@@ -10,8 +10,8 @@ struct member_name {
 	size_t distinct;   /* the bytes of a prefix that identifies the member; 0 at first */
 };
 
-/* Extends the identifying prefix to the end of the first word or number in which the name differs from `other`.
- * An equal name changes nothing. */
+/* Extends the identifying prefix past the first difference from `other`: to the end of that word, but by
+ * at most six characters.  An equal name changes nothing. */
 void member_name_distinguish(struct member_name *name, struct bytes other);
 /* Appends the escaped name in at most `columns`.  A longer name loses its end, and also its start if
  * the end of the identifying prefix would otherwise be hidden. */

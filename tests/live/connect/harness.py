@@ -176,9 +176,10 @@ class Case(unittest.TestCase):
         self.home.mkdir()
         self.environment = dict(ENVIRONMENT, HOME=str(self.home), TERM="xterm-256color", LC_ALL="C.UTF-8")
 
-    def cluster(self, size, *flags, scheme="http", programs=ETCD, names="m%d"):
+    def cluster(self, size, *flags, scheme="http", programs=ETCD, names=None):
+        names = names or ["m%d" % (i + 1) for i in range(size)]
         ports = free_ports(2 * size)
-        members = [Member(self, names % (i + 1), ports[2 * i:], scheme, programs) for i in range(size)]
+        members = [Member(self, names[i], ports[2 * i:], scheme, programs) for i in range(size)]
         initial = "--initial-cluster=" + ",".join("%s=%s" % (m.name, m.peer_url) for m in members)
         for member in members:
             member.flags = [initial, "--pre-vote=true", *flags]

@@ -9,33 +9,39 @@ SIZES = "80x24", "100x30", "200x55"
 
 
 class Names(Case):
-    def check_names(self, names, part):
-        """`part` is what must remain of each name.  Both have %d for the member's number."""
-        members = self.cluster(3, names=names)
+    def check_names(self, name, part, tags=(1, 2, 3)):
+        """`part` is what must remain of each name.  Both have %s for the member's tag."""
+        members = self.cluster(3, names=[name % tag for tag in tags])
         for size in SIZES:
             screen = self.etcdscope("connect", endpoints(members), lines="show screen %s\n" % size)[1]
-            for number in 1, 2, 3:
-                self.assertRegex(screen, part % number + r"\S* +([0-9a-f]+ +)?(LEADER|follower)")
+            for tag in tags:
+                self.assertRegex(screen, part % tag + r"\S* +([0-9a-f]+ +)?(LEADER|follower)")
         for member in members:
             end_process(member.process)
         lanes = self.etcdscope("open", *(str(member.data) for member in members), lines="show lanes 80x24\n")[1]
-        for number in 1, 2, 3:
-            self.assertRegex(lanes, part % number + r"\S*  t\d")
+        for tag in tags:
+            self.assertRegex(lanes, part % tag + r"\S*  t\d")
 
     def test_names_that_differ_at_the_start(self):
-        self.check_names("etcd-%d.prod.eu-west.example.com", "etcd-%d")
+        self.check_names("etcd-%s.prod.eu-west.example.com", "etcd-%s")
 
     def test_names_that_differ_in_the_middle(self):
-        self.check_names("production-control-plane-%d.eu-west.compute.internal", "plane-%d")
+        self.check_names("production-control-plane-%s.eu-west.compute.internal", "plane-%s")
 
     def test_names_that_differ_at_the_end(self):
-        self.check_names("production-eu-west-control-plane-%d", "plane-%d")
+        self.check_names("production-eu-west-control-plane-%s", "plane-%s")
 
     def test_names_without_separators(self):
-        self.check_names("etcd%dproductionclusterfrankfurt", "etcd%d")
+        self.check_names("etcd%sproductionclusterfrankfurt", "etcd%sp", (1, 10, 11))
+
+    def test_names_that_differ_in_one_letter(self):
+        self.check_names("etcd%sproductionclusterfrankfurt", "etcd%s", "abc")
+
+    def test_generated_names(self):
+        self.check_names("production-etcd-cluster-%s", "-%s", ("7f9c4", "x8k2p", "5dqzw"))
 
     def test_a_long_name_leaves_room_for_the_term(self):
-        member, peer = self.cluster(2, names="etcd-%d.prod.example.com")
+        member, peer = self.cluster(2, names=["etcd-1.prod.example.com", "etcd-2.prod.example.com"])
         end_process(peer.process)
         end_process(member.process)
         member.flags += ["--pre-vote=false", "--heartbeat-interval=1", "--election-timeout=10"]
