@@ -258,13 +258,20 @@ static void a_number_or_a_named_layout_fixes_the_layout(void **state)
 
 static void story_does_not_repeat_a_title(void **state)
 {
-	struct rig r;
+	static const char *const titles[] = {"Demo 2b: Leases", "Demo 4:", "Demo leases"};
 
 	(void)state;
-	open_at(&r, "# Demo 2b: Leases\n# They expire.\n#? When?\nput k a\n", 0, small);
-	assert_contains(rig_row(&r, r.s.l.body[PANE_STORY].y), "They expire.");
-	assert_false(rig_shows(&r, "Demo 2b"));
-	rig_close(&r);
+	for (size_t i = 0; i < sizeof titles / sizeof *titles; i++) {
+		struct buf script = {0};
+		struct rig r;
+
+		buf_printf(&script, "# %s\n# They expire.\n#? When?\nput k a\n", titles[i]);
+		open_at(&r, script.p, 0, small);
+		assert_contains(rig_row(&r, r.s.l.body[PANE_STORY].y), "They expire.");
+		assert_false(rig_shows(&r, titles[i]));
+		rig_close(&r);
+		buf_free(&script);
+	}
 }
 
 static void the_outlook_answers_no_question(void **state)
