@@ -129,13 +129,13 @@ function openRecord(record, limitSeconds = 0) {
 }
 
 const whereToSolve = () => namesOwnExercise(openWork()) ? "Choose this page's lesson under My work." : "Solve the exercise in its own page.";
-const howToStartOver = (work) => `If a command is no longer allowed, type \`${exerciseOf(work)}\` to start over.`;
+const howToLeave = (work) => `If a command is no longer allowed, type \`${exerciseOf(work)}\` to leave this attempt.`;
 
 function restore(record) {
   const error = openRecord(record);
   if (error) notice("Your work cannot be opened, and stays under My work: " + error);
   else if (hasForeignExercise()) notice("This attempt has the rules of another or an older page. " + whereToSolve());
-  else if (precedesCorrection(record)) notice("The exercise has been corrected since this attempt. " + howToStartOver(record.work));
+  else if (precedesCorrection(record)) notice("The exercise has been corrected since this attempt. " + howToLeave(record.work));
   // An attempt that was begun in this very page replaces nothing: a solution that fails here may be for a newer version.
   if (!error && record.key && isOwnAttempt(record)) calls.web_keep_solution(record.id !== ownId);
   return !error;
