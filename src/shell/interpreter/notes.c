@@ -119,14 +119,14 @@ static bool same_response(const struct watch_note *a, const struct watch_note *b
 }
 
 /* The events of a response are adjacent notes; the first one prints them all. */
-static void put_as_etcdctl(struct shell *s, const struct watch_note *n,
-			   const struct watch_format *f)
+static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output_parts *parts,
+			   const struct watch_note *n, const struct watch_format *f)
 {
 	const struct watch_note *first = s->w->notes.v, *end = first + s->w->notes.n;
 	unsigned at = world_watch(s->w, n->watcher)->at;
 	struct watch_output w = {
 	    .header = server_header(world_member(s->w, at ? at : world_default_endpoint(s->w)))};
-	struct output_marker marker = {&s->parts, {.begin = s->out.n, .is_late = true}};
+	struct output_marker marker = {parts, {.begin = out->n, .is_late = true}};
 	VEC(struct event) events = {0};
 
 	if (n->kind == NOTE_CREATED || n->kind == NOTE_FRAGMENT ||
@@ -141,25 +141,36 @@ static void put_as_etcdctl(struct shell *s, const struct watch_note *n,
 		w.canceled = error_text(n->reason);
 		w.compact_revision = n->revision;
 	}
-	print_watch(&s->out, &w,
+	print_watch(out, &w,
 		    &(struct print_options){.flags.format = (enum print_format)f->format,
 					    .version = s->w->cfg.etcd_version,
 					    .flags.hex = f->hex,
 					    .marker = &marker});
 	if (n->kind == NOTE_CANCELED) { /* its last line is etcdctl's error */
-		const char *newline = bytes_last((struct bytes){s->out.p, s->out.n - 1}, '\n');
+		const char *newline = bytes_last((struct bytes){out->p, out->n - 1}, '\n');
 
-		output_mark_field(&marker, (size_t)(newline + 1 - s->out.p), OUTPUT_PLAIN);
+		output_mark_field(&marker, (size_t)(newline + 1 - out->p), OUTPUT_PLAIN);
 		marker.next.kind = OUTPUT_ERROR;
 	}
-	output_mark_field(&marker, s->out.n, OUTPUT_PLAIN);
+	output_mark_field(&marker, out->n, OUTPUT_PLAIN);
 	vec_free(&events);
 }
 
-static struct output_marker event_marker(struct output_parts *parts, size_t begin)
+static void put_in_watch_format(const struct shell *s, struct buf *out, struct output_parts *parts,
+				const struct watch_note *n)
 {
-	return (struct output_marker){parts,
-				      {.begin = begin, .kind = OUTPUT_EVENT, .is_late = true}};
+	const struct watch_client *c = world_watch(s->w, n->watcher);
+	const struct watch_format *format = s->watch_formats.n ? format_of(s, n->watcher) : NULL;
+
+	if (out->n && out->p[out->n - 1] != '\n') /* behind an answer in protobuf */
+		buf_putc(out, '\n');
+	struct output_marker marker = {parts,
+				       {.begin = out->n, .kind = OUTPUT_EVENT, .is_late = true}};
+
+	if (format)
+		put_as_etcdctl(s, out, parts, n, format);
+	else if (n->kind != NOTE_CREATED)
+		put_note(out, &marker, n, !c || c->prev_kv, kube_is_on(s->w));
 }
 
 static void print_note(struct shell *s, const struct watch_note *n)
@@ -168,15 +179,7 @@ static void print_note(struct shell *s, const struct watch_note *n)
 
 	if (c && c->outside)
 		return;
-	if (s->out.n && s->out.p[s->out.n - 1] != '\n') /* behind an answer in protobuf */
-		buf_putc(&s->out, '\n');
-	const struct watch_format *format = s->watch_formats.n ? format_of(s, n->watcher) : NULL;
-	struct output_marker marker = event_marker(&s->parts, s->out.n);
-
-	if (format)
-		put_as_etcdctl(s, n, format);
-	else if (n->kind != NOTE_CREATED)
-		put_note(&s->out, &marker, n, !c || c->prev_kv, kube_is_on(s->w));
+	put_in_watch_format(s, &s->out, &s->parts, n);
 	if (n->kind == NOTE_EVENT)
 		run_on_event(s, n);
 	if (n->kind == NOTE_CANCELED) {
@@ -192,10 +195,9 @@ void shell_put_unprinted_events(const struct shell *s, struct buf *out, struct o
 	for (size_t i = 0; i < s->w->notes.n && out->n < most; i++) {
 		const struct watch_note *n = &s->w->notes.v[i];
 		const struct watch_client *c = world_watch(s->w, n->watcher);
-		struct output_marker marker = event_marker(parts, out->n);
 
-		if (c && !c->outside && n->kind != NOTE_CREATED)
-			put_note(out, &marker, n, c->prev_kv, kube_is_on(s->w));
+		if (c && !c->outside)
+			put_in_watch_format(s, out, parts, n);
 	}
 }
 

@@ -173,8 +173,8 @@ void shell_interrupt(struct shell *s);
  * Called at the end of each command by shell_step; callers need it only after stepping events by
  * hand. */
 void shell_flush_notes(struct shell *s);
-/* Appends the watchers' lines that wait for shell_flush_notes, in their order of arrival and in the
- * simulator's format.  Stops once out has `most` bytes. */
+/* Appends the watchers' lines that wait for shell_flush_notes, in their order of arrival.
+ * Stops once out has `most` bytes. */
 void shell_put_unprinted_events(const struct shell *s, struct buf *out, struct output_parts *parts,
 				size_t most);
 

@@ -121,10 +121,11 @@ static struct output telling_part(struct output text)
 	return output_slice(text, best, SIZE_MAX);
 }
 
-/* Says how many lines are out of sight, if they were all read. */
+/* Says how many lines are out of sight, if they were all read.  While the clock runs, the
+ * output lacks the watch events, so its size does not tell. */
 static void draw_more(const struct scene *s, struct canvas *c, struct rect at, size_t n)
 {
-	bool is_counted = player_output(s->p).n <= reply_bytes_in_sight(s);
+	bool is_counted = !s->v->clock_runs && player_output(s->p).n <= reply_bytes_in_sight(s);
 
 	canvas_puts(c, at.x, at.y, STYLE_HINT, omission(s, PANE_CLIENT, is_counted ? n : 0).text);
 }

@@ -308,6 +308,8 @@ static void the_running_clock_shows_background_output(void **state)
 	    {"kill S2 S3\rput a 2 &\r", "Error: context deadline exceeded"},
 	    {"lease grant 2\rput m/1 x --lease=1\rlock m &\r", "lock m &: m/2"},
 	    {"lease grant 2\rput k v --lease=1\rwatch k &\r", "w1: DELETE k (mod 3)"},
+	    {"set watch-output etcdctl\rlease grant 2\rput k v --lease=1\rwatch k -w json &\r",
+	     "{\"Header\":"},
 	};
 
 	(void)state;
@@ -321,6 +323,25 @@ static void the_running_clock_shows_background_output(void **state)
 		assert_shows(s, "playing");
 		stop(s);
 	}
+}
+
+/* Only the first 40 KB or so of the events are read, so their number is unknown. */
+static void the_running_clock_does_not_count_unread_events(void **state)
+{
+	struct seen *s = start_with(80, 24, "lease grant 5\r");
+	char line[64];
+
+	(void)state;
+	for (int i = 0; i < 50; i++) {
+		snprintf(line, sizeof line, "put k%d v --lease=1\r", i);
+		press(s, line);
+	}
+	for (int i = 0; i < 50; i++)
+		press(s, "watch k --prefix &\r");
+	press(s, "zoom client\rplay 16\r");
+	await(s, ": DELETE k");
+	await(s, "… more");
+	stop(s);
 }
 
 static void the_running_clock_keeps_a_long_remark(void **state)
@@ -377,6 +398,7 @@ int main(void)
 	    cmocka_unit_test(a_quiz_hides_the_selection),
 	    cmocka_unit_test(the_clock_runs_and_is_recorded),
 	    cmocka_unit_test(the_running_clock_shows_background_output),
+	    cmocka_unit_test(the_running_clock_does_not_count_unread_events),
 	    cmocka_unit_test(the_running_clock_keeps_a_long_remark),
 	    cmocka_unit_test(a_number_and_z_zoom_the_whole_pane),
 	};
