@@ -5,13 +5,14 @@
 #include "base/text.h"
 #include "shell/glossary/legend.h"
 
-/* Returns the offset of the next separator, or of a character a few bytes on if that is nearer. */
-static size_t end_of_word(struct bytes text, size_t from)
+/* Returns the offset of the first separator after `from`.  A word of more than `most` bytes is cut
+ * at the next character boundary. */
+static size_t end_of_word(struct bytes text, size_t from, int most)
 {
-	enum { BYTES_MAX = 6, UTF8_MASK = 0xc0, UTF8_CONTINUATION = 0x80 };
-	size_t end = from;
+	enum { UTF8_MASK = 0xc0, UTF8_CONTINUATION = 0x80 };
+	size_t end = from < text.n ? from + 1 : from;
 
-	while (end < text.n && end - from < BYTES_MAX && !strchr(".-_:/", text.p[end]))
+	while (end < text.n && (int)(end - from) < most && !strchr(".-_:/", text.p[end]))
 		end++;
 	while (end < text.n && (text.p[end] & UTF8_MASK) == UTF8_CONTINUATION)
 		end++;
@@ -27,18 +28,18 @@ void member_name_distinguish(struct member_name *name, struct bytes other)
 		return;
 	while (n < text.n && n < other.n && text.p[n] == other.p[n])
 		n++;
-	n = end_of_word(text, n);
-	if (n > name->distinct)
-		name->distinct = n;
+	if (n > name->shared)
+		name->shared = n;
 }
 
 void member_name_put(const struct canvas *c, struct buf *out, struct member_name name, int columns)
 {
 	struct buf whole = {0}, prefix = {0};
+	size_t end = end_of_word(name.text, name.shared, columns / 2);
 
 	text_safe(&whole, name.text, false);
-	text_safe(&prefix, (struct bytes){name.text.p, name.distinct}, false);
-	if (name.distinct < name.text.n)
+	text_safe(&prefix, (struct bytes){name.text.p, end}, false);
+	if (end < name.text.n)
 		buf_puts(&prefix, MARK_OMITTED);
 	bool loses_start = canvas_width(c, buf_bytes(&whole)) > columns &&
 			   canvas_width(c, buf_bytes(&prefix)) > columns;

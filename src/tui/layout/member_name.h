@@ -7,14 +7,13 @@
 
 struct member_name {
 	struct bytes text; /* untrusted; not owned */
-	size_t distinct;   /* the bytes of a prefix that identifies the member; 0 at first */
+	size_t shared; /* the bytes of the longest prefix that another name has too; 0 at first */
 };
 
-/* Extends the identifying prefix past the first difference from `other`: to the end of that word, but by
- * at most six characters.  An equal name changes nothing. */
+/* Updates `shared` for another member's name.  An equal name changes nothing. */
 void member_name_distinguish(struct member_name *name, struct bytes other);
 /* Appends the escaped name in at most `columns`.  A longer name loses its end, and also its start if
- * the end of the identifying prefix would otherwise be hidden. */
+ * the word after the shared prefix would otherwise be hidden. */
 void member_name_put(const struct canvas *c, struct buf *out, struct member_name name, int columns);
 
 #endif

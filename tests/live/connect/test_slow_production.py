@@ -40,6 +40,9 @@ class Names(Case):
     def test_generated_names(self):
         self.check_names("production-etcd-cluster-%s", "-%s", ("7f9c4", "x8k2p", "5dqzw"))
 
+    def test_names_that_differ_in_a_word_or_a_separator(self):
+        self.check_names("production-etcd-cluster%s", "%s", ("-primary", "-standby", "_new"))
+
     def test_a_long_name_leaves_room_for_the_term(self):
         member, peer = self.cluster(2, names=["etcd-1.prod.example.com", "etcd-2.prod.example.com"])
         end_process(peer.process)
