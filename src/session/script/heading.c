@@ -55,3 +55,8 @@ struct heading heading_parse(struct bytes narration)
 		read_title(&h, line);
 	return h;
 }
+
+bool heading_names_lesson(struct heading h)
+{
+	return h.is_numbered || h.title.n;
+}

@@ -35,7 +35,7 @@ static void put_first(const struct scene *s, struct buf *b)
 static const char *narration_without_title(const struct player *p)
 {
 	const char *told = player_narration(p);
-	bool has_title = !player_step_number(p) && player_heading(p).kind != HEADING_NONE;
+	bool has_title = !player_step_number(p) && heading_names_lesson(player_heading(p));
 	const char *next = has_title ? strchr(told, '\n') : NULL;
 
 	return next ? next + 1 : told;

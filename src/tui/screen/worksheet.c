@@ -89,7 +89,7 @@ static void put_introduction(const struct worksheet *w)
 	const char *kind = w->is_key ? "Answer key: " : "Worksheet: ";
 	struct bytes story = bytes_of(player_narration(w->p)), heading;
 
-	if (heading_parse(story).kind != HEADING_NONE)
+	if (heading_names_lesson(heading_parse(story)))
 		scope_next_line(&story, &heading);
 	buf_puts(w->out, head);
 	put_element(w->out, "title", kind, bytes_of(player_title(w->p)));

@@ -258,7 +258,7 @@ static void a_number_or_a_named_layout_fixes_the_layout(void **state)
 
 static void story_does_not_repeat_a_title(void **state)
 {
-	static const char *const titles[] = {"Demo 2b: Leases", "Demo 4:", "Demo leases"};
+	static const char *const titles[] = {"Demo 2b: Leases", "Demo 4:"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof titles / sizeof *titles; i++) {
@@ -272,6 +272,16 @@ static void story_does_not_repeat_a_title(void **state)
 		rig_close(&r);
 		buf_free(&script);
 	}
+}
+
+static void story_keeps_a_sentence_that_begins_like_a_title(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	open_at(&r, "# Demo of a lease.\n# It expires.\n#? When?\nput k a\n", 0, small);
+	assert_contains(rig_row(&r, r.s.l.body[PANE_STORY].y), "Demo of a lease.");
+	rig_close(&r);
 }
 
 static void the_outlook_answers_no_question(void **state)
@@ -321,6 +331,7 @@ int main(void)
 	    cmocka_unit_test(later_commands_move_no_pane_of_kubernetes),
 	    cmocka_unit_test(a_number_or_a_named_layout_fixes_the_layout),
 	    cmocka_unit_test(story_does_not_repeat_a_title),
+	    cmocka_unit_test(story_keeps_a_sentence_that_begins_like_a_title),
 	    cmocka_unit_test(the_outlook_answers_no_question),
 	    cmocka_unit_test(story_keeps_a_long_first_command),
 	    cmocka_unit_test(a_framed_screen_has_room_for_an_authors_step),
