@@ -162,7 +162,7 @@ static void put_in_watch_format(const struct shell *s, struct buf *out, struct o
 	const struct watch_client *c = world_watch(s->w, n->watcher);
 	const struct watch_format *format = s->watch_formats.n ? format_of(s, n->watcher) : NULL;
 
-	if (out->n && out->p[out->n - 1] != '\n') /* behind an answer in protobuf */
+	if (out->n && out->p[out->n - 1] != '\n') /* after a response in protobuf */
 		buf_putc(out, '\n');
 	struct output_marker marker = {parts,
 				       {.begin = out->n, .kind = OUTPUT_EVENT, .is_late = true}};

@@ -122,7 +122,7 @@ static struct output telling_part(struct output text)
 }
 
 /* Says how many lines are out of sight, if they were all read.  While the clock runs, the
- * output lacks the watch events, so its size does not tell. */
+ * output lacks the watch events, so its size does not show whether all were read. */
 static void draw_more(const struct scene *s, struct canvas *c, struct rect at, size_t n)
 {
 	bool is_counted = !s->v->clock_runs && player_output(s->p).n <= reply_bytes_in_sight(s);
