@@ -15,7 +15,7 @@ struct heading {
 
 /* Parses the first line of narration, which has no "# ".  The result points into the narration. */
 struct heading heading_parse(struct bytes narration);
-/* Returns true if it is numbered or has a title, unlike a sentence that begins with "Demo". */
+/* Returns true if it is numbered or has a title.  Any text after a colon is a title. */
 bool heading_names_lesson(struct heading h);
 
 #endif
