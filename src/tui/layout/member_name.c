@@ -32,19 +32,28 @@ void member_name_distinguish(struct member_name *name, struct bytes other)
 		name->shared = n;
 }
 
+/* Appends the shared prefix, about `word_bytes` of the word after it, and a mark for any rest. */
+static void put_start(struct buf *out, struct member_name name, int word_bytes)
+{
+	size_t end = end_of_word(name.text, name.shared, word_bytes);
+
+	text_safe(out, (struct bytes){name.text.p, end}, false);
+	if (end < name.text.n)
+		buf_puts(out, MARK_OMITTED);
+}
+
 void member_name_put(const struct canvas *c, struct buf *out, struct member_name name, int columns)
 {
-	struct buf whole = {0}, prefix = {0};
-	size_t end = end_of_word(name.text, name.shared, columns / 2);
+	struct buf whole = {0}, shortest = {0}, start = {0};
 
 	text_safe(&whole, name.text, false);
-	text_safe(&prefix, (struct bytes){name.text.p, end}, false);
-	if (end < name.text.n)
-		buf_puts(&prefix, MARK_OMITTED);
+	put_start(&shortest, name, 1);
+	put_start(&start, name, columns / 2);
 	bool loses_start = canvas_width(c, buf_bytes(&whole)) > columns &&
-			   canvas_width(c, buf_bytes(&prefix)) > columns;
+			   canvas_width(c, buf_bytes(&shortest)) > columns;
 
-	canvas_shorten(c, out, buf_bytes(loses_start ? &prefix : &whole), columns, loses_start);
+	canvas_shorten(c, out, buf_bytes(loses_start ? &start : &whole), columns, loses_start);
 	buf_free(&whole);
-	buf_free(&prefix);
+	buf_free(&shortest);
+	buf_free(&start);
 }

@@ -13,7 +13,7 @@ struct member_name {
 /* Updates `shared` for another member's name.  An equal name changes nothing. */
 void member_name_distinguish(struct member_name *name, struct bytes other);
 /* Appends the escaped name in at most `columns`.  A longer name loses its end, and also its start if
- * the word after the shared prefix would otherwise be hidden. */
+ * the character after the shared prefix would otherwise be hidden. */
 void member_name_put(const struct canvas *c, struct buf *out, struct member_name name, int columns);
 
 #endif
