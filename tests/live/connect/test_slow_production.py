@@ -6,16 +6,17 @@ import unittest
 from harness import Case, SeriesCase, end_process, endpoints
 
 SIZES = "80x24", "100x30", "200x55"
-NARROW = SIZES[:2]  # 200 columns have room for a name's start and first difference, and then cut its end
 
 
 class Names(Case):
-    def check_names(self, name, part, tags=(1, 2, 3), sizes=SIZES):
-        """`part` is what must remain of each name.  Both have %s for the member's tag."""
+    def check_names(self, name, part, tags=(1, 2, 3), card_tags=None):
+        """`part` is what must remain of each name.  Both have %s for the member's tag.
+
+        The cards at 200x55 may keep a name's start and cut its tag.  `card_tags` is what must then remain."""
         members = self.cluster(3, names=[name % tag for tag in tags])
-        for size in sizes:
+        for size in SIZES:
             screen = self.etcdscope("connect", endpoints(members), lines="show screen %s\n" % size)[1]
-            for tag in tags:
+            for tag in card_tags if card_tags and size == "200x55" else tags:
                 self.assertRegex(screen, part % tag + r"\S* +([0-9a-f]+ +)?(LEADER|follower)")
         for member in members:
             end_process(member.process)
@@ -39,10 +40,10 @@ class Names(Case):
         self.check_names("etcd%sproductionclusterfrankfurt", "etcd%s", "abc")
 
     def test_generated_names(self):
-        self.check_names("production-etcd-cluster-%s", "-%s", ("7f9c4", "x8k2p", "5dqzw"), NARROW)
+        self.check_names("production-etcd-cluster-%s", "-%s", ("7f9c4", "x8k2p", "5dqzw"), card_tags="7x5")
 
     def test_names_that_differ_in_a_word_or_a_separator(self):
-        self.check_names("production-etcd-cluster%s", "%s", ("-primary", "-standby", "_new"), NARROW)
+        self.check_names("production-etcd-cluster%s", "%s", ("-primary", "-standby", "_new"), card_tags=("-p", "-s", "_"))
 
     def test_the_start_stays_if_it_tells_the_names_apart(self):
         self.check_names("k8s-%s.datacenter.example.com", "k8s-%s", ("a-etcd1", "a-etcd10", "b-etcd1"))
