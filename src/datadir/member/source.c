@@ -47,12 +47,25 @@ void source_free(struct source *s)
 
 /* ---- database and log together ---- */
 
+static bool is_later_than(const struct source *s, uint32_t version)
+{
+	return s->log.etcd_version > version ||
+	       (s->has_store &&
+		(s->backend.image.membership.version > version ||
+		 cluster_version_read(bytes_of(s->backend.storage_version)) > version));
+}
+
 bool source_is_too_new(const struct source *s)
 {
-	return s->log.etcd_version > ETCD_3_6 ||
-	       (s->has_store &&
-		(s->backend.image.membership.version > ETCD_3_6 ||
-		 cluster_version_read(bytes_of(s->backend.storage_version)) > ETCD_3_6));
+	enum { ETCD_3_7 = 37 }; /* read, but not simulated */
+
+	return is_later_than(s, ETCD_3_7);
+}
+
+/* etcd 3.7 still writes them, but starts from the WAL's snapshot record alone. */
+static bool needs_snap_files(const struct source *s)
+{
+	return !is_later_than(s, ETCD_3_6);
 }
 
 void source_put_kind(struct buf *out, const struct source *s)
@@ -123,6 +136,22 @@ const struct snap_file *source_start_snapshot(struct source *s)
 		}
 	}
 	return NULL;
+}
+
+uint64_t source_start_index(struct source *s)
+{
+	if (needs_snap_files(s)) {
+		const struct snap_file *snap = source_start_snapshot(s);
+		return snap ? snap->index : 0;
+	}
+	for (size_t record = s->log.records.n; record-- > 0;) {
+		if (s->log.records.v[record].type != RECORD_SNAPSHOT)
+			continue;
+		uint64_t index = disk_log_fields(&s->log, record).number[0];
+		if (index <= s->log.state.commit)
+			return index;
+	}
+	return 0;
 }
 
 /* Undecodable entries always count.  matches NULL: so does every request. */
@@ -221,8 +250,10 @@ static bool log_has_snapshot_from(struct disk_log *log, uint64_t index)
  * incomplete, and the next start renames it to .broken. */
 static void note_bad_snap_file(struct source *s, const struct bad_snap_file *bad)
 {
-	if (bad->index && source_has_log(s) && !s->lacks_access &&
-	    !log_has_snapshot_from(&s->log, bad->index))
+	if (!needs_snap_files(s))
+		notes_add(&s->notes, "%s, but etcd 3.7 does not need it", bad->why);
+	else if (bad->index && source_has_log(s) && !s->lacks_access &&
+		 !log_has_snapshot_from(&s->log, bad->index))
 		notes_add(&s->notes, "%s, but etcd does not need it: the WAL does not record it",
 			  bad->why);
 	else
@@ -249,8 +280,8 @@ bool source_step(struct source *s)
 	if (source_has_log(s))
 		compare_with_log(s);
 	if (source_is_too_new(s))
-		notes_add(&s->notes, "the files are from a later etcd than 3.6, but are read and "
-				     "checked by the rules of 3.6");
+		notes_add(&s->notes, "the files are from a later etcd than 3.7, but are read and "
+				     "checked by the rules of 3.7");
 	s->lost_rows = s->index.lost_rows;
 	s->lost = s->backend.lost;
 	s->ready = true;

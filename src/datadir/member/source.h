@@ -132,8 +132,11 @@ uint64_t source_count_requests(struct source *s, uint64_t after, uint64_t last);
 /* Is there a put, a deletion, a txn with either, a lease revoke or an undecodable entry after the
  * last applied one? */
 bool source_log_may_raise_revision(struct source *s);
-/* The snapshot from which etcd would start: the newest committed one that the WAL records.  NULL: none. */
+/* The newest valid .snap file that the WAL records as committed.  NULL: none. */
 const struct snap_file *source_start_snapshot(struct source *s);
+/* The index of the Raft snapshot from which etcd would start; 0: none.  Up to 3.6 it is that file's,
+ * and since 3.7 that of the WAL's last committed snapshot record. */
+uint64_t source_start_index(struct source *s);
 
 /* What `snapshot status` prints for a version of etcdutl.  From 3.6 on it reads the source to its end. */
 struct database_status source_status(struct source *s, uint32_t etcd_version);

@@ -133,8 +133,7 @@ static void check_same_history(struct source *s, uint64_t snapshot)
 
 static void check_directory(struct source *s)
 {
-	const struct snap_file *snap = source_start_snapshot(s);
-	uint64_t snapshot = snap ? snap->index : 0;
+	uint64_t snapshot = source_start_index(s);
 
 	if (!source_has_log(s) && s->lacks_access)
 		return; /* a note names what could not be read */

@@ -51,10 +51,12 @@ try open "$work/lost-db" verify -w json
 has "$work/out" '"restores":"from the file that'
 
 # a later etcd
-perl -0777 -pe 's/3\.6\.0/3.7.0/g; substr($_, -32) = ""' $files/history-36.db >"$work/37.db"
-try open "$work/37.db" snapshot status
-has "$work/out" ', 3.7.0'
-has "$work/err" 'a later etcd than 3.6'
+perl -0777 -pe 's/3\.6\.0/3.8.0/g; substr($_, -32) = ""' $files/history-36.db >"$work/38.db"
+try open "$work/38.db" snapshot status
+has "$work/out" ', 3.8.0'
+has "$work/err" 'a later etcd than 3.7'
+try open "$work/38.db" verify -w json
+has "$work/out" '"restores":"unknown'
 
 # an object that does not decode
 printf 'new --from=%s\nput /registry/secrets/shop/bad "k8s\\x00\\xff"\nsnapshot save %s --to-host\n' $files/monday.db "$work/bad.db" | "$ETCDSCOPE" run - >/dev/null

@@ -91,7 +91,7 @@ static const char *will_start(const struct source *s, bool json)
 	if (!s->is_data_directory)
 		return "unknown: open the whole data directory";
 	if (source_is_too_new(s))
-		return "unknown: the files are from a later etcd than 3.6";
+		return "unknown: the files are from a later etcd than 3.7";
 	if (json)
 		return "yes; flags, file permissions and peers were not checked";
 	return "no obstacle in these files; not checked: flags, permissions,\n"
@@ -113,7 +113,7 @@ static const char *will_restore(const struct source *s, bool json)
 	if (needs_rescue(s))
 		return "not safely: etcdutl may reject it, or copy the corruption";
 	if (source_is_too_new(s))
-		return "unknown: the file is from a later etcd than 3.6";
+		return "unknown: the file is from a later etcd than 3.7";
 	if (s->backend.digest)
 		return s->is_packed ? "yes, after unpacking" : "yes";
 	return s->is_packed

@@ -1,0 +1,29 @@
+# `open verify` on files of etcd 3.7.1, which starts without .snap files.  The fixtures' README says what etcd does with them.
+. tests/e2e/cli/expect.inc
+tar xzf tests/fixtures/recovery/cluster-37.tar.gz -C "$work"
+
+verdict() # what, path, exit status, text of the JSON
+{
+	try open "$work/$2" verify -w json
+	is "$1" $status "$3"
+	has "$work/out" "$4"
+}
+
+try open "$work/backup.db" snapshot status
+is 'snapshot status' "$(cat "$work/out" "$work/err")" '593b98d9, 107, 23, 37 kB, 3.7.0'
+verdict 'a backup' backup.db 0 '"restores":"yes"'
+cp "$work/m1/member/snap/db" "$work/copied.db"
+verdict 'a copied database' copied.db 0 '"restores":"only with --skip-hash-check'
+verdict 'a whole WAL' m1 0 '"starts":"yes'
+verdict 'a WAL with a gap' m2 0 '"starts":"yes'
+
+for snap in "$work"/m2/member/snap/*.snap; do
+	echo corrupt >"$snap"
+done
+verdict 'corrupt .snap files' m2 0 '"starts":"yes'
+rm "$work"/m2/member/snap/*.snap
+verdict 'no .snap files' m2 0 '"starts":"yes'
+
+rm -r "$work/m1/member/snap"
+verdict 'no member/snap' m1 1 'before the Raft snapshot at entry 105 (failed to recover v3 backend from snapshot)'
+finish
