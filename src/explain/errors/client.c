@@ -147,8 +147,8 @@ static const struct known_error rows[] = {
      .is_neutral = true},
     {.patterns =
 	 PATTERNS("Error: context deadline exceeded", "etcdserver: context deadline exceeded",
-		  "retrying of unary invoker failed<text>code = DeadlineExceeded desc = context "
-		  "deadline exceeded"),
+		  "retrying of unary invoker failed<text>code = DeadlineExceeded desc = {context "
+		  "deadline exceeded|stream terminated by RST_STREAM with error code: CANCEL}"),
      .cause =
 	 "No response arrived before the client's timeout (etcdctl: 5 s). If the server is etcd, "
 	 "it is unreachable, has no leader, is slow, or needs TLS settings that were not given.",
