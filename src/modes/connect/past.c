@@ -127,10 +127,12 @@ static struct past past_with_values(struct live *lv, const struct interest *in)
 	for (size_t i = 0; i < versions.n; i++) {
 		const struct version *v = &versions.v[i];
 		struct row_head head = row_head(v->listed);
-		if (v->row)
-			mvcc_load(&past.store, &head, row_key(v->row), row_value(v->row));
-		else
+		if (!v->row) {
 			past.missing++;
+			continue;
+		}
+		head.lease = row_lease(v->row); /* a keys-only Range of etcd 3.7 omits it */
+		mvcc_load(&past.store, &head, row_key(v->row), row_value(v->row));
 	}
 	past.store.current_rev = o.store.current_rev;
 	past.store.compact_rev = o.store.compact_rev;

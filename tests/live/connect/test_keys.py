@@ -13,6 +13,17 @@ from wire import encode
 KEYS_ONLY, SERIALIZABLE_COUNT = encode({8: 1}), encode({7: 1, 9: 1})  # fields of a RangeRequest
 
 
+class LeaseOmittingRelay(Relay):
+    """Acts as a member of etcd 3.7.1, whose keys-only Range omits leases (etcd issue 22209)."""
+
+    LEASE, omitted = 0x1234, 0
+
+    def alter(self, data):
+        listed = encode({4: 1, 6: self.LEASE})  # a KeyValue's version and lease, with no value between them
+        self.omitted += data.count(listed)
+        return data.replace(listed, encode({4: 1, 15: self.LEASE}))  # an unknown field keeps the length
+
+
 class Listing(Case):
     def test_large_values_are_fetched_only_when_shown(self):
         member = self.member()
@@ -86,6 +97,21 @@ class Past(Case):
         fetched, compacted = text.split("compacted revision 4")
         self.assertEqual(fetched.count("early"), 5, text)
         self.assertRegex(compacted, "(?s)value was not observed.*could not be fetched.*diff --script needs")
+
+    def test_a_lease_that_the_listing_omits(self):
+        member = self.member()
+        client, relay = member.client(), LeaseOmittingRelay(self, member)
+        client.call("Lease/LeaseGrant", {1: 3000, 2: relay.LEASE})
+        for key, value in ("/lock", "me"), ("/unchanged", "v"), ("/leader", "old"), ("/leader", "new"):
+            client.call("KV/Put", {1: key, 2: value, 3: relay.LEASE})
+        client.call("KV/DeleteRange", {1: "/lock"})
+        lines = "diff end 4 --script\ndiff 4 end --script\nhistory / --prefix\nhistory /lock\ndeleted -w json\ndiff end 4 -w json\n"
+        text = self.pipe(relay, lines, "--rev=4")
+        self.assertEqual(relay.omitted, 3)
+        self.assertNotIn('"/lock" "me"', text)
+        self.assertIn('put --ignore-lease -- "/leader" "old"', text)
+        self.assertIn("put /unchanged v --lease=1234", text)
+        self.assertEqual(text, self.pipe(member, lines, "--rev=4"))
 
     def test_the_observed_revisions_begin_before_the_first_write(self):
         member = self.member()
