@@ -100,7 +100,8 @@ static void fetch_values(struct live *lv, version_list *versions)
 		remote_call_cancel(&fetches[i].call);
 }
 
-static void put_coverage(struct past *past, const struct observation *o)
+/* `requested` is the revision of --rev, or 0. */
+static void put_coverage(struct past *past, const struct observation *o, int64_t requested)
 {
 	buf_printf(&past->note, "note: observed revisions %" PRId64 " to %" PRId64 ", ",
 		   o->store.compact_rev, o->store.current_rev);
@@ -108,7 +109,11 @@ static void put_coverage(struct past *past, const struct observation *o)
 	if (past->missing)
 		buf_printf(&past->note, "; %zu earlier value%s could not be fetched", past->missing,
 			   past->missing == 1 ? "" : "s");
-	if (o->store.compact_rev > 1)
+	if (requested && o->store.compact_rev > requested)
+		buf_puts(&past->note,
+			 "; the earlier changes since --rev are missing: see CAVEATS in "
+			 "etcdscope-connect(1)");
+	else if (o->store.compact_rev > 1)
 		buf_puts(&past->note, "; `connect --rev=N` begins earlier");
 }
 
@@ -136,7 +141,7 @@ static struct past past_with_values(struct live *lv, const struct interest *in)
 	}
 	past.store.current_rev = o.store.current_rev;
 	past.store.compact_rev = o.store.compact_rev;
-	put_coverage(&past, &o);
+	put_coverage(&past, &o, lv->remote.options->revision);
 	vec_free(&versions);
 	return past;
 }

@@ -25,6 +25,7 @@ enum {
 	CONFIRM_MS = 60000,
 	CATCH_UP_MS = 5000,
 	PREFIX_CATCH_UP_MS = 300,
+	REPLAY_MS = 30000,
 	WAITING_FRAME_MS = 500,
 	ONE_ROW = 76
 };
@@ -107,16 +108,33 @@ static void move_in_time(struct live *lv, const struct command_line *l, struct b
 
 /* ---- looking at the observation ---- */
 
+static bool may_wait_for_mirror(const struct live *lv)
+{
+	return !lv->past.held && lv->observer.mirror.phase != MIRROR_STOPPED &&
+	       !live_is_interrupted(lv);
+}
+
+/* Returns whether the changes since --rev have arrived.  The screen does not wait for them. */
+static bool wait_for_replay(struct live *lv)
+{
+	const struct observation *o = &lv->observer.story.now;
+	int64_t end_ms = lv->remote.now_ms + (lv->console ? REPLAY_MS : 0);
+
+	while (o->replay_end && may_wait_for_mirror(lv) && lv->remote.now_ms < end_ms)
+		live_turn(lv);
+	return !o->replay_end;
+}
+
 /* Lets the mirror reach the newest revision that a response has named.  Under a prefix, that
  * revision may never come. */
 static void catch_up(struct live *lv)
 {
-	const struct mirror *mirror = &lv->observer.mirror;
+	if (!wait_for_replay(lv))
+		return;
 	const struct observation *o = &lv->observer.story.now;
 	int64_t start_ms = lv->remote.now_ms, revision = lv->bridge.newest_revision;
 
-	while (!lv->past.held && mirror->phase != MIRROR_STOPPED && !live_is_interrupted(lv) &&
-	       (o->store_problem || o->store.current_rev < revision) &&
+	while (may_wait_for_mirror(lv) && (o->store_problem || o->store.current_rev < revision) &&
 	       lv->remote.now_ms - start_ms <
 		   (*o->prefix && !o->store_problem ? PREFIX_CATCH_UP_MS : CATCH_UP_MS))
 		live_turn(lv);
@@ -203,16 +221,29 @@ static void show(struct live *lv, const struct command_line *l, struct buf *out,
 	run_offline(lv, l, out);
 }
 
+static bool check_store_is_loaded(const struct observation *o, struct buf *err)
+{
+	if (o->store_problem)
+		buf_puts(err, o->store_problem);
+	else if (o->replay_end && o->held)
+		buf_puts(err, "the past was still arriving at the time shown: `continue` returns "
+			      "to the present");
+	else if (o->replay_end)
+		buf_printf(err,
+			   "the past is still arriving (revision %" PRId64 " of %" PRId64
+			   "): wait and try again, or connect with a later --rev",
+			   o->store.current_rev, o->replay_end);
+	return !o->store_problem && !o->replay_end;
+}
+
 static bool read_history(struct live *lv, const struct command_line *l, struct buf *out,
 			 struct buf *err)
 {
 	const struct mirror *mirror = &lv->observer.mirror;
 
 	catch_up(lv);
-	if (live_show(lv)->store_problem) {
-		buf_puts(err, live_show(lv)->store_problem);
+	if (!check_store_is_loaded(live_show(lv), err))
 		return false;
-	}
 	struct past past = past_for_command(lv, l);
 	bool refused = l->row == &cmd_diff && command_line_has_argument(l, "--script") &&
 		       (mirror->hid_secret || mirror->skipped_keys || past.missing);

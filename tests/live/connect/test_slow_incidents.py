@@ -179,6 +179,8 @@ class Paths(Case):
         session.expect("71 PUT c")
         self.assertEqual(re.findall(r"\d+ PUT (\w)", session.text), list("abc" * 35))
         self.assertNotIn("GAP", session.text)
+        session.send("deleted\n")  # 70 MB exceed what is kept
+        session.expect("to 71, .*the earlier changes since --rev are missing")
 
 
 if __name__ == "__main__":

@@ -39,6 +39,13 @@ bool remote_watch_has_safe_progress(const struct remote_watch *w)
 	return release >= 30513 || (release >= 30431 && release < 30500);
 }
 
+bool remote_watch_is_idle(const struct remote *r, const struct remote_watch *w)
+{
+	if (!w->stream || !w->stream->has_response || !remote_is_responsive(r, w->member))
+		return false;
+	return !w->npartial && !fifo_bytes(&w->stream->in).n;
+}
+
 void remote_watch_request_progress(struct remote_watch *w)
 {
 	struct buf message = {0};

@@ -26,6 +26,9 @@ struct remote_watch {
 bool remote_watch_poll(struct remote *r, struct remote_watch *w, struct watch_answer *answer);
 /* Does its member send a requested progress notification only after all earlier events? */
 bool remote_watch_has_safe_progress(const struct remote_watch *w);
+/* Is it open on a responsive member, with no response partly received?  Call it after
+ * remote_watch_poll has returned false. */
+bool remote_watch_is_idle(const struct remote *r, const struct remote_watch *w);
 void remote_watch_request_progress(struct remote_watch *w);
 void remote_watch_close(struct remote_watch *w);
 

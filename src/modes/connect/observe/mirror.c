@@ -15,6 +15,7 @@ enum {
 	TIMEOUT_MS = 10000,
 	PROGRESS_MS = 2000,
 	STALL_MS = 15000,
+	REPLAY_SILENCE_MS = 5000,
 	RESTORE_CHECK_MS = 5000
 };
 
@@ -171,8 +172,11 @@ bool range_fits_request(const struct range_response *page, const struct range_re
 
 static void take_count(struct mirror *m, const struct response *response)
 {
+	struct observation *o = &m->story->now;
 	struct range_request *next = &m->request.range;
 
+	if (o->replay_end && o->replay_end < response->header.revision)
+		o->replay_end = response->header.revision;
 	m->count = response->range.count;
 	if (!next->revision)
 		next->revision = response->header.revision;
@@ -271,6 +275,7 @@ static void report_gap(struct mirror *m, const char *reason)
 	    story_add(m->story, "The watch ended after revision %" PRId64 ": %s. Listing again.",
 		      o->store.current_rev, reason);
 	o->gaps++;
+	o->replay_end = 0;
 	m->may_be_intact = false;
 	restart(m, 0);
 	if (m->remote->now_ms < m->watch.retry_ms && o->gaps > 1) /* it has only just been opened */
@@ -294,6 +299,7 @@ static void take_events(struct mirror *m, const struct event *events, size_t n)
 		o->store.current_rev = row->main;
 		o->changes++;
 	}
+	m->active_ms = m->remote->now_ms;
 	trim(m);
 }
 
@@ -335,6 +341,21 @@ static void keep_up(struct mirror *m)
 	}
 }
 
+/* Under a prefix, no event need have the revision replay_end.  Neither etcd 3.4.23 nor the gRPC proxy
+ * sends a usable progress notification, so the silence of a member that has that revision counts too. */
+static void check_replay(struct mirror *m)
+{
+	struct observation *o = &m->story->now;
+	const struct remote_member *member = m->watch.member;
+	bool lags = member && member->revision && member->revision < o->replay_end;
+
+	if (lags || !remote_watch_is_idle(m->remote, &m->watch))
+		m->active_ms = m->remote->now_ms;
+	bool is_silent = m->remote->now_ms - m->active_ms >= REPLAY_SILENCE_MS;
+	if (o->store.current_rev >= o->replay_end || (*o->prefix && is_silent))
+		o->replay_end = 0;
+}
+
 static void take_response(struct mirror *m, const struct watch_answer *answer)
 {
 	struct observation *o = &m->story->now;
@@ -364,14 +385,18 @@ void mirror_turn(struct mirror *m)
 		check_for_restore(m);
 	while (m->phase == MIRROR_WATCHING && remote_watch_poll(m->remote, &m->watch, &answer))
 		take_response(m, &answer);
-	if (m->phase == MIRROR_WATCHING)
+	if (m->phase == MIRROR_WATCHING) {
 		keep_up(m);
+		check_replay(m);
+	}
 }
 
 void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct key_range range)
 {
 	*m = (struct mirror){.remote = r, .story = story, .range = range};
 	story->now.store_problem = "Listing keys.";
+	if (r->options->revision) /* the first count may raise it */
+		story->now.replay_end = remote_revision(r) ? remote_revision(r) : 1;
 	clear_store(m, 1, 0);
 	restart(m, r->options->revision);
 }

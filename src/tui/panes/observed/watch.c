@@ -17,7 +17,7 @@ static void draw_changes(const struct observation *o, struct canvas *c, struct r
 	uint64_t n = count_changes(&o->store), end = mvcc_row_count(&o->store);
 	struct buf text = {0};
 
-	if (!n && !o->store_problem)
+	if (!n && !o->store_problem && !o->replay_end)
 		observed_draw_row(c, r, 0, STYLE_HINT, "no changes yet");
 	for (int y = 0; y < r.h && skipped < n; y++, skipped++) {
 		const struct row *row = mvcc_row(&o->store, end - 1 - skipped);

@@ -1,0 +1,82 @@
+"""With --rev, a command about the past has all of it, or fails."""
+
+import re
+import unittest
+
+from harness import ENVIRONMENT, Case, SeriesCase, run
+from proxies import LosingRelay, Relay
+
+CHANGES = 6000  # etcd sends 1,000 revisions at a time
+MARKER = b"marker"
+
+
+class FailingRelay(Relay):
+    """Loses the bytes that contain MARKER, and is unreachable from then on."""
+
+    def alter(self, data):
+        self.refuses |= MARKER in data
+        return b"" if self.refuses else data
+
+
+class WholePast(SeriesCase):
+    def test_a_rollback_reaches_the_old_revision(self):
+        member = self.member()
+        client = member.client()
+        client.put("/app/config", "v")
+        for n in range(CHANGES):
+            client.put("/app/beat", str(n))
+        client.call("KV/DeleteRange", {1: "/app/config"})
+        client.put("/elsewhere")  # under the prefix, no event has the newest revision
+        self.assertIn("%d  del /app/config  # was v at 2" % (CHANGES + 3), self.pipe(member, "deleted\n", "--rev=2"))
+        script = re.sub(r"(?m)^note: .*", "", self.pipe(member, "diff end 2 --script\n", "--rev=2", "--prefix=/app/"))
+        environment = dict(ENVIRONMENT, PATH=self.programs + ":" + ENVIRONMENT["PATH"])
+        status, text = run("sh", "-c", script, "rollback", "--endpoints=" + member.url, env=environment)
+        self.assertEqual(status, 0, text)
+        self.assertEqual(member.ctl("get", "/app/", "--prefix"), member.ctl("get", "/app/", "--prefix", "--rev=2"))
+
+
+class WholePast35(WholePast):
+    series = "3.5"
+
+
+class PartOfThePast(Case):
+    def setUp(self):
+        super().setUp()
+        self.source = self.member()
+        client = self.source.client()
+        client.put("/app/config", "v")
+        client.put("/app/large", b"x" * 20000 + MARKER)  # the marker is in the response's second HTTP/2 frame
+        client.call("KV/DeleteRange", {1: "/app/config"})
+
+    def losing_relay(self):
+        return LosingRelay(self, self.source, MARKER)
+
+    def test_a_pipe_fails(self):
+        cases = [(self.losing_relay(), "--prefix=/app/", "deleted"),
+                 (self.losing_relay(), "--prefix=/app/", "history /app/config"),
+                 (FailingRelay(self, self.source), "--prefix=/app/", "diff end 2 --script"),
+                 (FailingRelay(self, self.source), "--plain", "history / --prefix")]
+        sessions = []
+        for relay, option, command in cases:  # they wait side by side
+            sessions.append(self.connect([relay], "--rev=2", option))
+            sessions[-1].send(command + "\nquit\n")
+        for session in sessions:
+            self.assertEqual(session.exit_status(), 2, session.text)
+            session.expect(r"the past is still arriving \(revision 2 of 4\)")
+
+    def test_a_frozen_display_stays_incomplete(self):
+        session = self.connect([self.losing_relay()], "--rev=2", "--prefix=/app/", "--plain")
+        session.expect("Loaded 1 key")
+        session.send("pause\ndeleted\n")
+        session.expect("was still arriving at the time shown")
+
+    def test_the_screen_does_not_wait(self):
+        """Without a prefix, the silent watch is opened again within a pipe's wait, and the past then arrives."""
+        session = self.connect([self.losing_relay()], "--rev=2", terminal=True)
+        session.expect("Loaded")
+        session.send(":deleted\r")
+        session.expect("arriving")
+
+
+if __name__ == "__main__":
+    unittest.main()
