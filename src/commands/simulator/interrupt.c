@@ -58,8 +58,8 @@ const struct command_row cmd_jobs = {
     .usage = "jobs",
     .summary = "Lists the background commands and the watchers",
     .description = "A command that ends with & runs in the background. Every command that sends a "
-		   "request takes the next of the names r1, r2 and so on, so the first background "
-		   "command is not always r1.",
+		   "request, except a watch, takes the next of the names r1, r2 and so on, so the "
+		   "first background command is not always r1.",
     .example = "jobs",
     .run = jobs_run,
 };

@@ -298,6 +298,9 @@ const struct command_row cmd_source = {
     .unnoted = true,
     .usage = "source <file>",
     .summary = "Runs the commands of a script",
+    .description = "They run as if you had typed them, so the requests of the script's set-up get "
+		   "names such as r1 too. Later requests then have higher numbers than under "
+		   "`demo` or `etcdscope run`.",
     .example = "source lesson.scope",
     .arguments = "@file",
     .on_session = run_source,
