@@ -19,7 +19,7 @@ SET_UP = {
     r"\bE1\b": "kube on --etcd-servers-overrides=/events#E1",
     r"\bK1\b": "new --store=kine",
     r"\bP1\b": "grpc-proxy start",
-    r"^kubectl|^show writes": "kube on",
+    r"^kubectl|^show (writes|kube)": "kube on",
     r"^snapshot restore": "snapshot save s.db",
     r"^back ": "put a 1",
     r"^export .* --no-answers": "exercise swap",
