@@ -147,6 +147,8 @@ static const struct known_error rows[] = {
      .is_neutral = true},
     {.patterns =
 	 PATTERNS("Error: context deadline exceeded", "etcdserver: context deadline exceeded",
+		  "Error: rpc error: code = DeadlineExceeded desc = stream terminated by "
+		  "RST_STREAM with error code: CANCEL",
 		  "retrying of unary invoker failed<text>code = DeadlineExceeded desc = {context "
 		  "deadline exceeded|stream terminated by RST_STREAM with error code: CANCEL}"),
      .cause =

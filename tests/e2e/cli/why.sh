@@ -125,11 +125,13 @@ try why 'probe failed: Error: context deadline exceeded'
 is "status of etcdctl's timeout" $status 0
 
 # etcdctl 3.7.1 logs some timeouts as a reset stream.
-reset='{"level":"warn","msg":"retrying of unary invoker failed","error":"rpc error: code = DeadlineExceeded desc = stream terminated by RST_STREAM with error code: CANCEL"}'
-try why "$reset"
-has "$work/out" "No response arrived before the client's timeout"
-has "$work/out" 'Fix'
-is 'mentions of a proxy' "$(grep -c proxy "$work/out")" 0
+reset='rpc error: code = DeadlineExceeded desc = stream terminated by RST_STREAM with error code: CANCEL'
+for line in '{"level":"warn","msg":"retrying of unary invoker failed","error":"'"$reset"'"}' "Error: $reset"; do
+	try why "$line"
+	has "$work/out" "No response arrived before the client's timeout"
+	has "$work/out" 'Fix'
+	is 'mentions of a proxy' "$(grep -c proxy "$work/out")" 0
+done
 
 try why NOSPACE
 is 'status of the name of an alarm' $status 0
