@@ -100,8 +100,7 @@ static void fetch_values(struct live *lv, version_list *versions)
 		remote_call_cancel(&fetches[i].call);
 }
 
-/* `requested` is the revision of --rev, or 0. */
-static void put_coverage(struct past *past, const struct observation *o, int64_t requested)
+static void put_coverage(struct past *past, const struct observation *o)
 {
 	buf_printf(&past->note, "note: observed revisions %" PRId64 " to %" PRId64 ", ",
 		   o->store.compact_rev, o->store.current_rev);
@@ -109,7 +108,7 @@ static void put_coverage(struct past *past, const struct observation *o, int64_t
 	if (past->missing)
 		buf_printf(&past->note, "; %zu earlier value%s could not be fetched", past->missing,
 			   past->missing == 1 ? "" : "s");
-	if (requested && o->store.compact_rev > requested)
+	if (past->lacks_start)
 		buf_puts(&past->note,
 			 "; the earlier changes since --rev are missing: see CAVEATS in "
 			 "etcdscope-connect(1)");
@@ -122,7 +121,8 @@ static struct past past_with_values(struct live *lv, const struct interest *in)
 	heap_freeze(lv->remote.heap);
 	const struct observation o = *live_show(lv);
 	version_list versions = {0};
-	struct past past = {0};
+	int64_t requested = lv->remote.options->revision;
+	struct past past = {.lacks_start = requested && o.store.compact_rev > requested};
 
 	for (uint64_t i = 0; i < mvcc_row_count(&o.store); i++)
 		vec_push(&versions, version_of(lv, &o, in, mvcc_row(&o.store, i)));
@@ -141,7 +141,7 @@ static struct past past_with_values(struct live *lv, const struct interest *in)
 	}
 	past.store.current_rev = o.store.current_rev;
 	past.store.compact_rev = o.store.compact_rev;
-	put_coverage(&past, &o, lv->remote.options->revision);
+	put_coverage(&past, &o);
 	vec_free(&versions);
 	return past;
 }

@@ -9,6 +9,7 @@
 struct past {
 	struct mvcc store; /* in the client's heap */
 	size_t missing;	   /* versions that are left out, because their values were not fetched */
+	bool lacks_start;  /* a gap or the memory limit has removed the revision of --rev */
 	struct buf note;   /* what the store lacks, for the user; the caller frees it */
 };
 

@@ -221,40 +221,53 @@ static void show(struct live *lv, const struct command_line *l, struct buf *out,
 	run_offline(lv, l, out);
 }
 
-static bool check_store_is_loaded(const struct observation *o, struct buf *err)
+static void put_replay_error(const struct observation *o, struct buf *err)
 {
-	if (o->store_problem)
-		buf_puts(err, o->store_problem);
-	else if (o->replay_end && o->held)
+	if (o->held)
 		buf_puts(err, "the past was still arriving at the time shown: `continue` returns "
 			      "to the present");
-	else if (o->replay_end)
+	else
 		buf_printf(err,
 			   "the past is still arriving (revision %" PRId64 " of %" PRId64
 			   "): wait and try again, or connect with a later --rev",
 			   o->store.current_rev, o->replay_end);
-	return !o->store_problem && !o->replay_end;
+}
+
+/* Returns why the line would print an incomplete script, or what to change; else NULL. */
+static const char *script_obstacle(const struct live *lv, const struct command_line *l,
+				   const struct past *past)
+{
+	const struct mirror *mirror = &lv->observer.mirror;
+
+	if (l->row != &cmd_diff || !command_line_has_argument(l, "--script"))
+		return NULL;
+	if (past->lacks_start && command_line_has_argument(l, "start"))
+		return "the first changes since --rev are missing; see CAVEATS in "
+		       "etcdscope-connect(1)";
+	if (!mirror->hid_secret && !mirror->skipped_keys && !past->missing)
+		return NULL;
+	if (lv->remote.options->hide_values)
+		return "connect without --hide-values";
+	return past->missing ? "some earlier values could not be fetched"
+			     : "connect with a narrower --prefix, or with --show-secrets";
 }
 
 static bool read_history(struct live *lv, const struct command_line *l, struct buf *out,
 			 struct buf *err)
 {
-	const struct mirror *mirror = &lv->observer.mirror;
-
 	catch_up(lv);
-	if (!check_store_is_loaded(live_show(lv), err))
+	if (live_show(lv)->store_problem) {
+		buf_puts(err, live_show(lv)->store_problem);
 		return false;
+	}
+	if (live_show(lv)->replay_end) {
+		put_replay_error(live_show(lv), err);
+		return false;
+	}
 	struct past past = past_for_command(lv, l);
-	bool refused = l->row == &cmd_diff && command_line_has_argument(l, "--script") &&
-		       (mirror->hid_secret || mirror->skipped_keys || past.missing);
-	if (refused) {
-		buf_puts(err, "diff --script needs every key and value: ");
-		if (lv->remote.options->hide_values)
-			buf_puts(err, "connect without --hide-values");
-		else if (past.missing)
-			buf_puts(err, "some earlier values could not be fetched");
-		else
-			buf_puts(err, "connect with a narrower --prefix, or with --show-secrets");
+	const char *obstacle = script_obstacle(lv, l, &past);
+	if (obstacle) {
+		buf_printf(err, "diff --script needs every key and value: %s", obstacle);
 	} else {
 		world_member(player_mutable_shell(session_player(lv->session))->w, 1)->store =
 		    past.store;
@@ -262,7 +275,7 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 		buf_put_bytes(err, buf_bytes(&past.note));
 	}
 	buf_free(&past.note);
-	return !refused;
+	return !obstacle;
 }
 
 static enum session_result export(struct live *lv, const struct command_line *l, struct buf *out,
@@ -311,8 +324,9 @@ static bool ask_to_confirm(struct live *lv, const struct command_line *l, bool c
 }
 
 /* A member serves requests in any order.  A write that overtook the mirror's first count would not be
- * observed, and a compaction would discard what the mirror has yet to read.  False: interrupted. */
-static bool wait_for_mirror(struct live *lv, const struct command_line *l)
+ * observed, and a compaction would discard what the mirror has yet to read.  False: the command
+ * must not be sent, because of an interrupt or of the error in `err`. */
+static bool wait_for_mirror(struct live *lv, const struct command_line *l, struct buf *err)
 {
 	const struct mirror *mirror = &lv->observer.mirror;
 
@@ -321,6 +335,12 @@ static bool wait_for_mirror(struct live *lv, const struct command_line *l)
 		;
 	if (l->row == &cmd_compact)
 		catch_up(lv);
+	if (l->row == &cmd_compact && lv->observer.story.now.replay_end &&
+	    may_wait_for_mirror(lv)) {
+		buf_puts(err, "not sent, because ");
+		put_replay_error(&lv->observer.story.now, err);
+		return false;
+	}
 	return !live_is_interrupted(lv);
 }
 
@@ -345,7 +365,7 @@ static bool may_send(struct live *lv, const struct command_line *l, bool confirm
 		allowed = false;
 	}
 	if (allowed && d.needed != ACCESS_READ)
-		allowed = wait_for_mirror(lv, l);
+		allowed = wait_for_mirror(lv, l, err);
 	bool asks = allowed && confirm_is_needed(&d) && ask_to_confirm(lv, l, confirmed, err);
 	vec_free(&d.deletes);
 	return allowed && !asks;

@@ -181,6 +181,8 @@ class Paths(Case):
         self.assertNotIn("GAP", session.text)
         session.send("deleted\n")  # 70 MB exceed what is kept
         session.expect("to 71, .*the earlier changes since --rev are missing")
+        session.send("diff end start --script\n")
+        session.expect("diff --script needs .*since --rev are missing")
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@ import re
 import unittest
 
 from harness import ENVIRONMENT, Case, SeriesCase, run
+from fakes import FakeMember, response_header
 from proxies import LosingRelay, Relay
 
 CHANGES = 6000  # etcd sends 1,000 revisions at a time
@@ -54,6 +55,7 @@ class PartOfThePast(Case):
     def test_a_pipe_fails(self):
         cases = [(self.losing_relay(), "--prefix=/app/", "deleted"),
                  (self.losing_relay(), "--prefix=/app/", "history /app/config"),
+                 (FailingRelay(self, self.source), "--allow=admin", "compact 4"),
                  (FailingRelay(self, self.source), "--prefix=/app/", "diff end 2 --script"),
                  (FailingRelay(self, self.source), "--plain", "history / --prefix")]
         sessions = []
@@ -74,8 +76,19 @@ class PartOfThePast(Case):
         """Without a prefix, the silent watch is opened again within a pipe's wait, and the past then arrives."""
         session = self.connect([self.losing_relay()], "--rev=2", terminal=True)
         session.expect("Loaded")
+        self.assertIn("still loading", session.text)
         session.send(":deleted\r")
         session.expect("arriving")
+
+    def test_without_a_leader_the_newest_member_sets_the_end(self):
+        members = [FakeMember({1: response_header(revision, number)}) for number, revision in ((1, 3), (2, 9))]
+        for member in members:
+            member.responses["Status"] = {**member.responses["Range"], 2: "3.5.16"}
+            member.responses["MemberList"] = {**member.responses["Range"], 2: [{1: 1, 2: "m1"}, {1: 2, 2: "m2"}]}
+        session = self.connect(members, "--rev=3", terminal=True)
+        session.expect("Loaded")
+        session.send(":deleted\r")
+        session.expect("revision 3 of 9")
 
 
 if __name__ == "__main__":

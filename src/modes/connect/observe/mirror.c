@@ -391,12 +391,25 @@ void mirror_turn(struct mirror *m)
 	}
 }
 
+/* Without a leader, the member that is asked for the keys may be behind the others.  At least 1. */
+static int64_t newest_revision(const struct remote *r)
+{
+	int64_t revision = 1;
+
+	if (remote_revision(r))
+		return remote_revision(r);
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (m->revision > revision)
+			revision = m->revision;
+	return revision;
+}
+
 void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct key_range range)
 {
 	*m = (struct mirror){.remote = r, .story = story, .range = range};
 	story->now.store_problem = "Listing keys.";
 	if (r->options->revision) /* the first count may raise it */
-		story->now.replay_end = remote_revision(r) ? remote_revision(r) : 1;
+		story->now.replay_end = newest_revision(r);
 	clear_store(m, 1, 0);
 	restart(m, r->options->revision);
 }

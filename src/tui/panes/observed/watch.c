@@ -78,7 +78,8 @@ static void draw_watch_title(const struct scene *s, struct canvas *c, struct rec
 		buf_printf(&left, "%u GAP%s  ", o->gaps, o->gaps == 1 ? "" : "S");
 	buf_puts(&left, o->watched_member ? "at " : "NOT LIVE");
 	text_safe(&left, bytes_of(o->watched_member ? o->watched_member : ""), false);
-	buf_printf(&left, "  changes %" PRIu64 ", newest first", o->changes);
+	buf_printf(&left, "  changes %" PRIu64 ", %s", o->changes,
+		   o->replay_end ? "still loading" : "newest first");
 	if (o->leases_known)
 		buf_printf(&right, "leases %zu%s", o->total_leases,
 			   o->nleases ? ", ~ estimated" : "");
