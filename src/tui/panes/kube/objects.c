@@ -13,6 +13,7 @@
 #include "kube/machinery/audit.h"
 #include "kube/object/object.h"
 #include "tui/layout/columns.h"
+#include "tui/layout/marks.h"
 #include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/gauges.h"
 #include "tui/panes/store/store.h"
@@ -416,6 +417,8 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	table_fit(&t, r.x + 1, r.w - (r.w >= COLUMNS_WIDE ? 3 : 2));
 	for (int i = 0; i < (int)l.n; i++, r.y++, r.h--) {
 		table_draw_row(&t, c, r.y, i);
+		select_on_click(s, (struct rect){r.x, r.y, r.w, 1},
+				(struct selection){.kind = SELECT_KEY, .key = row_key(l.v[i].row)});
 	}
 	if (!l.n && s->keys.n && !l.folded && !l.has_unread_objects)
 		canvas_puts(c, r.x + 1, r.y, STYLE_HINT, "no key matches `set keys` yet");
