@@ -2,6 +2,7 @@
 #include "tui/app/app.h"
 #include "tui/layout/marks.h"
 #include "tui/panes/pane.h"
+#include "tui/panes/store/rows.h"
 #include "tui/panes/store/store.h"
 #include "tui/panes/watch_overview.h"
 #include "tui/screen/offers.h"
@@ -77,13 +78,18 @@ static struct selection row_at_position(const struct rows *r, uint64_t i)
 
 enum { NO_POSITION = -1 };
 
-/* The pane's first row that is marked. */
+/* The pane's first row that is marked.  If the store hides all marked keys, its newest shown key. */
 static int64_t marked_position(const struct rows *r, enum pane_number pane)
 {
 	const struct scene *s = r->s;
 
 	if (pane == PANE_STORE && s->touch.nrows) {
-		uint64_t rank = scene_key_rank(s, row_key(s->touch.rows->row));
+		struct store_rows keys;
+
+		store_rows_select_keys(&keys, s, 1, 0);
+		if (!keys.n)
+			return NO_POSITION;
+		uint64_t rank = scene_key_rank(s, row_key(keys.v[0]));
 
 		return scene_key_at(s, rank) ? (int64_t)(r->start[pane] + rank) : NO_POSITION;
 	}
