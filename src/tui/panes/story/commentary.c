@@ -35,16 +35,17 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 
 /* ---- what the user can do next ---- */
 
+/* After a wait that wrote no object, only heartbeats are taken to be in flight. */
 static bool put_kube_hint(const struct scene *s, struct buf *out)
 {
 	const struct world *w = s->w;
+	bool is_idle = player_command_row(s->p) == &cmd_wait && s->strip.kind == STRIP_NONE;
 
 	if (why_put_vacancy(out, w))
 		return true;
-	if (!sim_quiet(w))
-		buf_printf(out, "Kubernetes has pending work, but the clock is paused. %s.",
-			   story_offers_space(s) ? "SPACE advances it"
-						 : "`wait 3` advances it by three seconds");
+	if (!sim_quiet(w) && !is_idle)
+		buf_puts(out, "Kubernetes has pending work, but the clock is paused. "
+			      "`wait 3` advances it by three seconds.");
 	return !sim_quiet(w);
 }
 
