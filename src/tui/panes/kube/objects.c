@@ -16,6 +16,7 @@
 #include "tui/layout/marks.h"
 #include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/gauges.h"
+#include "tui/panes/store/index.h"
 #include "tui/panes/store/store.h"
 
 /* A picture waits for no more than so many rows and objects. */
@@ -23,7 +24,7 @@ enum { ROWS_READ = 20000, OBJECTS_MAX = 96 };
 
 /* One object, or several that are alike. */
 struct listed {
-	const struct row *row;	/* the newest; may be a tombstone */
+	const struct row *row;	/* the newest that passes is_shown; may be a tombstone */
 	const struct row *live; /* the newest with a value; `row` if compaction has left none */
 	const char *maker;
 	struct bytes changer; /* the writer of `row` */
@@ -218,7 +219,8 @@ struct object_row {
 	const struct scene *s;
 	const struct listing *listing;
 	const struct listed *it;
-	bool wide; /* there is room for both the state and the creator */
+	const struct row *newest; /* it->row, or a later renewal of that Lease */
+	bool wide;		  /* there is room for both the state and the creator */
 };
 
 /* Objects of one name in several namespaces need theirs. */
@@ -266,15 +268,15 @@ static void put_state(struct table_cell *cell, const void *arg)
 
 	if (!shows_state(item))
 		return;
-	if (row_is_tombstone(item->it->row)) {
+	if (row_is_tombstone(item->newest)) {
 		buf_puts(cell->text, "deleted");
 		cell->style = STYLE_ERROR_TEXT;
 	} else if (item->it->count == 1) {
-		put_object_state(cell->text, item->s->w, item->it->row);
+		put_object_state(cell->text, item->s->w, item->newest);
 	}
-	if (row_lease(item->it->row)) {
+	if (row_lease(item->newest)) {
 		buf_puts(cell->text, cell->text->n > start ? ", etcd lease " : "etcd lease ");
-		put_lease_id(cell->text, row_lease(item->it->row));
+		put_lease_id(cell->text, row_lease(item->newest));
 	}
 }
 
@@ -305,7 +307,7 @@ static void put_changer(struct table_cell *cell, const void *arg)
 
 	if (row_is_tombstone(it->row) && !shows_state(item))
 		buf_puts(cell->text, it->changer.n ? "deleted: " : "deleted");
-	if (it->row->version != 1 || (!item->wide && shows_state(item)))
+	if (item->newest->version != 1 || (!item->wide && shows_state(item)))
 		buf_put_bytes(cell->text, it->changer);
 	if (cell->style == STYLE_CHANGED && !item->listing->grew)
 		cell->style = STYLE_ACCENT;
@@ -316,7 +318,7 @@ static void put_revision(struct table_cell *cell, const void *arg)
 	const struct object_row *item = arg;
 
 	if (item->wide)
-		buf_put_i64(cell->text, item->it->row->main);
+		buf_put_i64(cell->text, item->newest->main);
 	cell->style = STYLE_HINT;
 }
 
@@ -324,8 +326,8 @@ static void put_size(struct table_cell *cell, const void *arg)
 {
 	const struct object_row *item = arg;
 
-	if (item->wide && item->it->count == 1 && !row_is_tombstone(item->it->row))
-		buf_printf(cell->text, "%zu B", row_value(item->it->row).n);
+	if (item->wide && item->it->count == 1 && !row_is_tombstone(item->newest))
+		buf_printf(cell->text, "%zu B", row_value(item->newest).n);
 	cell->style = STYLE_HINT;
 }
 
@@ -413,7 +415,8 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	table_init(&t, fitted, sizeof columns / sizeof *columns);
 	for (size_t i = 0; i < l.n; i++)
 		table_add(&t, c, store_is_new(s, l.v[i].row) ? STYLE_CHANGED : STYLE_NORMAL,
-			  &(struct object_row){s, &l, &l.v[i], r.w >= COLUMNS_WIDE});
+			  &(struct object_row){s, &l, &l.v[i], store_newest_of_key(s, l.v[i].row),
+					       r.w >= COLUMNS_WIDE});
 	table_fit(&t, r.x + 1, r.w - (r.w >= COLUMNS_WIDE ? 3 : 2));
 	for (int i = 0; i < (int)l.n; i++, r.y++, r.h--) {
 		table_draw_row(&t, c, r.y, i);
