@@ -238,6 +238,7 @@ static void place_zoomed(struct layout *l, struct shares *s, const struct layout
 	give(s, w, PART_LOGS, w->rows[PART_LOGS].useful);
 	give(s, w, PART_PROXIES, w->rows[PART_PROXIES].least);
 	give(s, w, PART_EVENTS_STORE, w->rows[PART_EVENTS_STORE].least);
+	give(s, w, PART_WRITERS, w->rows[PART_WRITERS].most);
 	give(s, w, PART_SEQUENCE, w->rows[PART_SEQUENCE].most);
 	place_members(l, s, &y);
 	l->body[PANE_MEMBERS].h = max_int(rows, 0);
