@@ -71,6 +71,12 @@ static void list_leases(selection_list *list, const struct scene *s, const struc
 	list->n = kept;
 }
 
+/* With Kubernetes, usually only the title counts them. */
+static bool lists_leases(const struct scene *s)
+{
+	return !s->kube || s->subject == SUBJECT_LEASE || s->v->focus == PANE_WATCH;
+}
+
 static void list_all(selection_list *list, const struct scene *s, struct lock_list *locks)
 {
 	locks_find(world_member(s->w, world_counters_member(s->w)), locks);
@@ -82,7 +88,7 @@ static void list_all(selection_list *list, const struct scene *s, struct lock_li
 			vec_push(list,
 				 ((struct selection){.kind = SELECT_WATCHER, .id = k->number}));
 	}
-	if (!s->kube || s->subject == SUBJECT_LEASE || s->v->focus == PANE_WATCH)
+	if (lists_leases(s))
 		list_leases(list, s, locks);
 }
 
@@ -444,7 +450,7 @@ size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect 
 	int y = r.y;
 
 	rank_all(&o, s);
-	if (!o.all.n)
+	if (!o.all.n && lists_leases(s))
 		canvas_puts(c, 1, y, STYLE_HINT,
 			    has_watcher(s) ? "no watch events, no leases"
 					   : "no watchers, no leases");
