@@ -1,5 +1,6 @@
 #include "tui/screen/free_play_claims.h"
 
+#include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "tui/diagrams/sequence.h"
 #include "tui/panes/exercise/exercise.h"
@@ -68,12 +69,21 @@ static struct row_claim claim_of_store(const struct scene *s, bool is_subject)
 	return claim;
 }
 
+/* These commands print the results of the other members even if they fail for one. */
+static bool reports_on_each_member(const struct command_row *row)
+{
+	return row == &cmd_endpoint_status || row == &cmd_endpoint_health ||
+	       row == &cmd_endpoint_hashkv;
+}
+
 /* Whether the command was typed for its output.  The panes show what a write or a wait prints, and STORY
  * explains an error. */
 static bool is_query(const struct scene *s)
 {
 	const struct shell *sh = player_shell(s->p);
 
+	if (reports_on_each_member(player_command_row(s->p)))
+		return true;
 	if (sh->exit_status || player_command_row(s->p) == &cmd_stepping)
 		return false;
 	if (player_has_finished_stepping(s->p) && sh->account.command.error.text.n)
