@@ -157,7 +157,7 @@ bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct 
 
 bool why_put_ended_client(struct buf *out, const struct shell *s, const struct ended_client *c)
 {
-	const struct member *m = world_member(s->w, world_counters_member(s->w));
+	const struct member *m = most_applied_member(s->w);
 	const struct lease *lease = c->lease ? lessor_find(&m->lessor, c->lease) : NULL;
 	const struct row *key = c->key.n ? mvcc_get(&m->store, c->key, 0) : NULL;
 
