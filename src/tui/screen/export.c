@@ -1,6 +1,7 @@
 /* Pictures for files (export.h). */
 #include "tui/screen/export.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -64,6 +65,7 @@ static void export_cast(struct film f, const struct theme *t, struct buf *out)
 {
 	struct cast k = {.theme = t, .out = out};
 	struct buf title = {0};
+	char end[32];
 
 	buf_printf(out, "{\"version\": 2, \"width\": %d, \"height\": %d, \"title\": ", f.c->columns,
 		   f.c->rows);
@@ -74,7 +76,8 @@ static void export_cast(struct film f, const struct theme *t, struct buf *out)
 	f.frame = put_frame;
 	f.arg = &k;
 	film_play(&f);
-	put_event(&k, BYTES("")); /* a player ends with the last event */
+	snprintf(end, sizeof end, "\033[%dH\033[?25h", f.c->rows);
+	put_event(&k, bytes_of(end)); /* ends the last frame, and shows the cursor for the shell */
 	canvas_free(&k.last);
 	buf_free(&title);
 }

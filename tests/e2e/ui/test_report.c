@@ -262,10 +262,19 @@ static void only_the_last_frame_has_what_was_said(void **state)
 		frame--;
 	assert_memory_equal(said.p, plain.p, (size_t)(frame - said.p));
 	assert_contains(frame, "Ready");
-	assert_contains(strchr(frame, '\n'), "\"o\", \"\"]");
-	assert_lacks(strchr(frame, '\n'), "\\u001b");
+	assert_lacks(strchr(frame, '\n'), "\\u001b[K"); /* no row is drawn after it */
 	buf_free(&plain);
 	buf_free(&said);
+}
+
+static void a_cast_ends_with_a_visible_cursor_on_its_last_row(void **state)
+{
+	struct buf cast = {0};
+
+	(void)state;
+	export_after("put a 1\rexport x.cast --size=100x30\r", "x.cast", &cast);
+	assert_string_equal(strrchr(buf_str(&cast), ','), ", \"\\u001b[30H\\u001b[?25h\"]\n");
+	buf_free(&cast);
 }
 
 int main(void)
@@ -286,6 +295,7 @@ int main(void)
 	    cmocka_unit_test(an_export_omits_a_rejected_line),
 	    cmocka_unit_test(the_first_command_ends_the_start_screen),
 	    cmocka_unit_test(only_the_last_frame_has_what_was_said),
+	    cmocka_unit_test(a_cast_ends_with_a_visible_cursor_on_its_last_row),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
