@@ -1,50 +1,61 @@
-# The README's two commands on Ubuntu and macOS, and for a tag the files of a release, whose site goes to GitHub Pages.
-# Publishing needs "GitHub Actions" as the source of Pages, and a github-pages environment that accepts tags.
+# Runs the README's two commands on Ubuntu and macOS, builds the files of a release for main and for tags, and publishes main's site.
+# The job `site` fails until Settings > Pages has the source "GitHub Actions", which a workflow's token cannot set.
+# src/tools/README.md lists the steps.
 name: build
 
 on:
   push:
   pull_request:
+  workflow_dispatch: # for a new fork, which has had no push
 
 permissions:
   contents: read
 
+# One run at a time for each branch, so that a slow run does not publish over a newer one.
+concurrency: ${{ github.workflow }}-${{ github.ref }}
+
 jobs:
-  check:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, macos-latest]
-    runs-on: ${{ matrix.os }}
+  # These are two jobs, because `site` could not depend on one half of a matrix.
+  linux:
+    runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - run: make run
+      - run: make check
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
       - run: make run
       - run: make check
 
   dist:
-    if: github.ref_type == 'tag'
+    if: github.ref == 'refs/heads/main' || github.ref_type == 'tag'
     runs-on: ubuntu-latest
     # The page needs Debian's source packages, and the program runs on no older glibc than its builder's.
     container: debian:12
     timeout-minutes: 60
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the package's change log
       - run: git config --global --add safe.directory "$PWD"
       - run: make dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: etcdscope-${{ github.run_number }}
           path: build/dist/
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site
 
   site:
-    needs: dist
+    if: github.ref == 'refs/heads/main'
+    needs: [linux, dist]
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -54,4 +65,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
