@@ -443,10 +443,8 @@ static double percent(unsigned part, unsigned whole)
 static void random_sessions(void **state)
 {
 	enum { TIMELINES_MIN = 98 };
-	/* In percent: what release 0.6.0 reaches in the default sessions.  The exception is moves_up_max
-	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands.
-	 * From 35 rows on, moves_max is that of release 0.7.0, and moves_up_max is golden.  So are
-	 * crowded_max, and whole_timelines_min at 120x35. */
+	/* The bounds are percentages that were measured in the default sessions.  moves_up_max is higher
+	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands. */
 	static const struct {
 		int columns, rows;
 		double moves_max, moves_up_max, whole_timelines_min, crowded_max;
