@@ -100,6 +100,7 @@ static void run_child(const char *term, const char *const *args, const char *con
 {
 	const char *argv[16] = {tested_program()};
 
+	signal(SIGPIPE, SIG_DFL); /* GitHub's runners ignore it, and BSD's env cannot reset it */
 	setenv("TERM", term, 1);
 	setenv("LC_ALL", "C.UTF-8", 1);
 	setenv("ETCDSCOPE_TEST", "1", 1);
