@@ -55,16 +55,6 @@ static int on_prop(VTermProp p, VTermValue *v, void *user)
 
 	if (p == VTERM_PROP_CURSORVISIBLE)
 		s->cursor_visible = v->boolean;
-#if defined(VTERM_VERSION_MINOR) && (VTERM_VERSION_MAJOR > 0 || VTERM_VERSION_MINOR >= 2)
-	if (p == VTERM_PROP_TITLE) {
-		size_t at = v->string.initial ? 0 : strlen(s->title);
-		snprintf(s->title + at, sizeof s->title - at, "%.*s", (int)v->string.len,
-			 v->string.str);
-	}
-#else
-	if (p == VTERM_PROP_TITLE)
-		snprintf(s->title, sizeof s->title, "%s", v->string);
-#endif
 	return 1;
 }
 
@@ -177,6 +167,7 @@ struct seen *start_as(const char *term, int columns, int rows, const char *const
 	s->cursor_visible = true;
 	assert_int_equal(openpty(&s->fd, &slave, NULL, NULL, &size), 0);
 	assert_int_equal(tcgetattr(slave, &s->before), 0);
+	assert_int_equal(fcntl(s->fd, F_SETFL, O_NONBLOCK), 0);
 	s->keep = slave;
 	fflush(NULL);
 	s->pid = fork();
@@ -220,40 +211,63 @@ bool pump(struct seen *s, int ms)
 	return true;
 }
 
+static void check_deadline(struct seen *s, int64_t start_ms, const char *awaited)
+{
+	if (monotonic_ms() - start_ms <= PATIENCE_MS)
+		return;
+	fputs(screen_text(s), stderr); /* cmocka would truncate it */
+	fail_msg("timed out waiting for %s", awaited);
+}
+
+void keep_waiting(struct seen *s, int64_t start_ms, const char *awaited)
+{
+	check_deadline(s, start_ms, awaited);
+	pump(s, 10);
+}
+
+void wait_until_shown(struct seen *s, const char *text)
+{
+	for (int64_t start_ms = monotonic_ms(); !shows(s, text);)
+		keep_waiting(s, start_ms, text);
+}
+
+void wait_for_silence(struct seen *s, int ms)
+{
+	for (int64_t start_ms = monotonic_ms(); pump(s, ms);)
+		check_deadline(s, start_ms, "silence");
+}
+
 void wait_for(struct seen *s, const char *text)
 {
-	while (!strstr(buf_str(&s->raw), text))
-		if (!pump(s, PATIENCE_MS))
-			fail_msg("no %s; last bytes: %s", text,
-				 s->raw.n > 300 ? s->raw.p + s->raw.n - 300 : buf_str(&s->raw));
+	for (int64_t start_ms = monotonic_ms(); !strstr(buf_str(&s->raw), text);)
+		keep_waiting(s, start_ms, text);
+}
+
+/* Writes as many keys as the terminal takes, and advances *keys.  Returns whether none is left. */
+static bool write_keys(struct seen *s, const char **keys)
+{
+	ssize_t n = write(s->fd, *keys, strlen(*keys));
+
+	assert_true(n >= 0 || errno == EAGAIN);
+	if (n > 0)
+		*keys += n;
+	return !**keys;
 }
 
 void type(struct seen *s, const char *keys)
 {
-	size_t n = strlen(keys);
-
-	assert_int_equal(write(s->fd, keys, n), (ssize_t)n);
+	wait_until(s, write_keys(s, &keys));
 }
 
-/* The emulator can miss a title that has arrived, so the bytes are checked too. */
-static bool ends_with_title(const struct seen *s, const char *title)
-{
-	size_t n = strlen(title);
-
-	return s->raw.n > n && s->raw.p[s->raw.n - 1] == '\a' &&
-	       memcmp(s->raw.p + s->raw.n - 1 - n, title, n) == 0;
-}
-
+/* Searches the bytes, because libvterm can miss a title that arrives in pieces. */
 void sync_screen(struct seen *s)
 {
-	char expect[64];
+	char title[32];
+	size_t length = (size_t)snprintf(title, sizeof title, "sync:%u\a", ++s->syncs);
+	size_t from = s->raw.n;
 
 	type(s, "\033[24~"); /* F12 */
-	snprintf(expect, sizeof expect, "sync:%u", ++s->syncs);
-	while (strcmp(s->title, expect) != 0 && !ends_with_title(s, expect))
-		if (!pump(s, PATIENCE_MS))
-			fail_msg("no %s; last bytes: %s", expect,
-				 s->raw.n > 300 ? s->raw.p + s->raw.n - 300 : buf_str(&s->raw));
+	wait_until(s, memmem(buf_str(&s->raw) + from, s->raw.n - from, title, length));
 }
 
 void press(struct seen *s, const char *keys)
@@ -292,18 +306,21 @@ bool shows(struct seen *s, const char *text)
 	return strstr(screen_text(s), text) != NULL;
 }
 
-/* The status of waitpid.  A program that does not end fails the test instead of holding it. */
+double shown_number(struct seen *s, const char *label)
+{
+	const char *at = strstr(screen_text(s), label);
+
+	return at ? strtod(at + strlen(label), NULL) : 0;
+}
+
+/* Returns the status of waitpid. */
 static int wait_for_end(struct seen *s, const char *again)
 {
 	int status, idle = 0;
 
-	while (waitpid(s->pid, &status, WNOHANG) == 0) {
-		if (pump(s, 50))
-			continue;
-		if (++idle * 50 > PATIENCE_MS)
-			fail_msg("it does not end; last bytes: %s",
-				 s->raw.n > 300 ? s->raw.p + s->raw.n - 300 : buf_str(&s->raw));
-		if (again && idle % 10 == 0)
+	for (int64_t start_ms = monotonic_ms(); waitpid(s->pid, &status, WNOHANG) == 0;) {
+		check_deadline(s, start_ms, "the end of the program");
+		if (!pump(s, 50) && again && ++idle % 10 == 0)
 			type(s, again);
 	}
 	return status;
@@ -318,8 +335,7 @@ int ended_by(struct seen *s, const char *again)
 {
 	int status = wait_for_end(s, again);
 
-	while (pump(s, 0))
-		;
+	wait_for_silence(s, 0);
 	s->pid = 0;
 	return WIFEXITED(status) ? WEXITSTATUS(status) : 256 + WTERMSIG(status);
 }

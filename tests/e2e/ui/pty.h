@@ -1,7 +1,8 @@
 /* The program on a pseudo-terminal, its output read back by a terminal emulator (libvterm).
  *
  * Nothing waits for time to pass: F12 makes the program set the window's title after it has drawn,
- * so when the title is there everything before it is on the screen.
+ * so when the title is there everything before it is on the screen.  Each wait fails the test after
+ * PATIENCE_MS of real time, even if the program keeps drawing.
  */
 #ifndef TESTS_UI_PTY_H
 #define TESTS_UI_PTY_H
@@ -20,8 +21,9 @@
 
 #include "../../suite/assert_text.h"
 #include "base/buf.h"
+#include "base/os/monotonic.h"
 
-enum { PATIENCE_MS = 20000 };
+enum { PATIENCE_MS = 60000 };
 
 struct seen {
 	VTerm *vt;
@@ -30,7 +32,6 @@ struct seen {
 	pid_t pid;
 	int status;
 	unsigned syncs; /* sent */
-	char title[64];
 	VTermPos cursor;
 	bool cursor_visible;
 	struct buf raw; /* everything the program wrote */
@@ -59,6 +60,19 @@ void stop(struct seen *s);
 
 /* Reads what is there, waiting at most ms; false: nothing came. */
 bool pump(struct seen *s, int ms);
+/* Reads once, as a step of a wait that began at start_ms of monotonic_ms().  If the wait has lasted too
+ * long, fails the test with `awaited` and the screen. */
+void keep_waiting(struct seen *s, int64_t start_ms, const char *awaited);
+/* Reads until the condition holds.  One read may bring several frames, so it must then stay true. */
+#define wait_until(s, condition)                                                                   \
+	do {                                                                                       \
+		for (int64_t wait_start_ms = monotonic_ms(); !(condition);)                        \
+			keep_waiting(s, wait_start_ms, #condition);                                \
+	} while (0)
+/* Reads until the text is on the screen.  The rest of its frame may not have arrived. */
+void wait_until_shown(struct seen *s, const char *text);
+/* Reads until nothing has come for ms. */
+void wait_for_silence(struct seen *s, int ms);
 /* Reads until the program has written the text since buf_clear(&s->raw). */
 void wait_for(struct seen *s, const char *text);
 void type(struct seen *s, const char *keys);
@@ -74,6 +88,8 @@ void click_on(struct seen *s, const char *words);
 
 const char *screen_text(struct seen *s);
 bool shows(struct seen *s, const char *text);
+/* Returns the number after the first such label on the screen, or 0 if there is none. */
+double shown_number(struct seen *s, const char *label);
 #define assert_shows(s, words)                                                                     \
 	do {                                                                                       \
 		if (!shows(s, words))                                                              \

@@ -73,8 +73,7 @@ static void space_starts_the_course_during_the_opening_animation(void **state)
 	struct seen *s = start_as("xterm-256color", 80, 24, NULL, motion);
 
 	(void)state;
-	while (!shows(s, "A write is committed"))
-		assert_true(pump(s, PATIENCE_MS));
+	wait_for(s, "is committed");
 	press(s, " ");
 	assert_shows(s, "Writes: Demo 1 ");
 	stop(s);

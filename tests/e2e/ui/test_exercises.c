@@ -135,9 +135,7 @@ static void an_exercise_has_the_clock(void **state)
 	assert_shows(s, "ESC a clock");
 	press(s, "partition S3\r\033");
 	press(s, "a:");
-	for (int waited = 0; waited < PATIENCE_MS && shows(s, "clock 0 s"); waited += 50)
-		pump(s, 50);
-	assert_false(shows(s, "clock 0 s"));
+	wait_until(s, shown_number(s, "clock ") > 0);
 	press(s, "put /color blue\r");
 	press(s, "get /color --endpoints=S3 --consistency=s");
 	press(s, "\r");

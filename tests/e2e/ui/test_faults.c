@@ -72,7 +72,7 @@ static void broken_rules_are_told(void **state)
 		    0);
 	int y = 0;
 	while (!strstr(rig_row(&r, y), "STORY"))
-		y++;
+		assert_true(++y < r.c.rows);
 	assert_int_equal(canvas_at(&r.c, 76, y)->style, STYLE_ERROR);
 	r.v.dismissed = 1;
 	assert_non_null(scene_violation(&r.s)); /* another one was dismissed */

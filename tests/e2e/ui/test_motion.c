@@ -51,8 +51,7 @@ static void a_typed_command_moves_and_ends_by_itself(void **state)
 	sync_screen(s);
 	type(s, ":put /a 1\r");
 	wait_for(s, "skips ahead");
-	while (!shows(s, "   OK") || shows(s, "skips ahead"))
-		assert_true(pump(s, PATIENCE_MS));
+	wait_until(s, shows(s, "   OK") && !shows(s, "skips ahead"));
 	press(s, "get /a\r\f");
 	assert_shows(s, "header.revision 2");
 	stop(s);

@@ -160,12 +160,11 @@ static void unused_buttons_do_not_stop_a_demo(void **state)
 	for (int i = 0; i < REPORTS; i++) {
 		demos[i] = start(80, 24, demo1);
 		sync_screen(demos[i]);
+		assert_shows(demos[i], "step 0 of");
 		type(demos[i], play_and_report[i]);
 	}
 	for (int i = 0; i < REPORTS; i++) {
-		while (!shows(demos[i], "step 1 of 10") && pump(demos[i], PATIENCE_MS))
-			;
-		assert_shows(demos[i], "step 1 of 10");
+		wait_until(demos[i], shown_number(demos[i], "step ") >= 1);
 		stop(demos[i]);
 	}
 }

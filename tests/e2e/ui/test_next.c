@@ -221,8 +221,7 @@ static void the_clock_runs_in_a_continued_script(void **state)
 
 	(void)state;
 	press(s, "kill S1\rplay 4\r");
-	while (!shows(s, "S2 LEADER"))
-		assert_true(pump(s, PATIENCE_MS));
+	wait_until_shown(s, "S2 LEADER");
 	assert_shows(s, "step 2 of 2");
 	press(s, "pause\rsave continued.scope\r");
 	stop(s);

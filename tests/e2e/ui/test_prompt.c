@@ -227,8 +227,7 @@ static void wait_until_it_works(struct seen *s)
 {
 	struct termios now;
 
-	while (tcgetattr(s->keep, &now) == 0 && !(now.c_lflag & ISIG))
-		pump(s, 10);
+	wait_until(s, tcgetattr(s->keep, &now) == 0 && (now.c_lflag & ISIG));
 }
 
 static void ctrl_c_stops_a_command(void **state)

@@ -58,8 +58,7 @@ static size_t bytes_of_three_steps(const char *motion, unsigned delay_ms)
 	for (int step = 0; step < 3; step++) {
 		type(s, " ");
 		assert_true(pump(s, PATIENCE_MS));
-		while (pump(s, 300))
-			;
+		wait_for_silence(s, 300);
 	}
 	type(s, "q");
 	assert_int_equal(ended(s), 0);

@@ -191,8 +191,7 @@ static void a_step_that_was_stopped_restores_equal(void **state)
 	struct seen *s = start(80, 24, (const char *[]){"long.scope", NULL});
 	sync_screen(s);
 	type(s, "  ");
-	while (!shows(s, "Ctrl-C stops"))
-		assert_true(pump(s, PATIENCE_MS));
+	wait_until_shown(s, "Ctrl-C stops");
 	kill(s->pid, SIGINT);
 	press(s, " ");
 	save_state(s, "before");

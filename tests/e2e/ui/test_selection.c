@@ -256,11 +256,11 @@ static void a_quiz_hides_the_selection(void **state)
 	stop(s);
 }
 
-static void await(struct seen *s, const char *text)
+static void wait_for_a_virtual_second(struct seen *s)
 {
-	for (int waited = 0; waited < PATIENCE_MS && !shows(s, text); waited += 50)
-		pump(s, 50);
-	assert_shows(s, text);
+	double before = shown_number(s, "clock ");
+
+	wait_until(s, shown_number(s, "clock ") >= before + 1);
 }
 
 static int count_waits(const char *path)
@@ -284,12 +284,12 @@ static void the_clock_runs_and_is_recorded(void **state)
 	press(s, "\033");
 	press(s, "+++a");
 	click_on(s, "w1 a");
-	await(s, "EXPIRED at 8 s");
+	wait_until_shown(s, "EXPIRED at 8 s");
 	assert_shows(s, "selected: watcher w1");
 	press(s, ":put b 2\r");
 	assert_shows(s, "playing");
 	assert_shows(s, "SPACE pause");
-	await(s, "clock 2");
+	wait_for_a_virtual_second(s);
 	press(s, " ");
 	snprintf(path, sizeof path, "%s/clock.scope", state_dir);
 	snprintf(line, sizeof line, "save %s\r", path);
@@ -319,7 +319,7 @@ static void the_running_clock_shows_background_output(void **state)
 		press(s, "zoom client\r");
 		assert_false(shows(s, cases[i][1]));
 		press(s, "play 16\r");
-		await(s, cases[i][1]);
+		wait_until_shown(s, cases[i][1]);
 		assert_shows(s, "playing");
 		stop(s);
 	}
@@ -339,8 +339,8 @@ static void the_running_clock_does_not_count_unread_events(void **state)
 	for (int i = 0; i < 50; i++)
 		press(s, "watch k --prefix &\r");
 	press(s, "zoom client\rplay 16\r");
-	await(s, ": DELETE k");
-	await(s, "… more");
+	wait_until_shown(s, ": DELETE k");
+	wait_until_shown(s, "… more");
 	stop(s);
 }
 
@@ -352,7 +352,7 @@ static void the_running_clock_keeps_a_long_remark(void **state)
 	(void)state;
 	snprintf(line, sizeof line, "say %0300d Finis.\r", 0);
 	press(s, line);
-	await(s, "clock 1");
+	wait_for_a_virtual_second(s);
 	assert_shows(s, "Finis.");
 	stop(s);
 }

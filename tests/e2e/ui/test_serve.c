@@ -16,14 +16,6 @@ static const char put[] = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
 			  "\17\20\20application/grpc\17\53\3app"
 			  "\0\0\13\0\1\0\0\0\1\0\0\0\0\6\12\1a\22\0011";
 
-/* The screen changes without a key, and at least twice a second. */
-static void comes_to_show(struct seen *s, const char *text)
-{
-	for (int i = 0; i < 200 && !shows(s, text); i++)
-		pump(s, PATIENCE_MS / 200);
-	assert_shows(s, text);
-}
-
 static struct seen *serve(void)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"serve", "--listen=0", NULL});
@@ -34,7 +26,7 @@ static struct seen *serve(void)
 		puts("the program was built without the libraries of `serve`");
 		skip();
 	}
-	comes_to_show(s, "Secrets");
+	wait_until_shown(s, "Secrets");
 	return s;
 }
 
@@ -58,12 +50,12 @@ static void a_request_waits_and_is_stepped_through(void **state)
 	(void)state;
 	press(s, " ");
 	int client = send_put(s);
-	comes_to_show(s, "1 client waits: c1-app (Put, ");
+	wait_until_shown(s, "1 client waits: c1-app (Put, ");
 	press(s, DOWN DOWN);
 	assert_shows(s, "put a 1");
 	assert_shows(s, "STORE of S1  revision 1");
 	press(s, " ");
-	comes_to_show(s, "STORE of S1  revision 2");
+	wait_until_shown(s, "STORE of S1  revision 2");
 	press(s, ":show clients\r");
 	assert_shows(s, "USER AGENT");
 	close(client);
@@ -76,7 +68,7 @@ static void the_past_is_a_pause_and_leaving_asks(void **state)
 	int client = send_put(s);
 
 	(void)state;
-	comes_to_show(s, "STORE of S1  revision 2");
+	wait_until_shown(s, "STORE of S1  revision 2");
 	press(s, LEFT);
 	assert_shows(s, "Looking back");
 	assert_shows(s, "STORE of S1  revision 1");

@@ -1,7 +1,6 @@
 /* The program on a pseudo-terminal (pty.h). */
 #include "pty.h"
 
-#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -267,8 +266,7 @@ static void q_closes_what_lies_on_top(void **state)
 	assert_shows(s, "q quit");
 	type(s, "q");
 	assert_int_equal(ended(s), 0);
-	while (pump(s, 100))
-		;
+	wait_for_silence(s, 100);
 	assert_non_null(strstr(buf_str(&s->raw), "Your 1 command is kept: `etcdscope /"));
 	assert_restored(s);
 	stop(s);
@@ -676,9 +674,8 @@ static void suspend_and_resume(struct seen *s)
 	sync_screen(s);
 	press(s, "  ");
 	type(s, "\032");
-	while (!strstr(buf_str(&s->raw), "STOPPED"))
-		assert_true(pump(s, PATIENCE_MS));
-	assert_int_equal(waitpid(s->pid, &status, WUNTRACED), s->pid);
+	wait_for(s, "STOPPED");
+	wait_until(s, waitpid(s->pid, &status, WUNTRACED | WNOHANG) == s->pid);
 	assert_true(WIFSTOPPED(status));
 	assert_int_equal(tcgetattr(s->keep, &now), 0);
 	assert_int_equal(now.c_lflag, s->before.c_lflag);
@@ -815,8 +812,7 @@ static void is_frugal(void **state)
 	press(s, "x");
 	assert_true(s->raw.n < 300);
 	press(s, "\003put /registry/pods/default/web-1 v1\r");
-	while (pump(s, 0))
-		;
+	wait_for_silence(s, 0);
 	buf_clear(&s->raw);
 	assert_false(pump(s, 300));
 	assert_int_equal(s->raw.n, 0);
@@ -886,8 +882,7 @@ static struct seen *at_work(const char *keys)
 
 	sync_screen(s);
 	type(s, keys);
-	while (!shows(s, "Ctrl-C stops here"))
-		assert_true(pump(s, PATIENCE_MS));
+	wait_until_shown(s, "Ctrl-C stops here");
 	assert_shows(s, "clock");
 	return s;
 }
@@ -925,16 +920,13 @@ static void signals_end_a_command(void **state)
 static void hang_up(void **state)
 {
 	struct seen *s = start(80, 24, demo1);
-	int status;
 
 	(void)state;
 	sync_screen(s);
 	close(s->fd);
 	close(s->keep);
-	assert_int_equal(waitpid(s->pid, &status, 0), s->pid);
-	s->pid = 0;
-	s->fd = open("/dev/null", O_RDWR);
-	s->keep = open("/dev/null", O_RDWR);
+	s->fd = s->keep = -1;
+	ended(s);
 	stop(s);
 }
 

@@ -73,8 +73,7 @@ static void characters_in_pieces(void **state)
 	sync_screen(s);
 	press(s, ":put b");
 	type(s, "\xc3");
-	while (pump(s, 60))
-		;
+	wait_for_silence(s, 60);
 	press(s, "\xa4r");
 	assert_shows(s, "S1> put b\xc3\xa4r");
 	press(s, "\xe4\xb8"); /* never whole */
@@ -108,8 +107,7 @@ static void letters_survive_any_locale(void **state)
 	press(s, ":");
 	for (const char *c = cases[0].typed; *c; c++) { /* one by one, as on a slow line */
 		type(s, (char[]){*c, 0});
-		while (pump(s, 20))
-			;
+		wait_for_silence(s, 20);
 	}
 	press(s, "\r");
 	assert_shows(s, "> put /schl\xc3\xbcssel w\xc3\xa4rme");

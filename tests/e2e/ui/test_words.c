@@ -137,9 +137,7 @@ static void editing_follows_the_shell(void **state)
 		for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 			type(s, cases[i].keys);
 			snprintf(expected, sizeof expected, "S1> %s", cases[i].line);
-			while (!shows(s, expected) && pump(s, PATIENCE_MS))
-				continue;
-			assert_shows(s, expected);
+			wait_until_shown(s, expected);
 			type(s, "\005" CLEAR_LINE);
 		}
 		stop(s);
