@@ -69,7 +69,7 @@ class Recorded(Case):
                     self.compare(step, streams[step.get("stream")])
                     compared += 1
             self.server.stop_and_replay()
-        self.assertEqual(compared, 115)
+        self.assertEqual(compared, 120)
 
 
 class WithoutQuorum(Case):
