@@ -195,7 +195,7 @@ struct seen *start(int columns, int rows, const char *const *args)
 	return start_as("xterm-256color", columns, rows, args, NULL);
 }
 
-bool pump(struct seen *s, int ms)
+static bool receive(struct seen *s, int ms)
 {
 	struct pollfd p = {.fd = s->fd, .events = POLLIN};
 	char bytes[65536];
@@ -206,8 +206,22 @@ bool pump(struct seen *s, int ms)
 	n = read(s->fd, bytes, sizeof bytes);
 	if (n <= 0)
 		return false;
-	buf_add(&s->raw, bytes, (size_t)n);
-	vterm_input_write(s->vt, bytes, (size_t)n);
+	buf_add(&s->pending, bytes, (size_t)n);
+	return true;
+}
+
+/* Stops after a BEL, which ends a title, so that sync_screen shows no part of a later frame. */
+bool pump(struct seen *s, int ms)
+{
+	if (!s->pending.n && !receive(s, ms))
+		return false;
+	char *bytes = s->pending.p, *bell = memchr(bytes, '\a', s->pending.n);
+	size_t n = bell ? (size_t)(bell - bytes) + 1 : s->pending.n;
+
+	buf_add(&s->raw, bytes, n);
+	vterm_input_write(s->vt, bytes, n);
+	s->pending.n -= n;
+	memmove(bytes, bytes + n, s->pending.n);
 	return true;
 }
 
@@ -379,6 +393,7 @@ void stop(struct seen *s)
 	close(s->fd);
 	close(s->keep);
 	vterm_free(s->vt);
+	buf_free(&s->pending);
 	buf_free(&s->raw);
 	buf_free(&s->text);
 	free(s);

@@ -34,7 +34,8 @@ struct seen {
 	unsigned syncs; /* sent */
 	VTermPos cursor;
 	bool cursor_visible;
-	struct buf raw; /* everything the program wrote */
+	struct buf raw;	    /* everything the program wrote */
+	struct buf pending; /* read, but not yet in raw or on the screen */
 	struct buf text;
 	struct termios before;
 	int keep; /* our own end of the terminal: its modes can be read when the program is gone */
@@ -58,7 +59,7 @@ struct seen *start_as(const char *term, int columns, int rows, const char *const
 struct seen *start(int columns, int rows, const char *const *args);
 void stop(struct seen *s);
 
-/* Reads what is there, waiting at most ms; false: nothing came. */
+/* Reads some output, waiting at most ms; false: nothing came. */
 bool pump(struct seen *s, int ms);
 /* Reads once, as a step of a wait that began at start_ms of monotonic_ms().  If the wait has lasted too
  * long, fails the test with `awaited` and the screen. */
