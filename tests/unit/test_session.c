@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "../suite/assert_text.h"
 #include "../suite/seed.h"
 #include "base/os/replace.h"
 #include "base/prng.h"
@@ -777,6 +778,30 @@ static void an_interrupted_line_of_a_script_is_restored(void **state)
 	buf_free(&err);
 }
 
+static void an_interrupt_shortens_a_recorded_wait(void **state)
+{
+	struct session *s = begin_quietly();
+	struct buf err = {0}, before = {0}, after = {0};
+
+	(void)state;
+	player_interrupt_on(session_player(s), &flag);
+	write_file("wait.scope", "wait 600\n");
+	assert_true(session_load_file(s, "wait.scope", &err));
+	assert_exec(s, "record stopped.scope", "");
+	assert_int_equal(buf_read_file(&before, "stopped.scope"), 0);
+	flag = 1;
+	player_step(session_player(s));
+	session_sync(s, &err);
+	assert_int_equal(buf_read_file(&after, "stopped.scope"), 0);
+	session_free(s);
+	assert_contains(buf_str(&before), "wait 600\n");
+	assert_lacks(buf_str(&after), "wait 600\n");
+	assert_contains(buf_str(&after), "wait ");
+	buf_free(&err);
+	buf_free(&before);
+	buf_free(&after);
+}
+
 /* Types each line of text, with Ctrl-C pending if it starts with ^. */
 static void type_lines(struct session *s, const char *text)
 {
@@ -872,6 +897,19 @@ static void a_file_that_was_edited_needs_force(void **state)
 	exec(s, "put d 1", &out);
 	assert_int_equal(system("grep -q 'put a 9' e-1.scope"), 0);
 	session_free(s);
+	buf_free(&out);
+}
+
+static void a_recording_warns_of_a_password_at_once(void **state)
+{
+	struct session *s = begin_quietly();
+	struct buf out = {0};
+
+	(void)state;
+	assert_exec(s, "record users.scope", "");
+	assert_int_equal(exec(s, "user add bo:pw", &out), SESSION_OK);
+	session_free(s);
+	assert_contains(buf_str(&out), "users.scope contains a password");
 	buf_free(&out);
 }
 
@@ -1381,8 +1419,10 @@ int main(void)
 	    cmocka_unit_test(sessions_that_broke_off_are_offered),
 	    cmocka_unit_test(an_interrupted_command_is_restored_and_saved),
 	    cmocka_unit_test(an_interrupted_line_of_a_script_is_restored),
+	    cmocka_unit_test(an_interrupt_shortens_a_recorded_wait),
 	    cmocka_unit_test(slow_interrupted_random_sessions_restore_equal),
 	    cmocka_unit_test(a_file_that_was_edited_needs_force),
+	    cmocka_unit_test(a_recording_warns_of_a_password_at_once),
 	    cmocka_unit_test(saving_to_the_recording_is_not_an_edit),
 	    cmocka_unit_test(an_interrupted_export_writes_nothing),
 	    cmocka_unit_test(a_deleted_journal_is_reported),
