@@ -35,9 +35,9 @@ struct keyring {
 
 static bool load_libcrypto(struct libcrypto *c, struct buf *err)
 {
-	static const char *const files[] = {"libcrypto.so.3", "libcrypto.so.1.1",
-					    "libcrypto.3.dylib",
-					    "/opt/homebrew/lib/libcrypto.3.dylib", NULL};
+	static const char *const files[] = {LIBRARY_OPENSSL_FILES("libcrypto", "3"),
+					    LIBRARY_OPENSSL_FILES("libcrypto", "4"),
+					    "libcrypto.so.1.1", NULL};
 	const struct library_symbol symbols[] = {
 	    LIBRARY_SYMBOL(c, EVP_get_cipherbyname), LIBRARY_SYMBOL(c, EVP_CIPHER_CTX_new),
 	    LIBRARY_SYMBOL(c, EVP_CIPHER_CTX_free),  LIBRARY_SYMBOL(c, EVP_CIPHER_CTX_ctrl),

@@ -9,16 +9,14 @@ struct openssl openssl;
 
 bool openssl_load(struct buf *err)
 {
-	/* macOS does not search Homebrew's directory on Apple silicon. */
-	static const char *const files[] = {"libssl.so." ABI, "libssl." ABI ".dylib",
-					    "/opt/homebrew/lib/libssl." ABI ".dylib",
-					    "/usr/local/lib/libssl." ABI ".dylib", NULL};
+	static const char *const files[] = {LIBRARY_OPENSSL_FILES("libssl", ABI), NULL};
 #define X(name) LIBRARY_SYMBOL(&openssl, name),
 	const struct library_symbol symbols[] = {OPENSSL_USED(X){0}};
 #undef X
 
 	if (library_load(files, symbols))
 		return true;
-	buf_puts(err, "this mode needs OpenSSL 3 (Debian: libssl3), which could not be loaded");
+	buf_puts(err, "this mode needs OpenSSL " ABI " (Debian: libssl" ABI
+		      "), which could not be loaded");
 	return false;
 }
