@@ -109,9 +109,7 @@ static void put_coverage(struct past *past, const struct observation *o)
 		buf_printf(&past->note, "; %zu earlier value%s could not be fetched", past->missing,
 			   past->missing == 1 ? "" : "s");
 	if (past->lacks_start)
-		buf_puts(&past->note,
-			 "; the earlier changes since --rev are missing: see CAVEATS in "
-			 "etcdscope-connect(1)");
+		buf_puts(&past->note, "; " PAST_LACKS_START);
 	else if (o->store.compact_rev > 1)
 		buf_puts(&past->note, "; `connect --rev=N` begins earlier");
 }
@@ -157,6 +155,14 @@ static int64_t since_given(const struct parsed *p)
 	return go_parse_int(since.text, 10, &revision, NULL) && revision > 0 ? revision : 1;
 }
 
+static bool is_diff_of_start(const struct parsed *p)
+{
+	for (size_t i = 0; i < p->args.n && i < DIFF_KEY_ARGUMENT; i++)
+		if (bytes_is(p->args.v[i], "start"))
+			return p->row == &cmd_diff;
+	return false;
+}
+
 struct past past_for_command(struct live *lv, const struct command_line *l)
 {
 	struct parsed p = {.etcd_version = lv->remote.version};
@@ -170,6 +176,7 @@ struct past past_for_command(struct live *lv, const struct command_line *l)
 		past = one_key && !lv->past.held
 			   ? past_of_key(lv, in.selection.range.key, since_given(&p))
 			   : past_with_values(lv, &in);
+		past.names_start = is_diff_of_start(&p);
 	}
 	parsed_free(&p);
 	buf_free(&ignored);

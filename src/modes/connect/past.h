@@ -6,10 +6,14 @@
 
 #include "modes/connect/live.h"
 
+#define PAST_LACKS_START                                                                           \
+	"the first changes since --rev are missing; see CAVEATS in etcdscope-connect(1)"
+
 struct past {
 	struct mvcc store; /* in the client's heap */
 	size_t missing;	   /* versions that are left out, because their values were not fetched */
 	bool lacks_start;  /* a gap or the memory limit has removed the revision of --rev */
+	bool names_start;  /* the command is a diff from or to `start` */
 	struct buf note;   /* what the store lacks, for the user; the caller frees it */
 };
 

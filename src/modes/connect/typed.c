@@ -241,9 +241,8 @@ static const char *script_obstacle(const struct live *lv, const struct command_l
 
 	if (l->row != &cmd_diff || !command_line_has_argument(l, "--script"))
 		return NULL;
-	if (past->lacks_start && command_line_has_argument(l, "start"))
-		return "the first changes since --rev are missing; see CAVEATS in "
-		       "etcdscope-connect(1)";
+	if (past->lacks_start && past->names_start)
+		return PAST_LACKS_START;
 	if (!mirror->hid_secret && !mirror->skipped_keys && !past->missing)
 		return NULL;
 	if (lv->remote.options->hide_values)

@@ -180,9 +180,11 @@ class Paths(Case):
         self.assertEqual(re.findall(r"\d+ PUT (\w)", session.text), list("abc" * 35))
         self.assertNotIn("GAP", session.text)
         session.send("deleted\n")  # 70 MB exceed what is kept
-        session.expect("to 71, .*the earlier changes since --rev are missing")
+        session.expect("to 71, .*the first changes since --rev are missing")
         session.send("diff end start --script\n")
         session.expect("diff --script needs .*since --rev are missing")
+        session.send("diff end 70 start --script\n")  # this one is a key
+        session.expect("no difference between revisions 71 and 70")
 
 
 if __name__ == "__main__":

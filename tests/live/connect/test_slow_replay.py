@@ -1,4 +1,4 @@
-"""With --rev, a command about the past has all of it, or fails."""
+"""With --rev, a command about the past waits until it has arrived, or fails."""
 
 import re
 import unittest
