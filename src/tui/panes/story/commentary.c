@@ -39,7 +39,8 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 static bool put_kube_hint(const struct scene *s, struct buf *out)
 {
 	const struct world *w = s->w;
-	bool is_idle = player_command_row(s->p) == &cmd_wait && s->strip.kind == STRIP_NONE;
+	bool is_idle = player_command_row(s->p) == &cmd_wait && s->strip.kind == STRIP_NONE &&
+		       w->now_ms > player_shell(s->p)->account.command.start_ms;
 
 	if (why_put_vacancy(out, w))
 		return true;
