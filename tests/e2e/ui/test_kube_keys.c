@@ -28,12 +28,26 @@ static void a_hidden_heartbeat_is_not_selected(void **state)
 	stop(s);
 }
 
+static void a_row_of_kine_selects_its_key(void **state)
+{
+	struct seen *s = start(200, 55, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":set store kine\rkube on\rkubectl create deployment web --image=web:1.4\r");
+	press(s, "wait 1\r\033");
+	click_on(s, "<ReplicaSet");
+	assert_shows(s, "selected: key /registry/replicasets/");
+	stop(s);
+}
+
 static void pending_work_ends(void **state)
 {
 	struct seen *s = create_deployment();
 
 	(void)state;
 	assert_shows(s, "pending");
+	press(s, "wait 0\r");
 	assert_shows(s, "`wait 3`");
 	press(s, "wait 3\r\033");
 	for (int i = 0; i < 5; i++) {
@@ -47,6 +61,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_hidden_heartbeat_is_not_selected),
+	    cmocka_unit_test(a_row_of_kine_selects_its_key),
 	    cmocka_unit_test(pending_work_ends),
 	};
 

@@ -5,6 +5,7 @@
 
 #include "commands/simulator/endpoints/describe.h"
 #include "tui/layout/columns.h"
+#include "tui/layout/marks.h"
 
 static void put_id(struct table_cell *cell, const void *row)
 {
@@ -87,6 +88,8 @@ void draw_kine_table(const struct scene *s, struct canvas *c, struct pane pane, 
 
 		canvas_puts(c, r.x, y + (int)(i - first), STYLE_NORMAL, inserted ? "►" : "");
 		table_add(&t, c, inserted ? STYLE_ACCENT_TEXT : STYLE_NORMAL, &row);
+		select_on_click(s, (struct rect){r.x, y + (int)(i - first), r.w, 1},
+				(struct selection){.kind = SELECT_KEY, .key = row.name});
 	}
 	table_fit(&t, r.x + 1, r.w - 2);
 	table_draw_headings(&t, c, y - 1);
