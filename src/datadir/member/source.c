@@ -62,7 +62,7 @@ bool source_is_too_new(const struct source *s)
 	return is_later_than(s, ETCD_3_7);
 }
 
-/* etcd 3.7 still writes them, but starts from the WAL's snapshot record alone. */
+/* etcd 3.7 still writes .snap files, but starts from the WAL's snapshot record alone. */
 static bool needs_snap_files(const struct source *s)
 {
 	return !is_later_than(s, ETCD_3_6);

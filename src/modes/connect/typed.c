@@ -140,13 +140,6 @@ static void catch_up(struct live *lv)
 		live_turn(lv);
 }
 
-static bool is_drawn(struct live *lv, struct bytes name)
-{
-	enum pane_number pane = pane_named(heap_dup(lv->remote.heap, name.p, name.n));
-
-	return bytes_is(name, "screen") || (pane != PANE_STAGE && pane != PANE_COUNT);
-}
-
 /* For `why`: an error that did not come from the cluster. */
 static void remember_error(struct live *lv, struct bytes text)
 {
@@ -210,17 +203,6 @@ static void fetch_for_picture(struct live *lv, const struct command_line *l)
 	live_show(lv);
 }
 
-static void show(struct live *lv, const struct command_line *l, struct buf *out, struct buf *err)
-{
-	if (!l->nargs || !is_drawn(lv, l->args[0])) {
-		buf_puts(err, "on a real cluster, show takes screen or a pane: ");
-		pane_put_names(err);
-		return;
-	}
-	fetch_for_picture(lv, l);
-	run_offline(lv, l, out);
-}
-
 static void put_replay_error(const struct observation *o, struct buf *err)
 {
 	if (o->held)
@@ -231,6 +213,25 @@ static void put_replay_error(const struct observation *o, struct buf *err)
 			   "the past is still arriving (revision %" PRId64 " of %" PRId64
 			   "): wait and try again, or connect with a later --rev",
 			   o->store.current_rev, o->replay_end);
+}
+
+/* A single pane is printed without its title, so it could not say that the past is still loading. */
+static void show(struct live *lv, const struct command_line *l, struct buf *out, struct buf *err)
+{
+	struct bytes name = l->nargs ? l->args[0] : BYTES("");
+	enum pane_number pane = pane_named(heap_dup(lv->remote.heap, name.p, name.n));
+
+	if (!bytes_is(name, "screen") && (pane == PANE_STAGE || pane == PANE_COUNT)) {
+		buf_puts(err, "on a real cluster, show takes screen or a pane: ");
+		pane_put_names(err);
+		return;
+	}
+	fetch_for_picture(lv, l);
+	const struct observation *o = live_show(lv);
+	if (o->replay_end && !o->store_problem && (pane == PANE_STORE || pane == PANE_WATCH))
+		put_replay_error(o, err);
+	else
+		run_offline(lv, l, out);
 }
 
 /* Returns why the line would print an incomplete script, or what to change; else NULL. */
@@ -334,8 +335,7 @@ static bool wait_for_mirror(struct live *lv, const struct command_line *l, struc
 		;
 	if (l->row == &cmd_compact)
 		catch_up(lv);
-	if (l->row == &cmd_compact && lv->observer.story.now.replay_end &&
-	    may_wait_for_mirror(lv)) {
+	if (l->row == &cmd_compact && lv->observer.story.now.replay_end) {
 		buf_puts(err, "not sent, because ");
 		put_replay_error(&lv->observer.story.now, err);
 		return false;

@@ -55,6 +55,8 @@ class PartOfThePast(Case):
     def test_a_pipe_fails(self):
         cases = [(self.losing_relay(), "--prefix=/app/", "deleted"),
                  (self.losing_relay(), "--prefix=/app/", "history /app/config"),
+                 (self.losing_relay(), "--prefix=/app/", "show store"),
+                 (self.losing_relay(), "--prefix=/app/", "show watch"),
                  (FailingRelay(self, self.source), "--allow=admin", "compact 4"),
                  (FailingRelay(self, self.source), "--prefix=/app/", "diff end 2 --script"),
                  (FailingRelay(self, self.source), "--plain", "history / --prefix")]
@@ -79,6 +81,11 @@ class PartOfThePast(Case):
         self.assertIn("still loading", session.text)
         session.send(":deleted\r")
         session.expect("arriving")
+
+    def test_a_rejected_revision_is_not_awaited(self):
+        text = self.pipe(self.source, "show screen\ncompact 4\ndeleted\n", "--rev=99", "--allow=admin")
+        self.assertNotIn("still loading", text)
+        self.assertRegex(text, "(?s)WATCH.*compacted revision 4.*give another --rev")
 
     def test_without_a_leader_the_newest_member_sets_the_end(self):
         members = [FakeMember({1: response_header(revision, number)}) for number, revision in ((1, 3), (2, 9))]

@@ -341,8 +341,9 @@ static void keep_up(struct mirror *m)
 	}
 }
 
-/* Under a prefix, no event need have the revision replay_end.  Neither etcd 3.4.23 nor the gRPC proxy
- * sends a usable progress notification, so the silence of a member that has that revision counts too. */
+/* Clears replay_end once the changes since --rev have arrived.  Under a prefix, the last event may be
+ * older than replay_end, and neither etcd 3.4.23 nor the gRPC proxy sends a usable progress
+ * notification.  There, an up-to-date member that stays silent is taken to have sent everything. */
 static void check_replay(struct mirror *m)
 {
 	struct observation *o = &m->story->now;
@@ -381,6 +382,8 @@ void mirror_turn(struct mirror *m)
 	struct watch_answer answer;
 
 	poll_listing(m);
+	if (m->phase == MIRROR_STOPPED)
+		m->story->now.replay_end = 0;
 	if (m->phase == MIRROR_WATCHING)
 		check_for_restore(m);
 	while (m->phase == MIRROR_WATCHING && remote_watch_poll(m->remote, &m->watch, &answer))
@@ -391,7 +394,7 @@ void mirror_turn(struct mirror *m)
 	}
 }
 
-/* Without a leader, the member that is asked for the keys may be behind the others.  At least 1. */
+/* Returns the cluster's revision, or without a leader the highest of any member; at least 1. */
 static int64_t newest_revision(const struct remote *r)
 {
 	int64_t revision = 1;
@@ -408,7 +411,7 @@ void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct
 {
 	*m = (struct mirror){.remote = r, .story = story, .range = range};
 	story->now.store_problem = "Listing keys.";
-	if (r->options->revision) /* the first count may raise it */
+	if (r->options->revision)
 		story->now.replay_end = newest_revision(r);
 	clear_store(m, 1, 0);
 	restart(m, r->options->revision);
