@@ -203,9 +203,11 @@ static void fetch_for_picture(struct live *lv, const struct command_line *l)
 	live_show(lv);
 }
 
-static void put_replay_error(const struct observation *o, struct buf *err)
+static void put_loading_error(const struct observation *o, struct buf *err)
 {
-	if (o->held)
+	if (o->store_problem)
+		buf_puts(err, o->store_problem);
+	else if (o->held)
 		buf_puts(err, "the past was still arriving at the time shown: `continue` returns "
 			      "to the present");
 	else
@@ -228,8 +230,8 @@ static void show(struct live *lv, const struct command_line *l, struct buf *out,
 	}
 	fetch_for_picture(lv, l);
 	const struct observation *o = live_show(lv);
-	if (o->replay_end && !o->store_problem && (pane == PANE_STORE || pane == PANE_WATCH))
-		put_replay_error(o, err);
+	if (o->replay_end && (pane == PANE_STORE || pane == PANE_WATCH))
+		put_loading_error(o, err);
 	else
 		run_offline(lv, l, out);
 }
@@ -256,12 +258,8 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 			 struct buf *err)
 {
 	catch_up(lv);
-	if (live_show(lv)->store_problem) {
-		buf_puts(err, live_show(lv)->store_problem);
-		return false;
-	}
-	if (live_show(lv)->replay_end) {
-		put_replay_error(live_show(lv), err);
+	if (live_show(lv)->store_problem || live_show(lv)->replay_end) {
+		put_loading_error(live_show(lv), err);
 		return false;
 	}
 	struct past past = past_for_command(lv, l);
@@ -336,8 +334,8 @@ static bool wait_for_mirror(struct live *lv, const struct command_line *l, struc
 	if (l->row == &cmd_compact)
 		catch_up(lv);
 	if (l->row == &cmd_compact && lv->observer.story.now.replay_end) {
-		buf_puts(err, "not sent, because ");
-		put_replay_error(&lv->observer.story.now, err);
+		buf_puts(err, "not sent: ");
+		put_loading_error(&lv->observer.story.now, err);
 		return false;
 	}
 	return !live_is_interrupted(lv);

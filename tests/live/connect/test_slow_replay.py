@@ -3,7 +3,7 @@
 import re
 import unittest
 
-from harness import ENVIRONMENT, Case, SeriesCase, run
+from harness import ENVIRONMENT, Case, SeriesCase, endpoints, run
 from fakes import FakeMember, response_header
 from proxies import LosingRelay, Relay
 
@@ -73,6 +73,11 @@ class PartOfThePast(Case):
         session.expect("Loaded 1 key")
         session.send("pause\ndeleted\n")
         session.expect("was still arriving at the time shown")
+
+    def test_a_pane_fails_before_the_keys_are_listed(self):
+        relay = LosingRelay(self, self.source, b"/app/config")
+        result = self.etcdscope("connect", endpoints([relay]), "--rev=2", lines="pause\nshow watch\n")
+        self.assertEqual(result, (2, "Listing keys.\n"))
 
     def test_the_screen_does_not_wait(self):
         """Without a prefix, the silent watch is opened again within a pipe's wait, and the past then arrives."""
