@@ -8,7 +8,7 @@
 #include "commands/simulator/interrupt.h"
 #include "commands/why/unapplied_expiry.h"
 #include "commands/why/why.h"
-#include "shell/interpreter/background.h"
+#include "shell/interpreter/job.h"
 #include "shell/interpreter/labels.h"
 #include "shell/output/lease_time.h"
 #include "sim/cluster/client/obstacle.h"
@@ -136,12 +136,10 @@ static const struct ended_client *last_renewer(const struct account *a, int64_t 
 
 bool why_lease_is_renewed(const struct shell *s, int64_t lease)
 {
-	size_t position = 0;
-
-	for (const struct job *j; (j = background_next(s, &position));)
-		if (job_renewed_lease(j) == lease)
+	for (size_t i = 0; i < s->bg.n; i++) /* also those of a set-up, which have no name */
+		if (job_renewed_lease(s->bg.v[i]) == lease)
 			return true;
-	return false;
+	return s->fg && s->held && job_renewed_lease(s->fg) == lease;
 }
 
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease)
