@@ -57,7 +57,7 @@ static void show_lesson(struct app *a)
 {
 	session_cancel_block(a->session);
 	a->v.overlay = OVERLAY_NONE;
-	a->has_left_prompt = false;
+	a->v.welcome = a->has_left_prompt = false;
 	app_moved(a);
 	app_settle(a);
 }

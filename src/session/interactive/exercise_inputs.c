@@ -82,7 +82,8 @@ bool session_edit_program(struct session *s, const struct typed *t)
 
 void session_return_for_edit(struct session *s, struct bytes line)
 {
-	if (player_submission(s->player).is_counterexample &&
-	    command_edits_program(command_row_of(line)))
-		player_leave_counterexample(s->player);
+	const char *program = player_program_branch(s->player);
+
+	if (program && command_edits_program(command_row_of(line)))
+		player_switch(s->player, program);
 }

@@ -151,7 +151,8 @@ bool session_edit_program(struct session *s, const struct typed *t);
 /* Whether the line is an invalid edit; t->err then says why.  Ask before the line reaches the journal
  * and the player, which would first leave a running command.  A restore refuses nothing here. */
 bool session_refuses_edit(const struct session *s, const struct typed *t);
-/* Leaves a counterexample if the line edits the program, so that it is read as a program's line. */
+/* If the line edits the program, returns to that from a counterexample or a branch of one, so that it is
+ * read as a program's line. */
 void session_return_for_edit(struct session *s, struct bytes line);
 
 /* start.c */

@@ -38,7 +38,8 @@ struct player_submission player_submission(const struct player *p)
 
 const char *player_program_branch(const struct player *p)
 {
-	return p->b->submission ? p->b->submission->branch->name : NULL;
+	return p->b->submission && !p->stage.attempt.exercise ? p->b->submission->branch->name
+							      : NULL;
 }
 
 bool player_has_solved(const struct player *p)

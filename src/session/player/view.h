@@ -148,7 +148,7 @@ struct player_submission {
 struct player_submission player_submission(const struct player *p);
 
 /* Returns the name of the branch with the submitted program, if the current branch is its
- * counterexample or has left that; otherwise NULL. */
+ * counterexample or has left that, and has no open attempt; otherwise NULL. */
 const char *player_program_branch(const struct player *p);
 
 struct player_hint {

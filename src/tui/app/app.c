@@ -60,18 +60,13 @@ static void look_at_line(struct app *a)
 	buf_free(&before);
 }
 
-static bool is_unused(const struct player *p)
-{
-	return player_steps(p) == 0 && player_typed(p) == 0 && !player_exercise(p);
-}
-
 /* The demo that the start screen or the choice of demos shows. */
 static void run_example(struct app *a)
 {
 	const struct demo *demos;
 	bool first = !a->v.example;
 
-	a->v.welcome = a->v.welcome && is_unused(a->p);
+	a->v.welcome = a->v.welcome && app_is_unused(a);
 	if (a->v.overlay == OVERLAY_MENU) {
 		a->v.example = &a->example;
 		if (a->v.over.selected < session_menu(a->session, &demos) &&
@@ -385,7 +380,7 @@ static void init_view(struct app *a)
 {
 	for (int i = 0; i < PANE_COUNT; i++)
 		a->v.place[i].follow = true;
-	a->v.welcome = is_unused(a->p);
+	a->v.welcome = app_is_unused(a);
 	if (!a->v.welcome) /* what was restored, if anything was */
 		app_say(a, session_notice(a->session));
 	a->v.prompt_text = "";

@@ -139,7 +139,10 @@ void app_scroll(struct app *a, enum pane_number p, const char *how);
 void app_select_line(struct app *a, enum pane_number p, size_t line);
 /* How long play mode stays at the present step. */
 int app_play_interval_ms(const struct app *a);
-/* Clears the welcome, the revealed answer and the notice, but not the report, since the cluster has moved. */
+/* Returns true if the session has no steps, no typed commands and no exercise. */
+bool app_is_unused(const struct app *a);
+/* Clears the revealed answer and the notice, but not the report, since the cluster has moved.  The start
+ * page stays while the session is unused. */
 void app_moved(struct app *a);
 /* Call it after each input: drops a focus that has no selection, and follows the exercise. */
 void app_settle(struct app *a);

@@ -138,6 +138,13 @@ static bool is_rejection(enum session_result r, struct output out)
 			       : r == SESSION_ERROR;
 }
 
+static void show_rejection(struct app *a, const char *line)
+{
+	snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);
+	if (player_program_branch(a->p))
+		app_add_notice(a, "You are outside your program; `edit` returns to it.");
+}
+
 /* line NULL: the input has ended. */
 static void run_line(struct app *a, const char *line)
 {
@@ -159,7 +166,9 @@ static void run_line(struct app *a, const char *line)
 	a->has_quit_in_line = a->loop.quit;
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
 	    a->p == player && is_rejection(r, session_output(a->session, &out)))
-		snprintf(a->v.rejected, sizeof a->v.rejected, "%s", line);
+		show_rejection(a, line);
+	else if (r == SESSION_OK)
+		a->v.welcome = false;
 	/* Only a command that has just been added: not `goto`, `source` or `demo`. */
 	if (r == SESSION_OK && session_loads(a->session) == loads && !a->animation.p &&
 	    player_steps(a->p) <= steps && player_at(a->p).input == start.at.input + 1)

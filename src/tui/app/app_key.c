@@ -5,6 +5,7 @@
 
 #include "base/os/monotonic.h"
 #include "base/text.h"
+#include "session/script/rows.h"
 #include "shell/interpreter/table.h"
 #include "tui/app/app.h"
 #include "tui/app/common.h"
@@ -203,7 +204,8 @@ static void begin_command(struct app *a, uint32_t key)
 static bool is_final(const struct app *a, const struct command_row *row)
 {
 	bool moves_on = row == &cmd_next || row == &cmd_play;
-	bool opens_prompt = row == &cmd_rewind && player_exercise(a->p) && !a->has_left_prompt;
+	bool goes_back = row == &cmd_rewind || row == &cmd_previous || row == &cmd_goto;
+	bool opens_prompt = goes_back && player_exercise(a->p) && !a->has_left_prompt;
 
 	if (a->v.overlay != OVERLAY_NONE || row == &cmd_demos)
 		return false;

@@ -160,11 +160,16 @@ void app_show_theme(struct app *a)
 
 /* ---- time ---- */
 
+bool app_is_unused(const struct app *a)
+{
+	return player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p);
+}
+
 void app_moved(struct app *a)
 {
 	a->forecast_event = 0;
 	a->has_named_lesson = false;
-	a->v.welcome = false;
+	a->v.welcome = a->v.welcome && app_is_unused(a);
 	a->v.reveal = a->v.asks = false;
 	selection_keep(&a->v.selected, (struct selection){0});
 	a->v.menu_line = 0;

@@ -47,16 +47,21 @@ bool app_play_step(struct app *a)
 	return stepped;
 }
 
+static const char *next_lesson_keys(const struct app *a)
+{
+	return a->v.typing ? "ESC D" : "D";
+}
+
 static void offer_next_demo(struct app *a)
 {
 	const struct demo *next = session_next_demo(a->session);
 	const struct exercise *exercise = session_demo_exercise(a->session);
 	struct buf text = {0};
 
-	buf_puts(&text, player_exercise(a->p) ? "This is the end. r returns to your program."
+	buf_puts(&text, player_exercise(a->p) ? "This is the end. `edit` returns to your program."
 					      : buf_str(&a->v.notice));
 	if (next && !player_exercise(a->p))
-		buf_printf(&text, " D starts the next %s: %s.",
+		buf_printf(&text, " %s starts the next %s: %s.", next_lesson_keys(a),
 			   next->exercise ? "exercise" : "demo", next->title);
 	if (exercise)
 		buf_printf(&text, " To practise this one, type `exercise %s`.", exercise->name);
@@ -74,25 +79,27 @@ static bool asks_for_line(struct app *a)
 	if (attempt_lets_time_pass(attempt) || can_redo)
 		return false;
 	if (player_has_solved(a->p))
-		app_notice(a, "D opens the next lesson.");
+		app_notice(a, a->v.typing ? "ESC D opens the next lesson."
+					  : "D opens the next lesson.");
 	else
 		app_run_binding(a, attempt_takes_program(attempt) ? "type" : "type submit");
 	return true;
 }
 
 /* No command can solve a prediction that has a wrong answer, or an attempt that has failed. */
-static void put_standstill(struct player *p, struct buf *out)
+static void put_standstill(const struct app *a, struct buf *out)
 {
-	const struct attempt *attempt = player_attempt(p);
+	const struct attempt *attempt = player_attempt(a->p);
 
 	if (!attempt->exercise || attempt->state == ATTEMPT_OPEN ||
 	    attempt->state == ATTEMPT_SOLVED)
-		commentary_put_standstill(p, out);
+		commentary_put_standstill(a->p, out);
 	else if (attempt->exercise->kind == EXERCISE_PREDICT)
-		buf_puts(out,
-			 "This exercise is not solved. r starts again; D opens the next lesson.");
+		buf_printf(out, "Not solved. `rewind` starts again; %s opens the next lesson.",
+			   next_lesson_keys(a));
 	else
-		buf_puts(out, "This attempt has failed. ← undoes a command; r starts again.");
+		buf_puts(out,
+			 "This attempt has failed. ← undoes a command; `rewind` starts again.");
 }
 
 /* At the end of free play, runs to the next thing that happens as one `wait`.  False: nothing would
@@ -107,7 +114,7 @@ static bool wait_for_happening(struct app *a)
 		stop_wait(a->p, next.in_ms);
 		return true;
 	}
-	put_standstill(a->p, &advice);
+	put_standstill(a, &advice);
 	app_notice(a, buf_str(&advice));
 	buf_free(&advice);
 	return false;
@@ -138,7 +145,7 @@ static void next_step(struct app *a, bool may_wait)
 
 	if (a->v.playing) /* SPACE pauses */
 		a->v.playing = false;
-	else if (a->v.welcome && player_steps(a->p) == 0)
+	else if (a->v.welcome && app_is_unused(a))
 		app_start_demo(a, "course");
 	else if ((may_wait && app_continue_course(a)) || asks_for_line(a) || ask_first(a))
 		return;
@@ -214,7 +221,7 @@ static void do_play(struct app *a, const char *arg)
 	a->v.playing = set_speed(a, arg) || !a->v.playing;
 	a->v.overlay = OVERLAY_NONE;
 	a->due_ms = monotonic_ms() + (player_next_text(a->p)[0] ? FIRST_STEP_MS : 0);
-	if (a->v.playing && a->v.welcome)
+	if (a->v.playing && a->v.welcome && app_is_unused(a))
 		app_start_demo(a, "course");
 }
 
@@ -263,7 +270,7 @@ static void do_lesson(struct app *a, const char *arg)
 		app_moved(a);
 		app_leave_line(a);
 	} else {
-		app_notice(a, "This is not a branch of a demo. r restarts a demo.");
+		app_notice(a, "This is not a branch of a demo. `rewind` restarts a demo.");
 	}
 }
 

@@ -51,14 +51,14 @@ static void space_names_the_keys_after_a_failure(void **state)
 
 	(void)state;
 	press(s, "9\r9\r9\r9\r9\r ");
-	assert_shows(s, "! This exercise is not solved. r starts again; D opens the next lesson.");
+	assert_shows(s, "! Not solved. `rewind` starts again; D opens the next lesson.");
 	press(s, "r");
 	assert_shows(s, "GOALS question 1 of 5");
 	stop(s);
 
 	s = start_with("demo", "e3");
 	press(s, "put /primary db2\r ");
-	assert_shows(s, "! This attempt has failed. ← undoes a command; r starts again.");
+	assert_shows(s, "! This attempt has failed. ← undoes a command; `rewind` starts again.");
 	stop(s);
 }
 

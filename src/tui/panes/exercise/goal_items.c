@@ -136,6 +136,15 @@ static void add_solved(struct reader *r)
 
 /* --- make and repair */
 
+static void add_fresh_start(struct reader *r)
+{
+	size_t shown = player_hint(r->s->p).shown;
+
+	if (shown && shown == r->e->hints.n && r->s->v->live)
+		add(r, LOOK_TEXT, RANK_ASKED_FOR,
+		    "The hints assume a fresh start. If they fail here, `rewind` starts again.");
+}
+
 static void read_checklist(struct reader *r)
 {
 	const struct attempt *a = r->a;
@@ -151,6 +160,8 @@ static void read_checklist(struct reader *r)
 		add(r, a->state == ATTEMPT_FAILED ? LOOK_FAILED : LOOK_ADVICE, RANK_NEWS,
 		    a->message->text);
 	add_hints(r);
+	if (r->has_begun && !is_solved)
+		add_fresh_start(r);
 	add_story(r, a->message || is_solved ? RANK_CONTEXT : RANK_STORY);
 	if (!is_solved)
 		add_rules(r);
@@ -206,9 +217,10 @@ static void read_prediction(struct reader *r)
 		add_hints(r);
 		buf_printf(&r->g->status, "question %zu of %zu", a->commands + 1, r->e->goals.n);
 	} else {
-		buf_printf(add(r, LOOK_TEXT, RANK_NEEDED, ""), "%d of %zu answers are right.%s",
-			   right, r->e->goals.n,
-			   a->state == ATTEMPT_SOLVED || !r->s->v->live ? "" : " r starts again.");
+		buf_printf(
+		    add(r, LOOK_TEXT, RANK_NEEDED, ""), "%d of %zu answers are right.%s", right,
+		    r->e->goals.n,
+		    a->state == ATTEMPT_SOLVED || !r->s->v->live ? "" : " `rewind` starts again.");
 		buf_puts(&r->g->status, a->state == ATTEMPT_SOLVED ? "solved" : "not solved");
 	}
 }
@@ -288,11 +300,13 @@ static void read_counterexample(struct reader *r)
 		buf_puts(text,
 			 step ? "This is the result." : "This is the smallest failing schedule.");
 	else if (!step)
-		buf_puts(text, "SPACE steps through the smallest failing schedule.");
+		buf_puts(
+		    text,
+		    "SPACE steps through the smallest failing schedule. `edit N` changes a line.");
 	else if (step == player_steps(p))
 		buf_puts(
 		    text,
-		    "This is the result. r returns to your program, and `edit N` changes a line.");
+		    "This is the result. `edit` returns to your program; `edit N` changes a line.");
 	else
 		buf_printf(text, "Step %zu: %s %s", step, player_question(p), player_narration(p));
 	for (size_t i = 0; i < text->n; i++)
