@@ -259,8 +259,8 @@ static const struct screen_setting *screen_setting_of(const struct session *s,
 	return setting && setting->command ? setting : NULL;
 }
 
-static enum session_result run_versioned(struct session *s, const struct command_line *l,
-					 struct buf *out, struct buf *err)
+static enum session_result run_explicit(struct session *s, const struct command_line *l,
+					struct buf *out, struct buf *err)
 {
 	output_cut(player_line_parts(s->player), out->n);
 	session_choose_stepping(s, l);
@@ -276,15 +276,15 @@ static enum session_result run_versioned(struct session *s, const struct command
 static enum session_result run_parsed(struct session *s, const struct command_line *l,
 				      struct buf *out, struct buf *err)
 {
-	struct command_line versioned = {0};
+	struct command_line explicit_line = {0};
 	struct buf text = {0};
 	enum session_result result = SESSION_ERROR;
 
-	if (!session_add_version(s, l, &text))
-		result = run_versioned(s, l, out, err);
-	else if (command_line_read(&versioned, buf_bytes(&text), err))
-		result = run_versioned(s, &versioned, out, err);
-	command_line_free(&versioned);
+	if (!session_make_explicit(s, l, &text))
+		result = run_explicit(s, l, out, err);
+	else if (command_line_read(&explicit_line, buf_bytes(&text), err))
+		result = run_explicit(s, &explicit_line, out, err);
+	command_line_free(&explicit_line);
 	buf_free(&text);
 	return result;
 }

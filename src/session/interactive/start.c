@@ -3,6 +3,7 @@
  * The choice is a recorded `set etcd` line and no part of the base configuration, so demos and
  * scripts that name no version still run on the default one.
  */
+#include "base/decimal.h"
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "session/script/rows.h"
@@ -88,16 +89,27 @@ bool session_takes_version(struct session *s, const struct command_line *l, stru
 	       session_choose_version(s, version_set_by(l), err);
 }
 
-bool session_add_version(const struct session *s, const struct command_line *l, struct buf *text)
+static bool is_back_without_unit(const struct command_line *l)
 {
-	struct bytes flags = l->command;
+	return l->row == &cmd_back &&
+	       (!l->nargs || (l->nargs == 1 && decimal_is_integer(l->args[0])));
+}
 
-	if (!is_typed_at_terminal(s) || !s->chosen_version || !is_new_without_version(l))
+bool session_make_explicit(const struct session *s, const struct command_line *l, struct buf *text)
+{
+	struct bytes arguments = l->command;
+
+	if (!is_typed_at_terminal(s))
 		return false;
-	while (flags.n && *flags.p != ' ' && *flags.p != '\t')
-		flags = (struct bytes){flags.p + 1, flags.n - 1};
-	buf_printf(text, "new --etcd=%s", etcd_release(s->chosen_version)->name);
-	buf_put_bytes(text, flags);
+	if (s->chosen_version && is_new_without_version(l))
+		buf_printf(text, "new --etcd=%s", etcd_release(s->chosen_version)->name);
+	else if (is_back_without_unit(l) && player_is_after_addition(s->player))
+		buf_puts(text, "back command");
+	else
+		return false;
+	while (arguments.n && *arguments.p != ' ' && *arguments.p != '\t')
+		arguments = (struct bytes){arguments.p + 1, arguments.n - 1};
+	buf_put_bytes(text, arguments);
 	return true;
 }
 

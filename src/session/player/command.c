@@ -166,9 +166,11 @@ const struct command_row cmd_back = {
     .layer = LAYER_PLAYER,
     .usage = "back [step | event | command] [N]",
     .summary = "Goes back N steps, events or commands (default: one step)",
-    .description = "The simulation returns to its earlier state. If you then type a command, "
-		   "etcdscope starts an alternative history, called a branch. The commands that "
-		   "you stepped back over are not lost: the `branch` command returns to them.",
+    .description =
+	"The simulation returns to its earlier state. If you then type a command, "
+	"etcdscope starts an alternative history, called a branch. The commands that "
+	"you stepped back over are not lost: the `branch` command returns to them. "
+	"At a terminal, the default unit is the command once you have added one to a script.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,

@@ -210,13 +210,16 @@ static const struct input *last_command(const struct player *p)
 	return NULL;
 }
 
-bool player_continues_script(const struct player *p)
+bool player_is_after_addition(const struct player *p)
 {
-	if (!p->b->script || player_is_narrated(p))
-		return false;
-	const struct input *last = last_command(p);
+	const struct input *last = p->b->script ? last_command(p) : NULL;
 
 	return last && !last->line && !last->setup;
+}
+
+bool player_continues_script(const struct player *p)
+{
+	return !player_is_narrated(p) && player_is_after_addition(p);
 }
 
 const char *player_command_text(const struct player *p)

@@ -194,6 +194,8 @@ static void do_previous(struct app *a, const char *unit)
 		move(a, player_back_command, "There is no earlier command.");
 	else if (a->v.asks) /* the step has not run */
 		app_moved(a);
+	else if (player_is_after_addition(a->p))
+		move(a, player_back_command, "This is the start.");
 	else
 		move(a, player_back, "This is the start.");
 }
