@@ -16,7 +16,7 @@
 #include "session/run/run.h"
 #include "modes/repl/prompt_loop.h"
 #include "modes/repl/plain_advice.h"
-#include "modes/repl/plain_undone.h"
+#include "modes/repl/undone.h"
 
 struct conversation {
 	struct plain t;
@@ -89,23 +89,6 @@ static bool next_step(struct plain *t)
 
 /* ---- lines ---- */
 
-/* Where the player was before a line. */
-struct departure {
-	struct player_position at;
-	size_t inputs_begun;
-	struct buf branch; /* its name */
-};
-
-static bool has_gone_back(const struct player *p, const struct departure *before)
-{
-	struct player_position at = player_at(p);
-	bool is_earlier = at.input != before->at.input ? at.input < before->at.input
-						       : at.event < before->at.event;
-
-	return is_earlier && before->inputs_begun <= player_end(p).input &&
-	       strcmp(player_branch_name(p), before->branch.p) == 0;
-}
-
 static void tell_changes(struct plain *t, const struct departure *before)
 {
 	if (same_position(before->at, player_at(t->p)))
@@ -114,8 +97,11 @@ static void tell_changes(struct plain *t, const struct departure *before)
 		tell_step(t);
 		return;
 	}
-	if (t->prompts && has_gone_back(t->p, before)) {
-		plain_tell_undone(t, before->inputs_begun);
+	struct buf undone = {0};
+
+	if (t->prompts && undone_put(&undone, t->p, before)) {
+		plain_prose(t, "", buf_str(&undone));
+		buf_free(&undone);
 		plain_members(t, true);
 	} else {
 		if (player_world(t->p)->cfg.stepping)
@@ -140,10 +126,8 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 {
 	struct plain *t = &c->t;
 	struct buf out = {0}, err = {0};
-	struct departure before = {player_at(t->p), player_inputs_begun(t->p), {0}};
+	struct departure before = departure_of(t->p);
 	unsigned loads = session_loads(t->session);
-
-	buf_puts(&before.branch, player_branch_name(t->p));
 	enum session_result r = line.p ? session_exec(t->session, line, &out, &err)
 				       : session_end_block(t->session, &out, &err);
 
@@ -170,7 +154,6 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 		plain_prose(t, "Error: ", buf_str(&err));
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
-	buf_free(&before.branch);
 	buf_free(&out);
 	buf_free(&err);
 	return r;

@@ -4,6 +4,7 @@
 #include "base/os/signals.h"
 #include "base/split.h"
 #include "modes/repl/prompt_loop.h"
+#include "modes/repl/undone.h"
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
 #include "shell/interpreter/command.h"
@@ -110,6 +111,7 @@ static bool run_line(void *arg, struct bytes line)
 	struct repl *r = arg;
 	struct buf out = {0}, err = {0};
 	unsigned loads = session_loads(r->session);
+	struct departure before = departure_of(session_player(r->session));
 	enum session_result result = work(r, line, &out, &err);
 
 	sink_put(&r->loop.out, buf_bytes(&out));
@@ -119,6 +121,8 @@ static bool run_line(void *arg, struct bytes line)
 	}
 	if (r->loop.interactive && !err.n)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
+	if (r->loop.interactive && session_loads(r->session) == loads)
+		undone_put(&err, session_player(r->session), &before);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
 	if (r->loop.interactive && session_loads(r->session) != loads)

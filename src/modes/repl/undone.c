@@ -1,0 +1,56 @@
+#include "modes/repl/undone.h"
+
+#include <stdio.h>
+
+#include "base/split.h"
+#include "commands/simulator/rows.h"
+#include "session/interactive/write/passwords.h"
+
+enum { NAMED_MAX = 10 };
+
+struct departure departure_of(const struct player *p)
+{
+	struct departure here = {.at = player_at(p), .inputs_begun = player_inputs_begun(p)};
+
+	snprintf(here.branch, sizeof here.branch, "%s", player_branch_name(p));
+	return here;
+}
+
+static bool has_gone_back(const struct player *p, const struct departure *before)
+{
+	struct player_position at = player_at(p);
+	bool is_earlier = at.input != before->at.input ? at.input < before->at.input
+						       : at.event < before->at.event;
+
+	return is_earlier && before->inputs_begun <= player_end(p).input &&
+	       strcmp(player_branch_name(p), before->branch) == 0;
+}
+
+static void put_input(struct buf *out, const struct player *p, size_t i)
+{
+	struct player_input input = player_input_at(p, i);
+	struct bytes rest = bytes_of(input.text), first_line = {0};
+
+	bytes_split(&rest, '\n', &first_line);
+	if (out->n)
+		buf_putc(out, '\n');
+	buf_puts(out, i < player_inputs_begun(p) ? "Undone in part: " : "Undone: ");
+	if (input.row == &cmd_grpc || command_has_password(bytes_of(input.text)))
+		buf_puts(out, input.row ? input.row->name : "a command");
+	else
+		buf_put_bytes(out, first_line);
+}
+
+bool undone_put(struct buf *out, const struct player *p, const struct departure *before)
+{
+	size_t count = 0;
+
+	if (!has_gone_back(p, before))
+		return false;
+	for (size_t i = before->inputs_begun; i > player_at(p).input; i--)
+		if (player_input_at(p, i - 1).text && ++count <= NAMED_MAX)
+			put_input(out, p, i - 1);
+	if (count > NAMED_MAX)
+		buf_printf(out, "\nUndone: %zu more.", count - NAMED_MAX);
+	return true;
+}
