@@ -151,6 +151,35 @@ static bool has_later_command(const struct sourced *script)
 	return false;
 }
 
+/* Returns the line of a comment, question or answer, with its mark. */
+static struct bytes marked_line(const struct scope *scope, struct bytes text)
+{
+	while (text.p > scope->text.p && text.p[-1] != '\n')
+		text = (struct bytes){text.p - 1, text.n + 1};
+	return text;
+}
+
+/* Keeps the text before the next command.  Returns false if no command follows.  `#!` lines are left out,
+ * because they would turn the saved session into an invalid exercise. */
+static bool read_to_command(struct session *s)
+{
+	struct sourced *script = s->sourced;
+
+	for (; script->next < script->scope.items.n; script->next++) {
+		const struct scope_item *it = &script->scope.items.v[script->next];
+
+		if (it->kind == ITEM_COMMAND)
+			return true;
+		if (it->kind == ITEM_NARRATION)
+			transcript_note_comment(&script->reader.note, it->line, it->text);
+		struct bytes line = marked_line(&script->scope, it->text);
+
+		if (it->kind != ITEM_BLANK && !bytes_starts(line, BYTES("#!")))
+			session_annotate(s, line);
+	}
+	return false;
+}
+
 /* Runs to the end, an error or a question. */
 static bool resume(struct session *s, struct buf *out, struct buf *err)
 {
@@ -159,14 +188,8 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 
 	player_batch_progress(s->player, true);
 	enum session_result result = run_line(s, out, &why);
-	while (script->next < script->scope.items.n &&
-	       (result == SESSION_OK || result == SESSION_SCREEN)) {
-		const struct scope_item *it = &script->scope.items.v[script->next++];
-		if (it->kind == ITEM_NARRATION)
-			transcript_note_comment(&script->reader.note, it->line, it->text);
-		if (it->kind == ITEM_COMMAND)
-			result = run_item(s, it, out, &why);
-	}
+	while ((result == SESSION_OK || result == SESSION_SCREEN) && read_to_command(s))
+		result = run_item(s, &script->scope.items.v[script->next++], out, &why);
 	if (result == SESSION_ERROR)
 		scope_error(err, script->path, script->line, buf_str(&why));
 	if (result == SESSION_ERROR && !s->told_of_interrupt && has_later_command(script))
@@ -284,6 +307,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_path(t, 0);
 	if (read_script(s->sourced, t->err)) {
+		read_to_command(s); /* a title must stay the first line */
 		use_version_of_scripts(s, t);
 		return resume(s, t->out, t->err);
 	}
@@ -298,9 +322,10 @@ const struct command_row cmd_source = {
     .unnoted = true,
     .usage = "source <file>",
     .summary = "Runs the commands of a script",
-    .description = "They run as if you had typed them, so the requests of the script's set-up get "
-		   "names such as r1 too. Later requests then have higher numbers than under "
-		   "`demo` or `etcdscope run`.",
+    .description =
+	"They run as if you had typed them, so the requests of the script's set-up get "
+	"names such as r1 too. Later requests then have higher numbers than under "
+	"`demo` or `etcdscope run`. Narration, questions and answers are kept for `save`.",
     .example = "source lesson.scope",
     .arguments = "@file",
     .on_session = run_source,

@@ -117,6 +117,8 @@ static inline bool player_is_narrated(const struct player *p)
 	return p->b->script && (!p->numbering || p->b->submission || p->b->is_whatif_run);
 }
 
+/* Returns true if the written script has a question before the present position. */
+bool player_has_asked(const struct player *p);
 /* The trace has gone on. */
 void player_read_trace(struct player *p);
 /* The numbers of the world now. */

@@ -124,6 +124,14 @@ static bool asks(const struct input *in)
 	return in->kind == ITEM_QUESTION || has_question(in->annotations);
 }
 
+bool player_has_asked(const struct player *p)
+{
+	for (size_t i = player_inputs_begun(p); i > 0; i--)
+		if (asks(p->b->inputs.v[i - 1]))
+			return true;
+	return has_question(&p->opening);
+}
+
 /* A script's requests have numbers from its first question on, or all of them if it has none.
  * Returns the input before which a bare `#?` gives them the numbers that they had in the session;
  * SIZE_MAX if none is needed. */
