@@ -253,6 +253,9 @@ static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 	go_to(p, branch, "parent");
 	for (size_t i = 0; ok && i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
+			/* The `stepping` that the player inserts itself is never the last command. */
+			player_reset_stepping(p, i + 1 == scope.items.n ? RESET_AND_BRANCH
+									: RESET_NEVER);
 			ok = command_line_read(&line, scope.items.v[i].text, err) &&
 			     player_replay_in_branch(p, &line, commands == 0, err);
 			commands++;
@@ -312,6 +315,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		branch = branch->next;
 		ok = type_branch(s->player, branch, err) && restore_annotations(s, branch, err);
 	}
+	player_reset_stepping(s->player, s->stepping_reset);
 	if (ok) {
 		go_to(s->player, root, "here");
 		player_pass_set_up(s->player);

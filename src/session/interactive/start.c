@@ -4,6 +4,7 @@
  * scripts that name no version still run on the default one.
  */
 #include "base/decimal.h"
+#include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "session/script/rows.h"
@@ -113,12 +114,14 @@ bool session_make_explicit(const struct session *s, const struct command_line *l
 	return true;
 }
 
-static const char *const reset_names[] = {
-    [RESET_NEVER] = "off", [RESET_AFTER_LESSON] = "on", [RESET_ALWAYS] = "always"};
+static const char *const reset_names[] = {[RESET_NEVER] = "off",
+					  [RESET_AFTER_LESSON] = "on",
+					  [RESET_ALWAYS] = "always",
+					  [RESET_AND_BRANCH] = "branch"};
 
 void session_reset_stepping(struct session *s, struct bytes name)
 {
-	enum stepping_reset when = RESET_ALWAYS;
+	enum stepping_reset when = RESET_AND_BRANCH;
 
 	while (when != RESET_NEVER && !bytes_is(name, reset_names[when]))
 		when--;
@@ -133,9 +136,10 @@ void session_reset_stepping(struct session *s, struct bytes name)
 void session_choose_stepping(struct session *s, const struct command_line *l)
 {
 	bool is_typed = (s->screen || s->remembers_version) && !s->sourcing;
+	bool matters = l->row == &cmd_stepping || player_world(s->player)->cfg.stepping ||
+		       player_at(s->player).event;
 
-	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL &&
-	    (player_world(s->player)->cfg.stepping || player_at(s->player).event))
+	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL && matters)
 		session_reset_stepping(
-		    s, bytes_of(reset_names[is_typed ? RESET_ALWAYS : RESET_NEVER]));
+		    s, bytes_of(reset_names[is_typed ? RESET_AND_BRANCH : RESET_NEVER]));
 }

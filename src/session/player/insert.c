@@ -67,8 +67,11 @@ void branch_add_script(struct branch *b, const struct scope *s)
 
 bool player_leaves_lesson(const struct player *p, const struct command_row *row)
 {
-	return player_is_narrated(p) && p->keeps_lessons && row && !row->sets &&
-	       !row->changes_no_state;
+	if (!player_is_narrated(p) || !p->keeps_lessons || !row || row->sets)
+		return false;
+	/* Leaving a run of whatif would omit its fault. */
+	return !row->changes_no_state ||
+	       (p->stepping_reset == RESET_AND_BRANCH && !p->b->is_whatif_run);
 }
 
 static void add_begun(struct player *p, struct input *in, struct player_mark mark, bool begins_step)

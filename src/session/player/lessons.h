@@ -8,7 +8,8 @@
 enum stepping_reset {
 	RESET_NEVER,	    /* the default */
 	RESET_AFTER_LESSON, /* if the command leaves a lesson that turned it on */
-	RESET_ALWAYS	    /* also if it only holds a command that was left in its middle */
+	RESET_ALWAYS,	    /* also if it only holds a command that was left in its middle */
+	RESET_AND_BRANCH    /* likewise, and `stepping` itself leaves a lesson */
 };
 /* Sets that policy for later commands.  It does not turn stepping off itself. */
 void player_reset_stepping(struct player *p, enum stepping_reset when);

@@ -28,10 +28,11 @@ static const struct input *stepping_input(const struct player *p)
 	return NULL;
 }
 
-/* Is the command about to leave a lesson that has turned stepping on?  `step` keeps it on. */
+/* Is the command about to leave a lesson that has turned stepping on?  `step` keeps it on, and
+ * `stepping` decides for itself. */
 static bool inherits_stepping(const struct player *p, const struct command_row *row)
 {
-	return p->stepping_reset != RESET_NEVER && row != &cmd_step &&
+	return p->stepping_reset != RESET_NEVER && row != &cmd_step && row != &cmd_stepping &&
 	       player_leaves_lesson(p, row) && stepping_input(p) && !stepping_input(p)->typed;
 }
 
@@ -41,8 +42,7 @@ static bool ends_implied_stepping(const struct player *p, const struct command_r
 	const struct shell *sh = p->stage.sh;
 	const struct input *in = stepping_input(p);
 
-	if (p->stepping_reset != RESET_ALWAYS || !in || !in->implied || !row ||
-	    row == &cmd_stepping)
+	if (p->stepping_reset < RESET_ALWAYS || !in || !in->implied || !row || row == &cmd_stepping)
 		return false;
 	return row != &cmd_step || !(sh->held || sim_pending(sh->w));
 }

@@ -193,7 +193,7 @@ struct command_row {
 	bool looks;
 	bool keeps_menu;       /* it acts on the selection's open menu; other commands close that */
 	size_t changes_from;   /* with so many arguments it does not only look; 0: never */
-	bool changes_no_state; /* only how one moves: the text of a lesson stays true */
+	bool changes_no_state; /* it changes only how far later commands run */
 	bool sets;	       /* NAME VALUE of a setting, maybe one that shapes a new world */
 	const char *setting;   /* that its one argument sets, as `set` would; or NULL */
 	bool takes_line;       /* its arguments end with a line of a program */
