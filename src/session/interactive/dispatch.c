@@ -4,6 +4,7 @@
 #include "shell/interpreter/screen_setting.h"
 #include "session/exercise/edit.h"
 #include "session/exercise/notes.h"
+#include "session/player/live.h"
 #include "session/player/outputs.h"
 #include "session/script/rows.h"
 #include "session/run/to_host.h"
@@ -263,6 +264,7 @@ static enum session_result run_explicit(struct session *s, const struct command_
 					struct buf *out, struct buf *err)
 {
 	output_cut(player_line_parts(s->player), out->n);
+	player_take_status(s->player); /* && and || must not test an earlier command */
 	session_choose_stepping(s, l);
 	if (session_takes_version(s, l, err))
 		return SESSION_OK;
@@ -314,8 +316,8 @@ void session_put_advice(struct session *s, struct output *following, struct buf 
 }
 
 /* Reports the first error in a command's output, if it has one. */
-static void report_printed_error(struct session *s, const struct command_line *l,
-				 struct output printed)
+static void report_printed_error(struct session *s, enum report_kind kind,
+				 const struct command_line *l, struct output printed)
 {
 	struct buf message = {0}, advice = {0};
 	size_t from;
@@ -328,23 +330,17 @@ static void report_printed_error(struct session *s, const struct command_line *l
 	session_put_advice(s, &following, &advice);
 	if (advice.n)
 		buf_printf(&message, "%s %s", message.p[message.n - 1] == '.' ? "" : ".", advice.p);
-	session_move_to_report(s, session_error_kind(l), l, &message);
+	session_move_to_report(s, kind, l, &message);
 	buf_free(&message);
 	buf_free(&advice);
 }
 
-/* True if an error in the command's output belongs in the report.  It does not if the command became a step
- * of the simulator, which shows the error, unless the command should have written a file. */
-static bool leaves_error_unseen(const struct session *s, const struct command_line *l,
-				struct player_position before)
+/* A step of the simulator shows its own error, unless the command should have written a file. */
+static enum report_kind printed_error_kind(const struct command_line *l, bool is_step)
 {
-	struct player_position now = player_at(s->player);
+	bool writes_file = handles_files(l) && command_line_has_argument(l, "--to-host");
 
-	/* Of these only `source` prints errors, which its commands have reported. */
-	if (l->row && l->row->layer == LAYER_SESSION)
-		return false;
-	return s->host || (now.input == before.input && now.event == before.event) ||
-	       (handles_files(l) && command_line_has_argument(l, "--to-host"));
+	return is_step && !writes_file ? REPORT_STEP_ERROR : session_error_kind(l);
 }
 
 /* SESSION_ERROR leaves its message in err, for the caller may still excuse or extend it. */
@@ -352,17 +348,26 @@ enum session_result session_run_parsed(struct session *s, const struct command_l
 				       struct buf *out, struct buf *err)
 {
 	struct player_position before = player_at(s->player);
-	size_t printed = out->n;
-	enum session_result result = run_parsed(s, l, out, err);
+	size_t printed = out->n, after_steps = s->bytes_after_steps;
 
+	report_next_command(&s->report);
+	s->bytes_after_steps = 0; /* the commands of a sourced file count their own */
+	enum session_result result = run_parsed(s, l, out, err);
+	struct player_position now = player_at(s->player);
+	bool is_step = !s->host && (now.input != before.input || now.event != before.event);
+
+	if (!is_step)
+		s->bytes_after_steps = after_steps + out->n - printed;
 	if (!s->is_reporting)
 		return result;
 	if (result != SESSION_SCREEN)
 		session_move_to_report(s, REPORT_NOTE, NULL, &s->notice);
 	if (result == SESSION_ERROR)
 		return result;
-	if (leaves_error_unseen(s, l, before))
-		report_printed_error(s, l, output_slice(session_output(s, out), printed, SIZE_MAX));
+	/* Of the session's commands only `source` prints errors, which its commands have reported. */
+	if (!l->row || l->row->layer != LAYER_SESSION)
+		report_printed_error(s, printed_error_kind(l, is_step), l,
+				     output_slice(session_output(s, out), printed, SIZE_MAX));
 	session_move_to_report(s, handles_files(l) ? REPORT_NOTE : REPORT_WARNING, NULL, err);
 	return result;
 }
@@ -388,6 +393,13 @@ bool session_succeeded(const struct session *s)
 struct output session_output(const struct session *s, const struct buf *out)
 {
 	return output_of(out, player_line_parts(s->player));
+}
+
+struct output session_output_after_steps(const struct session *s, const struct buf *out)
+{
+	size_t n = s->bytes_after_steps;
+
+	return output_slice(session_output(s, out), n < out->n ? out->n - n : 0, SIZE_MAX);
 }
 
 void session_set_host(struct session *s, const struct session_host *host)

@@ -80,10 +80,10 @@ bool session_edit_program(struct session *s, const struct typed *t)
 	return true;
 }
 
-void session_return_for_edit(struct session *s, struct bytes line)
+bool session_return_for_edit(struct session *s, struct bytes line)
 {
 	const char *program = player_program_branch(s->player);
 
-	if (program && command_edits_program(command_row_of(line)))
-		player_switch(s->player, program);
+	return program && command_edits_program(command_row_of(line)) &&
+	       player_switch(s->player, program);
 }

@@ -109,6 +109,8 @@ static void begin_line(struct session *s)
 static void report_rest(struct session *s, enum session_result result,
 			const struct command_line *failed, struct buf *err)
 {
+	if (result == SESSION_ERROR && !failed) /* the screen shows the unreadable line */
+		report_next_command(&s->report);
 	if (result != SESSION_ERROR)
 		session_move_to_report(s, REPORT_WARNING, NULL, err);
 	else if (!failed)
@@ -179,7 +181,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 
 	from_record(&text, buf_bytes(&s->lines.text));
 	buf_clear(&s->lines.text);
-	session_return_for_edit(s, buf_bytes(&text));
+	bool has_returned = session_return_for_edit(s, buf_bytes(&text));
 	bool is_read = line_reader_read(r, buf_bytes(&text), BYTES(""),
 					attempt_takes_program(player_attempt(s->player)), err);
 	enum session_result result = is_read ? SESSION_OK : SESSION_ERROR;
@@ -195,6 +197,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
 		result = SESSION_OK;
+	if (has_returned && r->count == 1) /* CLIENT now lists the program */
+		s->bytes_after_steps = 0;
 	line_reader_printed(r, buf_bytes(out));
 	if (result != SESSION_ERROR) {
 		pasted_lookalikes(buf_bytes(&text), err);

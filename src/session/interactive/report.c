@@ -7,6 +7,8 @@ void report_free(struct report *r)
 	buf_free(&r->errors);
 	buf_free(&r->warning);
 	buf_free(&r->notes);
+	buf_free(&r->step_error);
+	buf_free(&r->latest_step_error);
 	*r = (struct report){0};
 }
 
@@ -44,6 +46,8 @@ void report_add(struct report *r, enum report_kind kind, struct bytes command, s
 		return;
 	if (kind == REPORT_NOTE)
 		add_line(&r->notes, command, message);
+	else if (kind == REPORT_STEP_ERROR)
+		add_line(&r->latest_step_error, command, message);
 	else if (kind == REPORT_WARNING && r->warning.n)
 		r->more_warnings++;
 	else if (kind == REPORT_WARNING)
@@ -52,6 +56,15 @@ void report_add(struct report *r, enum report_kind kind, struct bytes command, s
 		r->more_errors++;
 	else
 		add_line(&r->errors, command, message);
+}
+
+void report_next_command(struct report *r)
+{
+	if (r->step_error.n)
+		r->more_errors += r->latest_step_error.n > 0;
+	else
+		buf_put_bytes(&r->step_error, buf_bytes(&r->latest_step_error));
+	buf_clear(&r->latest_step_error);
 }
 
 static void put_count(struct buf *out, size_t n, const char *noun)
@@ -65,6 +78,7 @@ void report_put(struct buf *out, const struct report *r)
 	size_t more = r->more_errors + r->more_warnings;
 
 	buf_put_bytes(out, buf_bytes(&r->errors));
+	buf_put_bytes(out, buf_bytes(&r->step_error));
 	buf_put_bytes(out, buf_bytes(&r->warning));
 	buf_put_bytes(out, buf_bytes(&r->notes));
 	put_count(out, r->more_errors, "error");

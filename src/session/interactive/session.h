@@ -66,6 +66,9 @@ enum session_result session_exec_binding(struct session *s, const char *command,
 					 struct buf *err);
 /* The `out` of the last such call, with its parts.  Valid until either changes. */
 struct output session_output(const struct session *s, const struct buf *out);
+/* The end of that output which no step shows: what was printed since a command last moved the player.
+ * With a host it is the whole output. */
+struct output session_output_after_steps(const struct session *s, const struct buf *out);
 /* Appends the advice for an error of the last command: the note with which `following` begins, or else
  * the cause that `why` gives.  `following` is the output after the error, and loses that note. */
 void session_put_advice(struct session *s, struct output *following, struct buf *advice);

@@ -72,7 +72,8 @@ struct session {
 	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;
-	bool is_reporting; /* a line is running whose messages go to the report */
+	size_t bytes_after_steps; /* printed since a command last moved the player */
+	bool is_reporting;	  /* a line is running whose messages go to the report */
 	VEC(struct own_file) own_files;
 	struct session_recording recording;
 	struct buf warning;	 /* for the next message; see session_sync */
@@ -152,8 +153,8 @@ bool session_edit_program(struct session *s, const struct typed *t);
  * and the player, which would first leave a running command.  A restore refuses nothing here. */
 bool session_refuses_edit(const struct session *s, const struct typed *t);
 /* If the line edits the program, returns to that from a counterexample or a branch of one, so that it is
- * read as a program's line. */
-void session_return_for_edit(struct session *s, struct bytes line);
+ * read as a program's line.  The result is true if it has moved. */
+bool session_return_for_edit(struct session *s, struct bytes line);
 
 /* start.c */
 #define JOURNAL_START_VERSION "start-etcd"

@@ -99,24 +99,24 @@ static bool show_whatif(struct app *a)
 	return true;
 }
 
-static void show_success(struct app *a, const char *line, struct player_position before,
-			 const struct buf *out)
+static void show_success(struct app *a, const char *line, const struct buf *out)
 {
-	if (show_whatif(a) || !out->n)
+	struct output printed = session_output_after_steps(a->session, out);
+
+	if (show_whatif(a) || !printed.text.n)
 		return;
-	struct output printed = session_output(a->session, out);
 	bool is_reported =
 	    output_is_error(output_first_kind(printed)) && session_report(a->session)->errors.n;
 
 	if (a->v.clients && !is_reported && strcspn(out->p, "\n") + 1 >= out->n)
 		app_notice(a, out->p); /* the client pane is soon about a real client again */
-	else if (a->v.clients || same_position(before, player_at(a->p)))
+	else
 		show_output(a, line, printed);
 }
 
 /* Shows what became of a line. */
 static void show_result(struct app *a, const char *line, enum session_result r,
-			struct player_position before, const struct buf *out, const struct buf *err)
+			const struct buf *out, const struct buf *err)
 {
 	a->p = session_player(a->session);
 	if (r != SESSION_SCREEN && r != SESSION_MORE)
@@ -124,7 +124,7 @@ static void show_result(struct app *a, const char *line, enum session_result r,
 	if (r == SESSION_QUIT)
 		app_quit(a);
 	else if (r == SESSION_OK)
-		show_success(a, line, before, out);
+		show_success(a, line, out);
 	app_add_notice(a, buf_str(err));
 	if (r != SESSION_SCREEN) /* its handler has shown that */
 		app_add_notice(a, session_notice(a->session));
@@ -161,11 +161,11 @@ static void run_line(struct app *a, const char *line)
 	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
 				     : session_end_block(a->session, &out, &err);
 
-	show_result(a, line && !in_block ? line : "", r, start.at, &out, &err);
+	show_result(a, line && !in_block ? line : "", r, &out, &err);
 	app_show_report(a);
 	a->has_quit_in_line = a->loop.quit;
 	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
-	    a->p == player && is_rejection(r, session_output(a->session, &out)))
+	    a->p == player && is_rejection(r, session_output_after_steps(a->session, &out)))
 		show_rejection(a, line);
 	else if (r == SESSION_OK)
 		a->v.welcome = false;
@@ -187,12 +187,10 @@ void app_run_binding(struct app *a, const char *command)
 		app_stop_clock(a);
 	if (!row || !row->keeps_menu)
 		a->v.menu_line = 0;
-	struct player_position before = player_at(a->p);
 	uint64_t interrupts = player_interrupts(a->p);
 	bool had_named_lesson = a->has_named_lesson;
 
-	show_result(a, command, session_exec_binding(a->session, command, &out, &err), before, &out,
-		    &err);
+	show_result(a, command, session_exec_binding(a->session, command, &out, &err), &out, &err);
 	if (had_named_lesson) /* only the very next key can start that lesson */
 		a->has_named_lesson = false;
 	if (player_interrupts(a->p) != interrupts)

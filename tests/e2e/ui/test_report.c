@@ -45,8 +45,68 @@ static void errors_come_first_and_others_are_counted(void **state)
 		     "2 more errors and 1 more warning are not shown.");
 	press(s, "put c 3\r");
 	assert_false(shows(s, "kill 1"));
-	press(s, "compact 99; put c 4\r"); /* a step, and no rejected command */
-	assert_false(shows(s, "! "));
+	stop(s);
+}
+
+static void an_error_of_an_earlier_step_is_shown(void **state)
+{
+	static const char *const lines[] = {"get a --rev=9; put b 1\r",
+					    PASTE("get a --rev=9\nput b 1\n"), "source f.scope\r",
+					    PASTE("get a --rev=9\nptu b 1\n")};
+	struct seen *s = enter(80, 24);
+
+	(void)state;
+	create_file("f.scope", "get a --rev=9\nput b 1\n");
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		press(s, lines[i]);
+		assert_shows(s, "! `get a --rev=9`: Error: etcdserver: mvcc: required revision");
+		press(s, "get b; compact 99 && put c 1\r"); /* CLIENT has the last step's error */
+		assert_false(shows(s, "! "));
+	}
+	press(s, "compact 99; kill 1; compact 98; put a 2\r");
+	ASSERT_ORDER(s, UNKNOWN_MEMBER, "`compact 99`: Error", "1 more error is not shown.");
+	stop(s);
+}
+
+static void a_view_after_the_last_step_is_shown(void **state)
+{
+	static const char *const lines[] = {"put a 1; show counters\r", "source f.scope\r",
+					    "help; put a 1; show counters; jobs\r"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		struct seen *s = enter(80, 24);
+
+		create_file("f.scope", "put a 1\nshow counters\n");
+		press(s, lines[i]);
+		ASSERT_ORDER(s, "ESC closes", "committed 2 applied 2");
+		assert_false(shows(s, "OK"));
+		stop(s);
+	}
+}
+
+static void a_line_that_replaces_a_step_shows_the_new_one(void **state)
+{
+	struct seen *s = enter(80, 24);
+
+	(void)state;
+	press(s, "put a 1\rundo; put b 2\r");
+	assert_shows(s, "> put b 2");
+	press(s, "undo; get a --rev=9\r");
+	assert_shows(s, "> get a --rev=9");
+	assert_false(shows(s, "not run"));
+	stop(s);
+}
+
+static void a_condition_tests_the_command_before_it(void **state)
+{
+	struct seen *s = enter(80, 24);
+
+	(void)state;
+	press(s, "put a 1\rget a --rev=9\rback && put b 1\r");
+	assert_shows(s, "> put b 1");
+	press(s, "get a --rev=9\rsave new.scope || put c 1\r");
+	assert_false(shows(s, "> put c 1"));
 	stop(s);
 }
 
@@ -281,6 +341,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(errors_come_first_and_others_are_counted),
+	    cmocka_unit_test(an_error_of_an_earlier_step_is_shown),
+	    cmocka_unit_test(a_view_after_the_last_step_is_shown),
+	    cmocka_unit_test(a_line_that_replaces_a_step_shows_the_new_one),
+	    cmocka_unit_test(a_condition_tests_the_command_before_it),
 	    cmocka_unit_test(commands_that_an_error_skips_are_mentioned),
 	    cmocka_unit_test(every_file_is_named),
 	    cmocka_unit_test(every_copy_of_an_opened_script_is_named),
