@@ -67,8 +67,8 @@ static bool check_demo(const struct arguments *a, struct buf *err)
 static bool check_repl(const struct arguments *a, struct buf *err)
 {
 	return check_journal_name(&a->common, err) &&
-	       (a->common.nwords == 0 ||
-		invalid(err, "repl takes no script: etcdscope run FILE runs one"));
+	       (a->common.nwords <= 1 ||
+		invalid(err, "repl continues one script; to run several: etcdscope run FILE..."));
 }
 
 static bool check_run(const struct arguments *a, struct buf *err)
@@ -173,6 +173,7 @@ const struct mode_row mode_table[MODE_COUNT] = {
 		   .check = check_demo,
 		   .run = start_demo},
     [MODE_REPL] = {.name = "repl",
+		   .operands = "[SCRIPT]",
 		   .summary = "type commands at a plain prompt",
 		   .check = check_repl,
 		   .run = start_repl},

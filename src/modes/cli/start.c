@@ -72,6 +72,17 @@ static bool load(struct session *s, const struct arguments *a, struct buf *err)
 	return ok;
 }
 
+/* Prints and frees the error, ends the session, and returns the exit status. */
+static int fail_to_load(struct session *s, struct buf *err)
+{
+	message(err, 0);
+	if (session_was_restored(s))
+		message_printf("The restored session is kept: `etcdscope --restore` recovers it");
+	session_abandon(s);
+	buf_free(err);
+	return PROGRAM_USAGE;
+}
+
 int start_screen(struct arguments *a, struct buf *err)
 {
 	const struct options *o = &a->common;
@@ -89,14 +100,8 @@ int start_screen(struct arguments *a, struct buf *err)
 	if (draws && a->mode == MODE_SCREEN && o->nwords && !o->restore)
 		uo.opening = opening_begin(s, o->words[0]);
 	if (!uo.opening && !load(s, a, err)) {
-		status = message(err, PROGRAM_USAGE);
-		if (session_was_restored(s))
-			message_printf(
-			    "The restored session is kept: `etcdscope --restore` recovers it");
-		session_abandon(s);
-		buf_free(err);
 		buf_free(&said);
-		return status;
+		return fail_to_load(s, err);
 	}
 	buf_put_bytes(&said, buf_bytes(err));
 	uo.said = buf_str(&said);
@@ -149,9 +154,13 @@ int start_repl(struct arguments *a, struct buf *err)
 	struct buf said = {0};
 	struct session *s = new_session(a, &said);
 
-	(void)err;
 	buf_free(&said);
-	return repl_run(s);
+	if (a->common.nwords && !load(s, a, err))
+		return fail_to_load(s, err);
+	if (err->n)
+		message(err, 0);
+	buf_free(err);
+	return repl_run(s, a->common.nwords > 0);
 }
 
 /* Adds the exercises of --exercises.  False: err names the first problem. */

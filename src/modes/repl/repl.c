@@ -1,6 +1,7 @@
 /* The prompt alone. */
 #include "modes/repl/repl.h"
 
+#include "base/os/message.h"
 #include "base/os/signals.h"
 #include "base/split.h"
 #include "modes/repl/prompt_loop.h"
@@ -176,7 +177,18 @@ static int leave(struct repl *r)
 	return failed && !r->loop.interactive ? 2 : 0;
 }
 
-int repl_run(struct session *s)
+static void continue_script(struct repl *r)
+{
+	const struct player *p = session_player(r->session);
+
+	run_line(r, BYTES("goto end"));
+	if (r->loop.interactive && player_end_text(p)[0])
+		message_printf(
+		    "Ran %s to its end. `save FILE` writes it with the commands that you add.",
+		    player_title(p));
+}
+
+int repl_run(struct session *s, bool continues_script)
 {
 	static const struct prompt_ops ops = {.prompt = make_prompt,
 					      .run = run_line,
@@ -189,6 +201,8 @@ int repl_run(struct session *s)
 	player_print_whatif_steps(session_player(s));
 	progress_follow(&r.progress, session_player(s));
 	prompt_loop_init(&r.loop, terminal_open(s));
+	if (continues_script)
+		continue_script(&r);
 	if (!r.loop.interactive)
 		r.loop.piped = session_is_piped(s);
 	prompt_loop_run(&r.loop, &ops, &r);

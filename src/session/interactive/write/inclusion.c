@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 
+#include "base/blanks.h"
 #include "session/script/release.h"
 #include "session/script/scope.h"
 #include "session/script/script_file.h"
@@ -37,6 +38,23 @@ static bool counts(struct bytes line)
 	       !release_is_line(line);
 }
 
+static struct bytes text_after_mark(struct bytes line)
+{
+	size_t mark = scope_line_kind(line) == LINE_NARRATION ? strlen("#") : strlen("#?");
+
+	return without_leading_blanks((struct bytes){line.p + mark, line.n - mark});
+}
+
+/* A loaded script is written with a space after each `#`, `#?` and `#=`, whether or not it had one. */
+static bool is_same_line(struct bytes a, struct bytes b)
+{
+	enum line_kind kind = scope_line_kind(a);
+
+	if (kind != LINE_NARRATION && kind != LINE_QUESTION && kind != LINE_ANSWER)
+		return bytes_eq(a, b);
+	return kind == scope_line_kind(b) && bytes_eq(text_after_mark(a), text_after_mark(b));
+}
+
 /* The part of a script that has not been matched yet. */
 struct unmatched {
 	struct bytes text;
@@ -54,7 +72,7 @@ static bool skip_past(struct unmatched *u, struct bytes wanted)
 		if (!scope_next_line(&u->text, &line))
 			return false;
 		struct plain_wait wait = wait_of(line);
-		bool is_equal = bytes_eq(line, wanted);
+		bool is_equal = is_same_line(line, wanted);
 
 		u->merged_ms = wait.is_in_ms && !is_equal ? wait.ms : 0;
 		if (is_equal)
