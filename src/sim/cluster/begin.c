@@ -51,6 +51,8 @@ static bool has_booted(const struct world *w)
  * run for some time before it hears the others (etcd: advanceTicks). */
 static void booted_start(struct world *w)
 {
+	enum { TIMEOUTS_MAX = 1000 }; /* a member that is cut off never finishes booting */
+	int64_t deadline_ms = w->now_ms + (int64_t)TIMEOUTS_MAX * w->cfg.election_ms;
 	struct beginning b = roster_beginning(w);
 	uint32_t ticks = w->cfg.election_ms / w->cfg.heartbeat_ms,
 		 ahead = w->nmembers == 1 ? ticks - 1 : ticks - 2;
@@ -68,7 +70,7 @@ static void booted_start(struct world *w)
 	}
 	/* Snapshots can wait: whoever looks at the cluster sees its log from the first entry on. */
 	w->settings.snapshot_count = UINT64_MAX;
-	while (!has_booted(w) || sim_pending(w)) {
+	while ((!has_booted(w) && w->now_ms < deadline_ms) || sim_pending(w)) {
 		if (!sim_pending(w))
 			sim_advance(w, sim_next_ms(w));
 		sim_step(w);

@@ -217,7 +217,8 @@ static void do_moment(struct app *a, const char *arg)
 
 	if (!step || !player_goto(a->p, step, UINT64_MAX))
 		return;
-	while (player_step_event(a->p) && player_trace(a->p)->end <= record)
+	while (player_at(a->p).input < player_end(a->p).input && player_step_event(a->p) &&
+	       player_trace(a->p)->end <= record)
 		;
 	app_moved(a);
 }
