@@ -77,6 +77,17 @@ static const struct setting *find(struct shell *s, struct job *j, const char *na
 	return NULL;
 }
 
+static size_t count_member_faults(struct shell *s)
+{
+	struct active_faults *faults = &s->account.faults;
+	size_t n = 0;
+
+	active_faults_update(faults, s->w, NULL);
+	while (n < faults->n && faults->v[n].kind < ACTIVE_CUT)
+		n++;
+	return n;
+}
+
 static void change(struct shell *s, struct job *j, const struct setting *row, const char *value)
 {
 	struct config cfg = s->w->cfg;
@@ -96,7 +107,10 @@ static void change(struct shell *s, struct job *j, const struct setting *row, co
 	} else {
 		if (!cfg.stepping)
 			shell_release_held(s);
+		size_t faults = row->when == SETTING_START ? count_member_faults(s) : 0;
+
 		sim_configure(s->w, &cfg);
+		s->set_removed_fault = faults && count_member_faults(s) < faults;
 		if (row->when == SETTING_START)
 			rules_begin(s);
 	}
@@ -119,6 +133,7 @@ static void look_at_screen(struct shell *s, struct job *j, const struct screen_s
 static void set_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	command_end(j);
+	s->set_removed_fault = false;
 	if (p->args.n == 0) {
 		list(s);
 		return;

@@ -5,8 +5,7 @@
 #include "session/interactive/session.h"
 
 /* Talks until `quit` or the end of the input, then frees the session.  Returns the program's exit
- * status.
- * With `continues_script`, it first runs the loaded script to its end. */
+ * status.  With `continues_script`, it first runs the loaded script to its end. */
 int repl_run(struct session *s, bool continues_script);
 
 #endif

@@ -111,7 +111,7 @@ static void put_warning(struct runner *x, const struct scope_item *it, struct bu
 	    !it->output.n)
 		buf_puts(out, "warning: this command was rejected, and the script continues");
 	else if (x->reader.count)
-		command_line_warn(&x->reader.command, out);
+		shell_warn(runner_shell(x), &x->reader.command, out);
 }
 
 static bool print_item(struct run *r, struct runner *x, const char *name,

@@ -152,6 +152,11 @@ const struct attempt *runner_attempt(const struct runner *r)
 	return &stage_of(r)->attempt;
 }
 
+const struct shell *runner_shell(const struct runner *r)
+{
+	return stage_of(r)->sh;
+}
+
 bool runner_has_kube(const struct runner *r)
 {
 	return kube_is_on(stage_of(r)->sh->w);

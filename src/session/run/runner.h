@@ -64,5 +64,7 @@ struct bytes runner_trace(const struct runner *r);
 bool runner_has_kube(const struct runner *r);
 /* The attempt at the exercise that the script has opened, if any. */
 const struct attempt *runner_attempt(const struct runner *r);
+/* Returns the simulation's shell, which is valid until the next command. */
+const struct shell *runner_shell(const struct runner *r);
 
 #endif

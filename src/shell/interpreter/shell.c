@@ -187,3 +187,14 @@ enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *er
 	shell_run(s, l);
 	return SHELL_OK;
 }
+
+void shell_warn(const struct shell *s, const struct command_line *l, struct buf *out)
+{
+	if (l->row && l->row->sets && l->nargs == 2 && s->set_removed_fault)
+		buf_printf(out,
+			   "warning: this setting created the members again, without their faults: "
+			   "type `new --%.*s=%.*s` first, and then the faults",
+			   (int)l->args[0].n, l->args[0].p, (int)l->args[1].n, l->args[1].p);
+	else
+		command_line_warn(l, out);
+}

@@ -103,7 +103,8 @@ struct shell {
 	bool error_is_unexplained;
 	uint64_t unexplained_read;
 	struct account account;
-	int exit_status; /* of the last command, as etcdctl's */
+	bool set_removed_fault; /* the latest `set` has replaced a member that had a fault */
+	int exit_status;	/* of the last command, as etcdctl's */
 	/* by the last command: its status is 5 if that is canceled at once */
 	uint32_t started_watch;
 	int status_before; /* of the last one that did more than look (show exit) */
@@ -142,6 +143,9 @@ bool shell_try(struct shell *s, const struct command_line *l);
 /* shell_run for a text that is not read yet: the line, or the line, the block's lines and `end`,
  * separated by newlines.  SHELL_MALFORMED puts one message into err. */
 enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *err);
+/* For the command that has just run: appends a warning if it has succeeded, but probably not as it was
+ * meant.  The warning is no part of its output. */
+void shell_warn(const struct shell *s, const struct command_line *l, struct buf *out);
 /* What the command has printed so far.  Valid until the shell runs again. */
 static inline struct output shell_output(const struct shell *s)
 {
