@@ -28,12 +28,22 @@ static const struct input *stepping_input(const struct player *p)
 	return NULL;
 }
 
+/* True if the command that left the lesson has been undone.  Older journals lack this rule. */
+static bool is_back_at_lesson(const struct player *p)
+{
+	return p->stepping_reset == RESET_AND_BRANCH && player_left_lesson(p) &&
+	       player_inputs_begun(p) == p->b->from_input;
+}
+
 /* Is the command about to leave a lesson that has turned stepping on?  `step` keeps it on, and
  * `stepping` decides for itself. */
 static bool inherits_stepping(const struct player *p, const struct command_row *row)
 {
-	return p->stepping_reset != RESET_NEVER && row != &cmd_step && row != &cmd_stepping &&
-	       player_leaves_lesson(p, row) && stepping_input(p) && !stepping_input(p)->typed;
+	if (p->stepping_reset == RESET_NEVER || !row || row == &cmd_step || row == &cmd_stepping)
+		return false;
+	bool leaves = player_leaves_lesson(p, row) || (is_back_at_lesson(p) && !row->sets);
+
+	return leaves && stepping_input(p) && !stepping_input(p)->typed;
 }
 
 /* Stepping that holds a command which was left in its middle lasts while `step` continues it. */
