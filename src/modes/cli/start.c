@@ -38,6 +38,7 @@ static struct session *new_session(const struct arguments *a, struct buf *said)
 
 	so.cfg = o->run.cfg;
 	so.format = o->run.format;
+	so.theme = o->theme;
 	so.restore = o->restore;
 	so.journal_name = o->journal;
 	so.offer = isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
@@ -229,7 +230,8 @@ int start_open(struct arguments *a, struct buf *err)
 int start_serve(struct arguments *a, struct buf *err)
 {
 	const struct options *o = &a->common;
-	struct session *s = session_new(&(struct session_options){.cfg = o->run.cfg}, err);
+	struct session *s =
+	    session_new(&(struct session_options){.cfg = o->run.cfg, .theme = o->theme}, err);
 	struct shell_hooks hooks = {.picture =
 					o->ascii ? screen_ascii_picture_hook : screen_picture_hook,
 				    .arg = session_player(s)};

@@ -74,6 +74,7 @@ static void begin_player(struct session *s, const struct session_options *o)
 {
 	s->members = o->cfg.members;
 	s->informer = o->informer;
+	s->theme = o->theme;
 	s->remembers_version = o->remembers_version;
 	s->chosen_version = o->chosen_version;
 	s->player = player_new(&o->cfg);

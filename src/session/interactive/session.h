@@ -13,6 +13,7 @@ struct session;
 struct session_options {
 	struct config cfg;
 	const char *format; /* -w of the program; NULL: simple */
+	const char *theme;  /* --theme, which must outlive the session; may be NULL */
 	bool informer;	    /* begins with the recorded line `informer /registry/pods/` */
 	/* shell_hooks.picture, called with the player; may be NULL. */
 	bool (*picture)(void *player, const char *what, int columns, int rows, struct buf *out);
@@ -152,6 +153,7 @@ struct export_request {
 	bool whole;	   /* the timeline of all that has happened, instead of the screen */
 	bool animated;	   /* an SVG of the way from the start to here */
 	int columns, rows; /* 0: those of the screen */
+	const char *theme; /* used if there is no screen; NULL: dark */
 };
 
 /* The function that draws for `export FILE`.  Returns false if there is no such picture. */

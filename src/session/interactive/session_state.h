@@ -54,7 +54,8 @@ struct session {
 	unsigned members;		    /* of a cluster whose script names no number */
 	session_export *export;		    /* NULL: nobody draws */
 	void *export_arg;
-	bool opening; /* the player has the start of a script that is not in the journal yet */
+	const char *theme; /* see session_options */
+	bool opening;	   /* the player has the start of a script that is not in the journal yet */
 	bool restored, restore_failed;	  /* see session_was_restored, session_restore_failed */
 	bool restoring;			  /* what a journal holds is run again */
 	bool reads_commands_as_passwords; /* in a script that a journal before 0.7.0 loads */

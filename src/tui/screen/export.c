@@ -190,10 +190,13 @@ static bool export_without_terminal(struct player *p, const struct export_reques
 	const struct canvas like = {.columns = 80, .rows = 24, .ascii = ascii};
 	struct view v = {.trace = TRACE_PANE_LIST};
 	struct theme t;
+	struct buf ignored = {0}; /* the program has checked the theme at its start */
 
 	for (int i = 0; i < PANE_COUNT; i++)
 		v.place[i].follow = true;
-	theme_builtin(&t, "dark");
+	if (!request->theme || !theme_load(&t, request->theme, &ignored))
+		theme_builtin(&t, "dark");
+	buf_free(&ignored);
 	return export_view(&(struct export_source){.p = p, .v = &v, .theme = &t, .like = &like},
 			   request, out);
 }

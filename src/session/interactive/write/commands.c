@@ -302,7 +302,8 @@ static bool export_picture(struct session *s, const struct to_write *w, const ch
 {
 	const char *path = w->path;
 	struct buf text = {0};
-	struct export_request request = {.form = form, .whole = w->whole, .animated = w->animated};
+	struct export_request request = {
+	    .form = form, .whole = w->whole, .animated = w->animated, .theme = s->theme};
 
 	if (w->size.p && !read_size(w->size, &request, err))
 		return false;
