@@ -134,12 +134,18 @@ static const struct ended_client *last_renewer(const struct account *a, int64_t 
 	return c;
 }
 
+/* The job that sends the keep-alives of a `lock` or `elect` outlives its command, so it does not count. */
+static bool is_renewing_command(const struct job *j, int64_t lease)
+{
+	return job_renewed_lease(j) == lease && !(recipe(j) && recipe(j)->keeps_alive);
+}
+
 bool why_lease_is_renewed(const struct shell *s, int64_t lease)
 {
 	for (size_t i = 0; i < s->bg.n; i++) /* also those of a set-up, which have no name */
-		if (job_renewed_lease(s->bg.v[i]) == lease)
+		if (is_renewing_command(s->bg.v[i], lease))
 			return true;
-	return s->fg && s->held && job_renewed_lease(s->fg) == lease;
+	return s->fg && s->held && is_renewing_command(s->fg, lease);
 }
 
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease)
