@@ -46,7 +46,7 @@ usage "record is neither a mode nor a file: $advice" record x.scope
 usage "--record is not an option of etcdscope without a mode: it applies to serve; $advice" --record x.scope
 usage "--record is not an option of repl: it applies to serve; $advice" repl --record=x.scope
 usage '--verify is not an option of etcdscope without a mode: it applies to run, run --endpoints' --verify
-usage 'repl takes no script: etcdscope run FILE runs one' repl x
+usage 'repl continues one script; to run several: etcdscope run FILE...' repl x y
 usage 'expected one script; to run several: etcdscope run FILE...' a b
 usage 'demo takes one number, name or file: etcdscope demo 1' demo 1 2
 usage 'invalid argument 5: sim takes only options, such as --seeds=A..B' sim 5

@@ -61,7 +61,7 @@ static void an_error_of_an_earlier_step_is_shown(void **state)
 		press(s, lines[i]);
 		assert_shows(s, "! `get a --rev=9`: Error: etcdserver: mvcc: required revision");
 		press(s, "get b; compact 99 && put c 1\r"); /* CLIENT has the last step's error */
-		assert_false(shows(s, "! "));
+		assert_false(shows(s, "`: Error"));
 	}
 	press(s, "compact 99; kill 1; compact 98; put a 2\r");
 	ASSERT_ORDER(s, UNKNOWN_MEMBER, "`compact 99`: Error", "1 more error is not shown.");

@@ -1,0 +1,226 @@
+"""Correcting a mistake costs nothing else: `undo`, `source`, and a command in a demo."""
+import itertools
+import os
+import pathlib
+import pty
+import select
+import signal
+import subprocess
+import tempfile
+import time
+import unittest
+
+PROGRAM = os.environ['ETCDSCOPE']
+PATIENCE_S = 60
+LEFT = '\033OD'
+FRONT_ENDS = {'screen': [], 'repl': ['repl'], 'plain': ['--plain']}
+SCRIPT = 'set etcd 3.6\nput a 1\nput b 1\n'
+LESSON = '# Two puts\n#? First?\n#= Yes.\n# One.\nput a 1\n#?\n#two\nput b 1\n# The end.\n'
+
+
+def commands(script):
+    return [line for line in script.splitlines() if line and line[0] not in '#|']
+
+
+def comments(script):
+    return [line for line in script.splitlines() if line.startswith('#') and not line.startswith('# recorded by')]
+
+
+def read_until(terminal, is_done):
+    printed, deadline = b'', time.monotonic() + PATIENCE_S
+    while not is_done():
+        if time.monotonic() > deadline:
+            raise TimeoutError(printed[-2000:])
+        if select.select([terminal], [], [], 0.005)[0]:
+            printed += os.read(terminal, 65536)
+    return printed
+
+
+class Case(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        """Begins in a new directory, which has script.scope and lesson.scope."""
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.home = pathlib.Path(directory.name)
+        self.environment = dict(os.environ, TERM='xterm-256color', LINES='24', COLUMNS='80', ETCDSCOPE_MOTION='off',
+                                XDG_STATE_HOME=directory.name, XDG_DATA_HOME=directory.name, XDG_CONFIG_HOME=directory.name)
+        (self.home / 'script.scope').write_text(SCRIPT)
+        (self.home / 'lesson.scope').write_text(LESSON)
+
+    def read(self, name):
+        return (self.home / name).read_text()
+
+    def run_program(self, command, lines):
+        return subprocess.run(command, input=''.join(line + '\n' for line in lines), cwd=self.home, env=self.environment,
+                              capture_output=True, encoding='utf-8', timeout=PATIENCE_S, check=False)
+
+    def pipe(self, *lines, arguments=('repl',)):
+        done = self.run_program([PROGRAM, *arguments], lines)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done
+
+    def printed_at_terminal(self, *lines, arguments=('repl',)):
+        return self.run_program([pathlib.Path(__file__).resolve().with_name('on-terminal'), PROGRAM, *arguments], [*lines, 'quit']).stdout
+
+    def type_and_kill(self, front_end, lines):
+        keys = ':' if front_end == 'screen' else ''
+        keys += ''.join(line if line == LEFT else line + '\r' for line in [*lines, 'save done.scope'])
+        pid, terminal = pty.fork()
+        if pid == 0:
+            os.chdir(self.home)
+            os.execve(PROGRAM, [PROGRAM, *FRONT_ENDS[front_end]], self.environment)
+        try:
+            os.write(terminal, keys.encode())
+            read_until(terminal, (self.home / 'done.scope').exists)
+        finally:
+            os.kill(pid, signal.SIGKILL)
+            os.close(terminal)
+            os.waitpid(pid, 0)
+
+    def session(self, front_end, *lines):
+        """Types the lines in a new directory, and returns the saved script.  A restore must give the same one."""
+        self.setUp()
+        self.type_and_kill(front_end, [*lines, 'save saved.scope'])
+        self.pipe('save restored.scope', arguments=['--restore', 'repl'])
+        self.assertEqual(self.read('restored.scope'), self.read('saved.scope'))
+        return self.read('saved.scope')
+
+
+class UndoRule(Case):
+    """A command, a step back and another command give the same history as the last command alone."""
+    PLACES = {
+        'free play': ['put a 1'],
+        'lesson': ['demo 3', 'goto end'],
+        'lesson that is stepping': ['demo 1', 'goto end', 'goto 3'],
+        'recording': ['record running.scope', 'put a 1'],
+        'reopened script': ['demo script.scope', 'goto end'],
+        'continued script': ['demo script.scope', 'goto end', 'put c 1', 'put d 1'],
+        'continued lesson': ['demo lesson.scope', 'goto end', 'put c 1'],
+    }
+    MISTAKES = ['put x 1', 'del a', 'kill S1', 'partition S2', 'wait 3', 'put x 1 &', 'lock l &', 'stepping on']
+    WAYS_BACK = {'screen': ['undo', LEFT], 'repl': ['undo']}
+
+    def test_every_combination(self):
+        for (place, start), (front_end, ways) in itertools.product(self.PLACES.items(), self.WAYS_BACK.items()):
+            expected = self.session(front_end, *start, 'put z 9')
+            self.assertIn('put z 9', commands(expected))
+            for mistake, back in itertools.product(self.MISTAKES, ways):
+                with self.subTest(place=place, front_end=front_end, mistake=mistake, back=back):
+                    self.assertEqual(self.session(front_end, *start, mistake, back, 'put z 9'), expected)
+                    if place == 'recording':
+                        self.assertEqual(commands(self.read('running.scope')), commands(expected))
+
+
+class Undo(Case):
+    ADDED = 'demo script.scope', 'goto end', 'put c 1', 'put d 1'
+
+    def test_one_added_command_is_taken_back(self):
+        for front_end, back in ('screen', LEFT), ('screen', 'undo'), ('repl', 'back 1'), ('plain', 'back'):
+            saved = self.session(front_end, *self.ADDED, back, 'put e 1')
+            self.assertEqual(commands(saved), [*commands(SCRIPT), 'put c 1', 'put e 1'])
+
+    def test_a_pipe_and_back_step_count_steps(self):
+        expected = ['set etcd 3.6', 'put a 1', 'put e 1']
+        done = self.pipe(*self.ADDED, 'undo', 'put e 1', 'save saved.scope')
+        self.assertEqual((commands(self.read('saved.scope')), done.stderr), (expected, ''))
+        self.assertEqual(commands(self.session('repl', *self.ADDED, 'back step', 'put e 1')), expected)
+
+    def test_repl_names_what_was_undone(self):
+        printed = self.printed_at_terminal('put a 1', 'user add eve:secret', 'put b 1', 'put c', 'undo', 'undo', 'demo 3')
+        undone = [line[line.index('Undone'):] for line in printed.splitlines() if 'Undone' in line]
+        self.assertEqual(undone, ['Undone: put b 1', 'Undone: user add'])
+
+
+class Source(Case):
+    def test_the_text_is_kept(self):
+        for front_end in FRONT_ENDS:
+            saved = self.session(front_end, 'source lesson.scope', 'put c 1')
+            self.assertEqual(comments(saved), comments(LESSON))
+            self.assertTrue(saved.startswith('# Two puts\n'))
+            self.pipe(arguments=['run', '--verify', 'saved.scope'])
+
+    def test_the_rules_of_an_exercise_are_left_out(self):
+        exercise = pathlib.Path('demos/exercises/03-swap.scope').read_text()
+        (self.home / 'swap.scope').write_text(exercise)
+        self.pipe('source swap.scope', 'put a 1', 'save saved.scope', 'demo saved.scope')
+        self.assertEqual([line for line in comments(self.read('saved.scope')) if line != '#?'],
+                         [line for line in comments(exercise) if not line.startswith('#!')])
+
+    def test_a_running_recording_has_the_questions(self):
+        self.type_and_kill('repl', ['record running.scope', 'put x 1', 'source lesson.scope', 'source lesson.scope'])
+        for lines_of in commands, comments:
+            self.assertEqual(lines_of(self.read('running.scope')), lines_of(self.read('done.scope')))
+        self.assertEqual(self.read('running.scope').count('#? First?'), 2)
+
+    def test_later_questions_are_appended_to_a_recording(self):
+        """A rewrite replaces the file, so an open descriptor would miss the later commands."""
+        with subprocess.Popen([PROGRAM, 'repl'], cwd=self.home, env=self.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as program:
+            os.write(program.stdin.fileno(), b'record running.scope\n#? One?\nput x 1\nsave ready.scope\n')
+            read_until(program.stdout.fileno(), (self.home / 'ready.scope').exists)
+            with open(self.home / 'running.scope') as first_file:
+                program.communicate(b'source lesson.scope\n')
+                self.assertIn('put b 1', commands(first_file.read()))
+
+
+class Stepping(Case):
+    def test_it_leaves_a_demo_at_a_terminal(self):
+        for front_end, (demo, line) in itertools.product(['screen', 'plain'], [('demo 3', 'stepping on'), ('demo 1', 'stepping off')]):
+            self.assertEqual(self.session(front_end, demo, 'goto 3', line, 'put x 1', 'branch main'), self.session(front_end, demo))
+
+    def test_it_keeps_the_request_of_a_stepped_demo_open(self):
+        saved = self.session('screen', 'demo 1', 'goto 3', 'stepping on', 'kill S3')
+        self.assertEqual(commands(saved)[-2:], ['stepping on', 'kill S3'])
+        self.assertNotIn('stepping off', commands(saved))
+
+    def test_it_joins_a_demo_in_a_pipe(self):
+        self.pipe('demo lesson.scope', 'goto 1', 'stepping on', 'save saved.scope', arguments=['--plain'])
+        self.assertEqual(commands(self.read('saved.scope')), ['put a 1', 'stepping on', 'put b 1'])
+
+    def test_it_joins_a_run_of_whatif(self):
+        run = 'put a 1', 'whatif --open=1,1'
+        self.assertCountEqual(commands(self.session('plain', *run, 'stepping on')), [*commands(self.session('plain', *run)), 'stepping on'])
+
+    def test_it_leaves_a_counterexample(self):
+        failing = 'demo e4', 'get /n', 'put /n 6', 'submit'
+        self.assertEqual(self.session('plain', *failing, 'stepping on', 'branch b'), self.session('plain', *failing))
+
+
+class Continuing(Case):
+    def test_repl_continues_a_script_without_a_copy(self):
+        for name, text in ('script.scope', SCRIPT), ('lesson.scope', LESSON):
+            done = self.pipe('get b --print-value-only', f'save {name}', arguments=['repl', name])
+            self.assertEqual((done.stdout, done.stderr), ('1\n', ''))
+            self.assertEqual(commands(self.read(name)), [*commands(text), 'get b --print-value-only'])
+        self.assertEqual(list(self.home.glob('*-1.scope')), [])
+
+    def test_mistakes_are_rejected(self):
+        for arguments, lines in (['missing.scope'], []), (['script.scope', 'lesson.scope'], []), (['script.scope'], ['save']):
+            self.assertEqual(self.run_program([PROGRAM, 'repl', *arguments], lines).returncode, 2)
+        self.assertEqual(self.read('script.scope'), SCRIPT)
+
+
+class StartUp(Case):
+    def test_moment_ends(self):
+        self.assertEqual(commands(self.session('screen', 'new', 'moment 1 20'))[-1], 'new --etcd=3.6')
+
+    def test_booting_ends_despite_a_fault(self):
+        for fault in 'partition S1', 'partition S1 S2 S3', 'cut S1 S2; cut S1 S3':
+            done = self.pipe('set etcd 3.6', fault, 'set boot etcd', 'heal', 'wait 20', 'put a 1 --endpoints=S1')
+            self.assertEqual(done.stdout, 'OK\n')
+
+    def test_a_setting_warns_if_it_removes_a_fault(self):
+        faults = 'kill S1', 'pause S2', 'disk S1 --delay=10ms', 'kill S1 --at=send'
+        for fault, arguments in itertools.product(faults, [['repl'], ['run', '-']]):
+            done = self.pipe('set etcd 3.6', fault, 'set pre-vote off', 'set seed 2', 'put a 1', arguments=arguments)
+            self.assertEqual((done.stdout, done.stderr.count('warning')), ('OK\n', 1))
+            self.assertIn('`new --pre-vote=off`', done.stderr)
+
+    def test_no_warning_if_the_fault_stays(self):
+        for line in 'partition S3; set pre-vote off', 'kill S3; set pre-vote on', 'kill S3; set endpoint S2':
+            self.assertEqual(self.pipe(line).stderr, '')
+
+
+if __name__ == '__main__':
+    unittest.main()

@@ -1,0 +1,55 @@
+// node mistakes.js PAGE: see mistakes.sh.
+"use strict";
+const { shows, lacks, open, reload, key, type, run, click, check } = require("./chromium.js");
+const page = process.argv[2];
+
+async function commandAfterTheLastGoal() {
+  await open(page + "#demo=e3");
+  await run("txn then 'put /primary db2' 'put /standby db1'");
+  await shows("GOALS solved");
+  await type("get /primary\n");
+  await shows("> get /primary");
+  await shows("GOALS solved");
+}
+
+async function editAfterLeavingTheCounterexample() {
+  await open(page + "#demo=e4");
+  await run("get /n", "put /n $((VALUE+1))", "submit");
+  await shows("`edit N`");
+  await run("get /n");
+  await shows("You are outside your program");
+  await run(`edit 2 txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "retry if $TXN = FAILURE", "submit");
+  await shows("GOALS solved");
+}
+
+async function lostAttempt() {
+  await open(page + "#demo=e14");
+  await run("put /color blue");
+  await shows("Every member has blue");
+  await type("==");
+  await shows("The hints assume a fresh start");
+  await run("rewind", "partition S3", "put /color blue", "get /color --endpoints=S3 --consistency=s");
+  await shows("GOALS solved");
+}
+
+async function startPageStays() {
+  await open(page);
+  await key("ArrowLeft");
+  await click("Back");
+  await run("hello");
+  await shows("unknown command");
+  await click("Next");
+  await shows("Demo 1");
+}
+
+async function steppingStaysOutsideTheDemoAfterAReload() {
+  await open(page + "#demo=3&step=3");
+  await run("stepping on");
+  await reload();
+  await shows("You left the demo");
+  await run("lesson");
+  await shows("step 3 of");
+  await lacks("stepping");
+}
+
+check(commandAfterTheLastGoal, editAfterLeavingTheCounterexample, lostAttempt, startPageStays, steppingStaysOutsideTheDemoAfterAReload);

@@ -1,0 +1,14 @@
+#!/bin/sh
+# Sessions that release 1379629d wrote on the screen, with input that now has another effect: `undo` in a reopened script, `source`,
+# `stepping` in a demo, and `edit` outside the program of an exercise whose hints have changed.
+set -eu
+for session in "$PWD"/tests/golden/released/1379629d/*/; do
+	XDG_STATE_HOME=$(mktemp -d "$TMPDIR/state.XXXXXX")
+	cd "$XDG_STATE_HOME"
+	mkdir etcdscope
+	cp "$session/journal-1" etcdscope
+	"$ETCDSCOPE" run --verify "$session/saved.scope"
+	echo 'save restored.scope' | "$ETCDSCOPE" --restore repl
+	grep -v '# recorded by' "$session/saved.scope" >expected
+	grep -v '# recorded by' restored.scope | diff expected -
+done
