@@ -9,7 +9,7 @@ void remote_watch_close(struct remote_watch *w)
 {
 	channel_stream_close(&w->stream);
 	w->member = NULL;
-	w->npartial = 0;
+	w->npartial = w->buffered = 0;
 }
 
 static void open_stream(struct remote *r, struct remote_watch *w)
@@ -17,7 +17,7 @@ static void open_stream(struct remote *r, struct remote_watch *w)
 	const struct remote_member *member = remote_choose(r, w->members);
 	struct channel *channel = remote_channel_of(member);
 	const char *token = w->token ? w->token : r->token;
-	struct watch_create_request create = {.watch = w->spec, .fragment = true};
+	struct watch_create_request create = {.watch = w->spec, .fragment = w->wants_fragments};
 
 	if (!channel || !token || r->fatal.n || r->now_ms < w->retry_ms)
 		return;
@@ -145,6 +145,27 @@ static bool track(struct remote *r, struct remote_watch *w, struct watch_answer 
 	return answer->nevents > 0;
 }
 
+/* A large response on a slow link is not a stall. */
+static void note_partial_response(const struct remote *r, struct remote_watch *w)
+{
+	size_t buffered = w->stream ? fifo_bytes(&w->stream->in).n : 0;
+
+	if (buffered != w->buffered)
+		w->heard_ms = r->now_ms;
+	w->buffered = buffered;
+}
+
+/* Fragments are the last resort: etcd's time to build one is quadratic in its number of events. */
+static bool retry_with_fragments(struct remote_watch *w)
+{
+	if (w->wants_fragments)
+		return false;
+	w->wants_fragments = true;
+	w->retry_ms = 0;
+	remote_watch_close(w);
+	return true;
+}
+
 bool remote_watch_poll(struct remote *r, struct remote_watch *w, struct watch_answer *answer)
 {
 	struct bytes message;
@@ -155,7 +176,8 @@ bool remote_watch_poll(struct remote *r, struct remote_watch *w, struct watch_an
 		if (join_fragments(r, w, answer) && track(r, w, answer))
 			return true;
 	}
-	if (w->stream && w->stream->code == RPC_RESOURCE_EXHAUSTED) { /* resuming would repeat it */
+	note_partial_response(r, w);
+	if (w->stream && w->stream->code == RPC_RESOURCE_EXHAUSTED && !retry_with_fragments(w)) {
 		*answer = too_large;
 		return true;
 	}

@@ -14,11 +14,12 @@ struct remote_watch {
 
 	const struct remote_member *member; /* that serves it; NULL: none */
 	struct channel_stream *stream;
-	int64_t retry_ms, heard_ms;  /* heard_ms: when it was opened or last got a response */
+	int64_t retry_ms, heard_ms;  /* heard_ms: when it was opened or last got any bytes */
+	size_t buffered;	     /* bytes of an incomplete response, at the last poll */
 	const struct event *partial; /* of a revision that the next fragment may continue */
 	size_t npartial;
 	unsigned login;
-	bool created, renewed;
+	bool created, renewed, wants_fragments;
 };
 
 /* Advances the watch.  True: *answer is its next response, in the heap.  Only the first is

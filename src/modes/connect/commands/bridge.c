@@ -216,6 +216,8 @@ static void poll_watch(struct bridge *b, struct bridged_watch *w)
 			return;
 		}
 	}
+	if (b->last_event_ms < w->watch.heard_ms)
+		b->last_event_ms = w->watch.heard_ms;
 	if (!w->watch.created && b->remote->now_ms >= w->create_by_ms)
 		abandon_watch(b, w->stream);
 }
