@@ -40,6 +40,15 @@ void observed_draw_header(const struct observation *o, struct canvas *c, int y)
 	buf_free(&access);
 }
 
+/* A member that is down counts with its last version, and a removed one does not count. */
+static bool has_other_version(const struct observation *o, const char *version)
+{
+	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
+		if (m->listed && m->status && strcmp(m->status->version, version) != 0)
+			return true;
+	return false;
+}
+
 void observed_draw_summary(const struct observation *o, struct canvas *c, int x, int y)
 {
 	const struct observed_member *leader = observed_leader(o), *newest = NULL;
@@ -59,7 +68,9 @@ void observed_draw_summary(const struct observation *o, struct canvas *c, int x,
 		buf_printf(&text, "  revision %" PRId64,
 			   newest->revision > o->store.current_rev ? newest->revision
 								   : o->store.current_rev);
-	if (newest && newest->status)
+	if (newest && newest->status && has_other_version(o, newest->status->version))
+		buf_puts(&text, "  mixed versions");
+	else if (newest && newest->status)
 		buf_printf(&text, "  etcd %s", newest->status->version);
 	observed_draw_row(c, (struct rect){x, y, c->columns - x, 1}, 0, STYLE_NORMAL, text.p);
 	buf_free(&text);
