@@ -7,7 +7,8 @@
 
 /* Libraries and loggers put these around any error.  They do not say who failed at what. */
 static const char filler[] =
-    " error err panic fatal warn warning info level message stderr recovered runtime systemd"
+    " error err panic fatal warn warning info level message stderr recovered repanicked"
+    " runtime systemd"
     " rpc code desc grpc transport connection dial tcp connect from see server servername prober"
     " latest balancer last open read write create mkdir rename stat"
     " etcd etcdctl etcdmain etcdserver embed auth mvcc raft rafthttp wal walpb ";

@@ -76,6 +76,16 @@ static const struct known_error rows[] = {
      .fix = "Keep the data directory and verify it. Compare the members' versions, and check the "
 	    "hardware.",
      .severity = SEVERITY_FATAL},
+    {.title = "etcd could not decode a log entry or record",
+     .patterns = PATTERNS("unmarshal should never fail (proto:<~>invalid wire-format data"),
+     .cause = "etcd 3.7 cannot replay some entries that 3.5 has written since the last Raft "
+	      "snapshot, even if 3.6 ran in between. Otherwise the data was corrupted on disk, in "
+	      "memory or in transit.",
+     .commands = {"etcd --version", CHECK_DATA_DIR},
+     .fix = "Keep a copy of the data directory. After an upgrade to 3.7, run 3.6 with "
+	    "--snapshot-count=1 until the member is healthy, and upgrade without that flag once no "
+	    "member runs 3.5. Otherwise verify the directory, and check the hardware.",
+     .severity = SEVERITY_FATAL},
     {.title = "the bytes are not the expected protobuf message",
      .patterns =
 	 PATTERNS("proto: <text>{wrong wireType|illegal wireType|illegal tag|wiretype end group}",

@@ -48,6 +48,7 @@ static const struct known_error rows[] = {
 	    "has taken a new Raft snapshot; a small --snapshot-count makes that happen sooner.",
      .severity = SEVERITY_FATAL},
     {.patterns = PATTERNS("detected disallowed custom content in v2store",
+			  "detected disallowed custom content in v2store for stage",
 			  "illegal v2store content", "detected custom content in v2store"),
      .cause = "The v2 store still holds keys, users or roles, which 3.6 does not support.",
      .commands = {"etcdutl check v2store --data-dir=DATA_DIR  # since 3.5.18"},
@@ -175,11 +176,12 @@ static const struct known_error rows[] = {
 	      "cluster's version.",
      .fix = "Compare the versions of the binary and the cluster. Move one minor version at a time.",
      .rank = RANK_STEP},
-    {.title = "the database lists a former member",
+    {.title = "a member is in the database but not in the Raft snapshot",
      .patterns = PATTERNS("member only in v3store but missing in v2store"),
-     .cause = "The database has a member that the cluster no longer has. 3.5 runs despite that "
-	      "entry, but 3.6 would count it as a member.",
-     .fix = "Upgrade every member to 3.5.26 or later before upgrading to 3.6.",
+     .cause = "That is normal at a start of 3.6, if the member was added after the last Raft "
+	      "snapshot. Otherwise it is a former member, which 3.5 ignores but 3.6 counts.",
+     .commands = {CHECK_DATA_DIR "  # a note names each former member"},
+     .fix = "Only for a former member: run 3.5.26 or later on every member before 3.6.",
      .severity = SEVERITY_WARNING},
 };
 

@@ -133,6 +133,33 @@ for line in '{"level":"warn","msg":"retrying of unary invoker failed","error":"'
 	is 'mentions of a proxy' "$(grep -c proxy "$work/out")" 0
 done
 
+# Upgrades
+explain_line() # line; leaves the explanation on one line in $work/text
+{
+	printf '%s\n' "$1" | "$ETCDSCOPE" why | tr -s ' \n' ' ' >"$work/text"
+}
+
+explain_line '{"level":"info","msg":"Detected member only in v3store but missing in v2store","member":"{ID:8e9e05c52164694d}"}'
+has "$work/text" 'normal at a start of 3.6'
+has "$work/text" 'DATA_DIR verify'
+has "$work/text" 'Only for a former member'
+
+for space in ' ' "$(printf '\302\240')"; do
+	for ending in '' ' [recovered]' ' [recovered, repanicked]'; do
+		explain_line "panic: unmarshal should never fail (proto:${space}cannot parse invalid wire-format data)$ending"
+		has "$work/text" 'entries that 3.5 has written'
+		has "$work/text" 'Fix Keep a copy of the data directory. After an upgrade to 3.7, run 3.6 with --snapshot-count=1 until'
+	done
+done
+for line in 'failed to unmarshal lease proto item' 'unmarshal should never fail (proto: Request: illegal tag 0)'; do
+	explain_line "panic: $line"
+	has "$work/text" 'corrupted on disk'
+	is "mentions of 3.7 for $line" "$(grep -cF 3.7 "$work/text")" 0
+done
+
+try why 'detected disallowed custom content in v2store for stage --v2-deprecation=write-only'
+has "$work/out" 'Start 3.5 again'
+
 try why NOSPACE
 is 'status of the name of an alarm' $status 0
 has "$work/out" 'alarm'
