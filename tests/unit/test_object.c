@@ -89,6 +89,26 @@ static void what_cannot_be_shown_is_named(void **state)
 	buf_free(&pod);
 }
 
+static void expect_part_shown(struct bytes value, const char *part)
+{
+	struct buf out = {0};
+
+	assert_true(object_put_value(&out, value, 0));
+	if (!strstr(buf_str(&out), part))
+		fail_msg("no %s in:\n%s", part, out.p);
+	buf_free(&out);
+}
+
+static void a_field_of_another_release_is_shown_only_if_it_is_stored(void **state)
+{
+	(void)state;
+	expect_part_shown(
+	    BYTES("k8s\0\12\11\12\2v1\22\3Pod\22\16\22\14\272\2\3\12\1a\332\2\3\12\1g"),
+	    "  - name: a\n  schedulingGroup:\n");
+	expect_part_shown(BYTES("k8s\0\12\11\12\2v1\22\3Pod\22\15\22\13\272\2\10\12\1a\22\3\12\1b"),
+			  "  - name: a\n    source:\n      resourceClaimName: b\n");
+}
+
 static void custom_resources_lose_nothing(void **state)
 {
 	(void)state;
@@ -153,6 +173,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(real_values_give_kubectls_yaml_and_the_same_bytes_again),
 	    cmocka_unit_test(what_cannot_be_shown_is_named),
+	    cmocka_unit_test(a_field_of_another_release_is_shown_only_if_it_is_stored),
 	    cmocka_unit_test(custom_resources_lose_nothing),
 	    cmocka_unit_test(a_lease_dates_its_revision),
 	    cmocka_unit_test(paths_make_what_is_on_their_way),

@@ -239,7 +239,7 @@ static uint64_t bit_of(const struct shape *message, const struct shape *field)
 /* What JSON shows of the fields that the message did not have. */
 static void add_absent(struct decoder *d, const struct shape *message, uint64_t seen, cJSON *to)
 {
-	shape_each_but (field, message, d->skipped) {
+	shape_each (field, message) {
 		if (seen & bit_of(message, field) || !(field->flags & (SHAPE_SHOWN | SHAPE_INLINE)))
 			continue;
 		if (field->flags & SHAPE_OPTIONAL)

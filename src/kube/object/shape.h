@@ -52,19 +52,18 @@ struct shape {
 	uint8_t place;	/* in Go's struct, if it is simulated */
 };
 
-/* The field after a row that has none of the `skipped` flags.  Its number is 0 if there is none. */
-static inline const struct shape *shape_next(const struct shape *row, unsigned skipped)
+/* The simulated release's next field after a row.  Its number is 0 if there is none. */
+static inline const struct shape *shape_next(const struct shape *row)
 {
 	do
 		row++;
-	while (row->flags & skipped);
+	while (row->flags & SHAPE_OTHER_RELEASE);
 	return row;
 }
 
-#define shape_each_but(field, message, skipped)                                                    \
-	for (const struct shape *field = shape_next(message, skipped); field->number;              \
-	     field = shape_next(field, skipped))
-#define shape_each(field, message) shape_each_but (field, message, SHAPE_OTHER_RELEASE)
+#define shape_each(field, message)                                                                 \
+	for (const struct shape *field = shape_next(message); field->number;                       \
+	     field = shape_next(field))
 
 static inline bool shape_is_varint(const struct shape *field)
 {
