@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "datadir/member/entry_text.h"
 #include "datadir/member/leased_keys.h"
+#include "kube/object/object.h"
 #include "shell/output/report.h"
 
 enum { OLD, NEW, SIDES };
@@ -141,9 +142,15 @@ static void put_transaction(struct buf *out, const struct key_value *kv, bool ke
 	buf_puts(out, "\n\nEND\n");
 }
 
+/* What the user must be told about a script. */
+struct script_risks {
+	struct leased_keys leased;
+	bool adds_objects; /* of Kubernetes; those with a lease, such as Events, have no owner */
+};
+
 /* etcdctl cannot grant a lease with a given ID, so a key can keep only the lease that it still has. */
 static bool put_script(const struct history_call *call, const struct merge *m,
-		       struct leased_keys *leased)
+		       struct script_risks *risks)
 {
 	struct key_value kv = {.key = m->key, .deleted = true};
 	int64_t current_lease = old_lease(m);
@@ -154,19 +161,26 @@ static bool put_script(const struct history_call *call, const struct merge *m,
 		return false;
 	}
 	enum leased_key_fate fate =
-	    kv.lease ? leased_keys_decide(leased, kv.key, kv.lease == current_lease)
+	    kv.lease ? leased_keys_decide(&risks->leased, kv.key, kv.lease == current_lease)
 		     : LEASED_KEY_PERMANENT;
 	if (fate != LEASED_KEY_LEFT_OUT)
 		put_transaction(call->out, &kv, fate == LEASED_KEY_KEEPS_LEASE);
+	if (!m->at[OLD] && !kv.lease && object_head(kv.value).form != OBJECT_NONE)
+		risks->adds_objects = true;
 	return true;
 }
 
-static void report_leased(const struct history_call *call, const struct leased_keys *leased)
+static void report_risks(const struct history_call *call, const struct script_risks *risks)
 {
-	leased_keys_put_comments(leased, call->out);
-	leased_keys_report(leased, HOW_TO_SELECT_LEASED, call->message);
-	if (call->message_is_apart) /* the script has its own comment at each such key */
-		leased_keys_report_permanent(leased->permanent, call->message);
+	if (call->warnings && risks->adds_objects)
+		buf_puts(call->warnings,
+			 "Kubernetes deletes an object that this script adds before its owner: "
+			 "stop kube-controller-manager first, or use `undelete` of "
+			 "etcdscope-open(1)\n");
+	leased_keys_put_comments(&risks->leased, call->out);
+	leased_keys_report(&risks->leased, HOW_TO_SELECT_LEASED, call->message);
+	if (call->warnings) /* the script has its own comment at each such key */
+		leased_keys_report_permanent(risks->leased.permanent, call->warnings);
 }
 
 static void put_difference(const struct history_call *call, const struct merge *m)
@@ -211,7 +225,7 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	struct selection selection = selection_read(call->shell, call->p, KEY_ARGUMENT);
 	bool script = flag_named(call->p, "script").number && !call->json, found = false,
 	     complete = true;
-	struct leased_keys leased = {.requested = selection.asks_for_leased};
+	struct script_risks risks = {.leased.requested = selection.asks_for_leased};
 
 	if (!selection_check(&selection, from.store, to.store, call->message))
 		return false;
@@ -232,14 +246,14 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 			continue;
 		found = true;
 		if (script)
-			complete = put_script(call, &m, &leased);
+			complete = put_script(call, &m, &risks);
 		else
 			put_difference(call, &m);
 	}
 	merge_end(&m);
 	if (complete)
-		report_leased(call, &leased);
-	leased_keys_free(&leased);
+		report_risks(call, &risks);
+	leased_keys_free(&risks.leased);
 	if (call->json)
 		buf_puts(call->out, "]}\n");
 	else if (!found)

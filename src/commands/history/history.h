@@ -11,8 +11,8 @@ struct history_call {
 	const struct parsed *p; /* the command line, parsed for a command of rows.h */
 	bool json;
 	struct buf *out;
-	struct buf *message;   /* gets the error, or a hint */
-	bool message_is_apart; /* the caller prints `message` to standard error, not as a comment */
+	struct buf *message;  /* gets the error, or a hint */
+	struct buf *warnings; /* gets lines for standard error; may be `message`, or NULL */
 	/* Is called between lines, and may drain `out`.  Returns false to stop the listing.  May be
 	 * NULL. */
 	bool (*proceed)(void *arg);

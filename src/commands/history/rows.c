@@ -4,7 +4,19 @@
 #include <inttypes.h>
 
 #include "commands/history/history.h"
+#include "shell/interpreter/scratch.h"
 #include "shell/interpreter/screen_setting.h"
+
+/* A script is usually redirected to a file, where a comment is not seen. */
+static void put_hint(const struct history_call *call)
+{
+	const struct buf *hint = call->message;
+	const char *end = hint->p[hint->n - 1] == '\n' ? "" : "\n";
+
+	buf_printf(call->out, "# %s%s", hint->p, end);
+	if (call->warnings && flag_named(call->p, "script").number)
+		buf_printf(call->warnings, "%s%s", hint->p, end);
+}
 
 static void run(struct shell *s, struct job *j, const struct parsed *p,
 		bool (*list)(const struct history_call *call))
@@ -20,7 +32,8 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 				    .p = p,
 				    .json = format == FORMAT_JSON,
 				    .out = command_out(s),
-				    .message = &message};
+				    .message = &message,
+				    .warnings = s->scratch->warnings};
 
 	store.observed = command_mode() == IN_CONNECT;
 	if (w.set && format != FORMAT_SIMPLE && format != FORMAT_JSON) {
@@ -31,8 +44,7 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 		command_fail(s, j, STATUS_ERROR, "%s", buf_str(&message));
 	} else {
 		if (message.n && !call.json)
-			buf_printf(call.out, "# %s%s", message.p,
-				   message.p[message.n - 1] == '\n' ? "" : "\n");
+			put_hint(&call);
 		command_end(j);
 	}
 	buf_free(&message);

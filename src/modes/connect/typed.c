@@ -17,6 +17,7 @@
 #include "session/player/outputs.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
+#include "shell/interpreter/scratch.h"
 #include "tui/app/rows.h"
 #include "tui/app/ui.h"
 #include "tui/panes/pane.h"
@@ -267,9 +268,11 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 	if (obstacle) {
 		buf_printf(err, "diff --script needs every key and value: %s", obstacle);
 	} else {
-		world_member(player_mutable_shell(session_player(lv->session))->w, 1)->store =
-		    past.store;
+		struct shell *shell = player_mutable_shell(session_player(lv->session));
+		world_member(shell->w, 1)->store = past.store;
+		shell->scratch->warnings = err;
 		run_offline(lv, l, out);
+		shell->scratch->warnings = NULL;
 		buf_put_bytes(err, buf_bytes(&past.note));
 	}
 	buf_free(&past.note);

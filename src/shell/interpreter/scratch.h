@@ -19,6 +19,8 @@ struct scratch {
 	    to_host; /* a file of the world that is to become real (session/run/to_host.h) */
 	VEC(uint64_t) order;		    /* of watch notes */
 	VEC(struct command_result) results; /* see results_take */
+	/* Gets the warnings of `diff --script`, for standard error.  Not owned; may be NULL. */
+	struct buf *warnings;
 };
 
 #endif

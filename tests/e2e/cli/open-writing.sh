@@ -78,6 +78,24 @@ try open "$work/lock.db" diff 3 2 lock --script
 has "$work/out" ignore-lease
 is 'notes on a key that keeps its lease' "$(cat "$work/err")" ''
 
+# A script that adds a Kubernetes object warns of the garbage collector.
+make_snapshot objects.db <<'END'
+lease grant 60
+put json '{"apiVersion":"a/v1","kind":"Thing"}'
+put json '{"apiVersion":"a/v1","kind":"Thing","spec":1}'
+put encrypted k8s:enc:aescbc:v1:key1:x
+put event '{"apiVersion":"v1","kind":"Event"}' --lease=1
+put plain '{"kind":"cat"}'
+END
+for case in '1 end json:1' '1 end encrypted:1' '1 end:1' '1 end event:0' '1 end plain:0' '3 2:0' 'end 1:0'; do
+	echo "diff ${case%:*} --script" | "$ETCDSCOPE" open "$work/objects.db" >"$work/out" 2>"$work/err"
+	status=$?
+	is "status and warnings of diff ${case%:*}" "$status $(grep -c 'before its owner' "$work/err")" "0 ${case#*:}"
+done
+try open $files/tuesday.db $files/monday.db diff --script
+has "$work/err" 'stop kube-controller-manager first'
+is 'warnings in the script' "$(grep -c kube-controller-manager "$work/out")" 0
+
 # compacted values
 printf 'set etcd 3.5\nput lost text\nput kept text\ndel lost\ncompact 4\ndel kept\n' | make_snapshot compacted.db
 is 'a search in compacted values' "$(restored "$work/compacted.db" undelete --contains=text)" 'kept '

@@ -16,7 +16,7 @@ static struct history_call call_on(struct query *q, const struct store *store)
 				     .json = q->json,
 				     .out = q->out,
 				     .message = q->message,
-				     .message_is_apart = true,
+				     .warnings = q->message,
 				     .proceed = proceed,
 				     .arg = q};
 }
