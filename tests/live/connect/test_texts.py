@@ -7,7 +7,7 @@ import subprocess
 import textwrap
 import unittest
 
-from harness import ETCDSCOPE, Case, endpoints, run
+from harness import ETCDSCOPE, PATIENCE, Case, endpoints, run
 
 
 class Texts(Case):
@@ -16,10 +16,33 @@ class Texts(Case):
         page = re.sub(".\b", "", subprocess.check_output(["mandoc", "-Tascii", "man/etcdscope-connect.1"], text=True))
         sessions = "".join(textwrap.dedent(block) for block in re.findall(r"(?m)^ +\$ .*\n(?:.+\n)*", page))
         commands = "".join(re.findall(r"(?m)^\$ (.*\n)", sessions))
-        commands = re.sub(r"(?i)(endpoints[= ])\S+", r"\g<1>" + self.member().url, commands)
+        member = self.member()
+        commands = re.sub(r"(?i)(endpoints[= ])\S+", r"\g<1>" + member.url, commands)
         self.assertIn("etcdscope run", commands)
-        environment = dict(self.environment, PATH=os.path.dirname(ETCDSCOPE) + os.pathsep + os.environ["PATH"])
+        self.assertIn("sh undo.sh", commands)
+        environment = dict(self.environment, PATH=os.pathsep.join([os.path.dirname(ETCDSCOPE), member.programs, os.environ["PATH"]]))
         self.assertEqual(run("sh", "-c", commands, input="", cwd=self.home, env=environment), (0, re.sub(r"(?m)^\$ .*\n", "", sessions)))
+
+    def test_a_script_warns_on_standard_error(self):
+        member = self.member()
+        client = member.client()
+        client.call("Lease/LeaseGrant", {1: 3000, 2: 1})
+        client.call("KV/Put", {1: "/lock", 2: "me", 3: 1})
+        client.put("/object", '{"apiVersion":"a/v1","kind":"Thing"}')
+        member.ctl("del", "/", "--prefix")
+        owner, left_out = "Kubernetes deletes .*`undelete`.*\n", r"keys with a lease.*: 1 \(/lock\).*\n"
+        for line, warnings, ending in (("diff 4 3 --script", owner + left_out, "# " + left_out),
+                                       ("diff 4 3 /object --script", owner, "END\n"),
+                                       ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "END\n"),
+                                       ("diff 4 3 / --script", "no difference.*\n", "# no difference.*\n"),
+                                       ("diff 4 3 /", "", "# no difference.*\n"),
+                                       ("diff 3 4 --script", "", "END\n")):
+            with self.subTest(line):
+                done = subprocess.run([ETCDSCOPE, "connect", endpoints([member]), "--rev=3"], input=line + "\n", env=self.environment,
+                                      capture_output=True, text=True, timeout=PATIENCE, check=True)
+                self.assertRegex(done.stderr, "^" + warnings + "note: observed.*\n$")
+                self.assertRegex(done.stdout, ending + "$")
+                self.assertNotIn("Kubernetes deletes", done.stdout)
 
     def test_unobserved_revisions_are_not_called_compacted(self):
         member = self.member()
