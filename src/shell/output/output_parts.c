@@ -1,5 +1,6 @@
 #include "shell/output/output_parts.h"
 
+#include "base/go/quote.h"
 #include "base/split.h"
 #include "base/text.h"
 
@@ -136,6 +137,53 @@ bool output_next_field(struct output *rest, struct output *field)
 	return n > 0;
 }
 
+/* Requotes the start of a quoted word.  The screen reads no more than that of a long line. */
+static void put_cut_word(struct buf *out, struct bytes text)
+{
+	struct buf closed = {0}, word = {0};
+	size_t used;
+
+	buf_put_bytes(&closed, text);
+	buf_puts(&closed, " \""); /* the space ends a cut escape, at which go_unquote stops */
+	go_unquote(buf_bytes(&closed), &used, &word);
+	go_quote(out, buf_bytes(&word));
+	out->p[--out->n] = 0; /* the closing quote */
+	buf_free(&closed);
+	buf_free(&word);
+}
+
+/* A word that does not begin with a quote is stored data, even if it looks like an escape. */
+static void put_requoted(struct buf *out, struct bytes text)
+{
+	struct buf word = {0};
+
+	for (size_t i = 0, used = 0; i < text.n; i += used) {
+		struct bytes rest = {text.p + i, text.n - i};
+		bool is_quoted = *rest.p == '"' && (i == 0 || text.p[i - 1] == ' ');
+
+		if (is_quoted && go_unquote(rest, &used, &word)) {
+			go_quote(out, buf_bytes(&word));
+		} else if (is_quoted && !used && !memchr(rest.p, '\n', rest.n)) {
+			put_cut_word(out, rest);
+			used = rest.n;
+		} else {
+			buf_putc(out, *rest.p);
+			used = 1;
+		}
+		buf_clear(&word);
+	}
+	buf_free(&word);
+}
+
+void output_put_readable(struct buf *out, struct output text)
+{
+	for (struct output field; output_next_field(&text, &field);)
+		if (output_first_kind(field) == OUTPUT_EVENT)
+			put_requoted(out, field.text);
+		else
+			buf_put_bytes(out, field.text);
+}
+
 /* Escapes text, but fills up to the next tab stop for each tab.  The line begins at `line_start` of out. */
 static void put_expanded(struct buf *out, size_t line_start, struct bytes text)
 {
@@ -156,6 +204,18 @@ static void put_expanded(struct buf *out, size_t line_start, struct bytes text)
 	text_safe(out, text, false);
 }
 
+static void put_for_display(struct buf *out, size_t line_start, struct output field)
+{
+	struct buf readable = {0};
+
+	output_put_readable(&readable, field);
+	if (output_part_at(field, 0).field == OUTPUT_PLAIN)
+		put_expanded(out, line_start, buf_bytes(&readable));
+	else
+		text_safe(out, buf_bytes(&readable), false);
+	buf_free(&readable);
+}
+
 void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
 		     bool escapes)
 {
@@ -164,15 +224,11 @@ void output_put_line(struct buf *text, struct output_marker *marker, struct outp
 
 	output_mark_field(marker, text->n, OUTPUT_PLAIN);
 	for (struct output field; output_next_field(&line, &field);) {
-		enum output_field kind = output_part_at(field, 0).field;
-
-		if (!escapes)
-			buf_put_bytes(text, field.text);
-		else if (kind == OUTPUT_PLAIN)
-			put_expanded(text, start, field.text);
+		if (escapes)
+			put_for_display(text, start, field);
 		else
-			text_safe(text, field.text, false);
-		output_mark_field(marker, text->n, kind);
+			buf_put_bytes(text, field.text);
+		output_mark_field(marker, text->n, output_part_at(field, 0).field);
 	}
 	buf_putc(text, '\n');
 	output_mark_field(marker, text->n, value_continues ? OUTPUT_VALUE : OUTPUT_PLAIN);

@@ -62,8 +62,13 @@ struct output_marker {
 /* Marks the text from the previous mark up to `end`.  Does nothing if marker is NULL.  Fields are told
  * apart only in the first pages of a text, so that a long one does not need millions of parts. */
 void output_mark_field(struct output_marker *marker, size_t end, enum output_field field);
+/* Appends the text for a person to read: the quoted keys and values of watch events have printable
+ * UTF-8 in place of its escapes.  All else is copied, so the result may still need text_safe.  The range
+ * must not begin within a word, or point into `out`. */
+void output_put_readable(struct buf *out, struct output text);
 /* Appends a line to the marker's text, with its fields and a newline.  If `escapes` is set, it
- * passes through text_safe.  A tab then becomes spaces in an OUTPUT_PLAIN field, and an escape in others. */
+ * passes through output_put_readable and text_safe.  A tab then becomes spaces in an OUTPUT_PLAIN field,
+ * and an escape in others. */
 void output_put_line(struct buf *text, struct output_marker *marker, struct output line,
 		     bool escapes);
 

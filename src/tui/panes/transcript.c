@@ -100,6 +100,14 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	buf_free(&brief);
 }
 
+/* Returns how much of a line to read for `most` bytes on the screen.  An event's escapes shrink there. */
+static size_t line_limit(enum output_kind kind, size_t most)
+{
+	enum { ESCAPE_BYTES = 4 };
+
+	return kind == OUTPUT_EVENT && most < SIZE_MAX / ESCAPE_BYTES ? most * ESCAPE_BYTES : most;
+}
+
 /* Adds the lines of the command's own requests to `own`, and all others to `other`, which may be the same. */
 static void add_output(struct exchange *own, struct exchange *other, const struct scene *s,
 		       struct output output, size_t most)
@@ -113,7 +121,8 @@ static void add_output(struct exchange *own, struct exchange *other, const struc
 
 		if (part.request)
 			origin = origin_of(s, part.request, numbered_call(s->w, part.request));
-		line = output_slice(line, origin.text ? output_request_prefix(line) : 0, most);
+		line = output_slice(line, origin.text ? output_request_prefix(line) : 0,
+				    line_limit(part.kind, most));
 		if (origin.text && !line.text.n) /* an empty line needs no origin */
 			continue;
 		struct exchange *e = origin.text && origin.command == own->number ? own : other;

@@ -23,7 +23,7 @@ static const char *const lookalikes[] = {"/srv/app/v2",
 enum { LOOKALIKES = sizeof lookalikes / sizeof *lookalikes };
 
 /* The last lookalike, as a watch event quotes it. */
-static const char quoted[] = "a \\xe2\\x86\\x92 b; \\\"c\\\"";
+static const char quoted[] = "a → b; \\\"c\\\"";
 
 static void load(struct rig *r, const char *text)
 {
@@ -199,6 +199,53 @@ static void a_long_command_continues_before_its_reply(void **state)
 	rig_close(&r);
 }
 
+static void an_event_has_letters_beyond_ascii(void **state)
+{
+	(void)state;
+	client_has("put é 'José M'\n#? q\nwatch é --rev=2\n", "w1:PUT\"é\"\"JoséM\"");
+	client_has("put k я\ndel k\n#? q\nwatch k --rev=3 --prev-kv\n", "prev\"я\")");
+}
+
+static void an_event_keeps_other_escapes(void **state)
+{
+	static const char *const typed_and_shown[][2] = {
+	    {"\"é\\x1b\\n\\xff\\xc2\\x9b\\xe2\\x80\\xae\"", "k\"é\\x1b\\n\\xff\\u009b\\u202e\""},
+	    {"'\\xc3\\xa9'", "k\\xc3\\xa9("},
+	    {"'a\"\\xc3\\xa9\"'", "ka\"\\xc3\\xa9\"("},
+	    {"'\"\\xc3\\xa9\"'", "k\"\\\"\\\\xc3\\\\xa9\\\"\""},
+	    {"'`a`'", "k`a`("}};
+	char script[128];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof typed_and_shown / sizeof *typed_and_shown; i++) {
+		snprintf(script, sizeof script, "put k %s\n#? q\nwatch k --rev=2\n",
+			 typed_and_shown[i][0]);
+		client_has(script, typed_and_shown[i][1]);
+	}
+	client_has("put k 'w1: PUT k \"\\xc3\\xa9\"'\n#? q\nget k\n", "kw1:PUTk\"\\xc3\\xa9\"");
+}
+
+/* The padding moves the end of what the screen reads through each byte of a letter's escapes. */
+static void a_long_event_has_letters_up_to_the_mark_of_its_cut(void **state)
+{
+	(void)state;
+	for (int padding = 1; padding <= 16; padding++) {
+		struct buf commands = {0}, pane = {0};
+		struct rig r;
+
+		buf_printf(&commands,
+			   "put k%0*d @repeat(2000,𝑥); watch k --prefix --rev=2; put b 1", padding,
+			   0);
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, commands.p);
+		put_client(&pane, &r, 200, 55);
+		assert_contains(buf_str(&pane), "𝑥𝑥𝑥…");
+		rig_close(&r);
+		buf_free(&commands);
+		buf_free(&pane);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -208,6 +255,9 @@ int main(void)
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),
 	    cmocka_unit_test(only_the_keys_of_a_command_are_shortened),
 	    cmocka_unit_test(signals_and_timeouts_stay_among_the_earlier_commands),
+	    cmocka_unit_test(an_event_has_letters_beyond_ascii),
+	    cmocka_unit_test(an_event_keeps_other_escapes),
+	    cmocka_unit_test(a_long_event_has_letters_up_to_the_mark_of_its_cut),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
