@@ -9,11 +9,21 @@ struct canvas pane_window(const struct scene *s, const struct canvas *c, enum pa
 	return canvas_window(c, s->l.origin[p], s->l.body[p].w);
 }
 
+/* Returns what a click beside the pane's items focuses.  Focusing the pane itself would select one of
+ * them, but a phone needs that to open the pane. */
+static const char *background_focus(const struct scene *s, const struct pane *pane)
+{
+	bool clears_selection = pane->moves == MOVES_SELECTION && !s->v->zoom && !scene_is_phone(s);
+
+	return clears_selection ? "stage" : pane->name;
+}
+
 void scene_draw_pane(const struct scene *s, struct canvas *c, enum pane_number p)
 {
 	struct canvas window = pane_window(s, c, p);
 
-	spots_add(s->spots, layout_pane_area(&s->l, p), "focus %s", pane_row(p)->name);
+	spots_add(s->spots, layout_pane_area(&s->l, p), "focus %s",
+		  background_focus(s, pane_row(p)));
 	if (s->spots)
 		s->spots->origin = s->l.origin[p];
 	pane_row(p)->draw(s, &window, s->l.body[p], s->l.title[p] >= 0);

@@ -203,13 +203,28 @@ async function touch() {
   for (let i = 0; i < 3; i++) await swipe(middle, -150, 0);
   await until("other columns", (text) => text !== columns);
   await click("Close");
-  await click("CLIENT");
-  await lacks("MEMBERS");
-  await click("Close");
+  for (const pane of ["CLIENT", "STORE"]) {
+    await click(pane);
+    await lacks("MEMBERS");
+    await click("Close");
+  }
   await click("S3 log");
   await click("S3 log");
   await click("kill S3");
   await shows("DOWN");
+}
+
+async function selection() {
+  await open(plain);
+  await run("put name José", "watch name --rev=2");
+  await shows('w1: PUT name "José"');
+  for (const enabled of [false, true]) {
+    await ask("Emulation.setTouchEmulationEnabled", { enabled });
+    await click("S3 log");
+    await shows("selected: member S3");
+    await click("MEMBERS");
+    await lacks("selected:");
+  }
 }
 
 async function theme() {
@@ -286,4 +301,4 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);
+check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, selection, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);

@@ -6,10 +6,11 @@
 #include <string.h>
 
 #include "tui/diagrams/sheet.h"
+#include "tui/layout/marks.h"
 #include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/parts.h"
 
-enum { MEMBERS_IN_A_ROW = 3 };
+enum { MEMBERS_IN_A_ROW = 3, SHORT_BADGE_COLUMNS = 3 };
 
 static bool members_are_healthy(const struct world *w)
 {
@@ -44,7 +45,9 @@ void draw_shared_log(const struct scene *s, struct canvas *c, int y)
 	int x = 1, cells = s->l.log.x[0];
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
-		x = draw_badge(c, x, y, 3, s->w, world_member(s->w, i)) + 1;
+		draw_selectable(s, c, (struct rect){x - 1, y, 1 + SHORT_BADGE_COLUMNS, 1},
+				(struct selection){.kind = SELECT_MEMBER, .id = i});
+		x = draw_badge(c, x, y, SHORT_BADGE_COLUMNS, s->w, world_member(s->w, i)) + 1;
 	}
 	if (!title_add(&revision, cells - x - 2, "revision %" PRId64, leader->store.current_rev))
 		title_add(&revision, cells - x - 1, "rev %" PRId64, leader->store.current_rev);

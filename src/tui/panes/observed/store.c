@@ -204,9 +204,7 @@ static void draw_lines(const struct scene *s, struct canvas *c, struct rect r)
 		int y = (int)(i - top);
 		draw_line(o, c, (struct rect){r.x, r.y + y, r.w, r.h - y}, &lines.v[i],
 			  focused && i == selected);
-		if (focused)
-			spots_add(s->spots, (struct rect){r.x, r.y + y, r.w, 1}, "select store %zu",
-				  i + 1);
+		spots_add(s->spots, (struct rect){r.x, r.y + y, r.w, 1}, "select store %zu", i + 1);
 	}
 	if (!lines.n)
 		observed_draw_row(c, r, 0, STYLE_HINT,
