@@ -38,10 +38,10 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	(void)titled;
 	if (store_shows_tree(s))
 		draw_tree(s, c, r);
-	else if (s->selection.kind && s->selection.kind != SELECT_MEMBER)
-		store_draw_overview(s, c, &store_pane, r);
 	else if (s->store_endpoint == ADDRESS_K1)
 		draw_kine_table(s, c, store_pane, r);
+	else if (s->selection.kind && s->selection.kind != SELECT_MEMBER)
+		store_draw_overview(s, c, &store_pane, r);
 	else if (s->subject == SUBJECT_DISK && !s->store_endpoint)
 		draw_durability(s, c, r);
 	else if (s->subject == SUBJECT_LATENCY && !s->store_endpoint)

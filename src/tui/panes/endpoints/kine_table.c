@@ -1,4 +1,4 @@
-/* The newest rows of kine's table. */
+/* The newest rows of kine's table, or those from the selected key on. */
 #include "tui/panes/endpoints/endpoints.h"
 
 #include <inttypes.h>
@@ -72,33 +72,42 @@ static const struct column columns[] = {
      .put = put_old_value},
 };
 
+/* Returns `first`, or the index of the selected key's newest row if that is lower. */
+static uint64_t scroll_to_selection(const struct scene *s, uint64_t first)
+{
+	while (first && s->selection.kind == SELECT_KEY &&
+	       kine_row_at(s->w, first).id > s->touch.rows->row->main)
+		first--;
+	return first;
+}
+
 void draw_kine_table(const struct scene *s, struct canvas *c, struct pane pane, struct rect r)
 {
 	struct rect before = canvas_clip(c, r);
 	int y = r.y + (r.h > 1);
 	uint64_t count = kine_row_count(s->w), room = (uint64_t)(r.y + r.h - y);
-	uint64_t first = count > room ? count - room : 0;
+	uint64_t shown = count < room ? count : room, first = scroll_to_selection(s, count - shown);
 	struct buf hidden = {0};
 	struct table t;
 
 	table_init(&t, columns, sizeof columns / sizeof *columns);
-	for (uint64_t i = first; i < count; i++) {
+	for (uint64_t i = first; i < first + shown; i++) {
 		struct kine_row row = kine_row_at(s->w, i);
 		bool inserted = row.id > s->mark.rev && scene_is_new(s, s->w->events);
 
 		canvas_puts(c, r.x, y + (int)(i - first), STYLE_NORMAL, inserted ? "►" : "");
 		table_add(&t, c, inserted ? STYLE_ACCENT_TEXT : STYLE_NORMAL, &row);
-		select_on_click(s, (struct rect){r.x, y + (int)(i - first), r.w, 1},
+		draw_selectable(s, c, (struct rect){r.x, y + (int)(i - first), r.w, 1},
 				(struct selection){.kind = SELECT_KEY, .key = row.name});
 	}
 	table_fit(&t, r.x + 1, r.w - 2);
 	table_draw_headings(&t, c, y - 1);
-	for (int i = 0; i < (int)(count - first); i++)
+	for (int i = 0; i < (int)shown; i++)
 		table_draw_row(&t, c, y + i, i);
 	table_free(&t);
 	canvas_clip(c, before);
-	if (first)
-		buf_printf(&hidden, MARK_OMITTED " %" PRIu64 " more: show K1", first);
+	if (shown < count)
+		buf_printf(&hidden, MARK_OMITTED " %" PRIu64 " more: show K1", count - shown);
 	pane.title = "STORE";
 	draw_title(s, c, &pane, r.x, r.w, "of K1  one SQL table", buf_str(&hidden));
 	buf_free(&hidden);

@@ -45,10 +45,11 @@ bool store_key_is_shown(const struct scene *s, struct bytes key)
 			 : kube_noise_of_key(key) == KUBE_NO_NOISE;
 }
 
-/* With Kubernetes most rows are heartbeats.  They appear only if the step read them. */
+/* With Kubernetes most rows are heartbeats.  They appear only if the step read them.  E1 has
+ * nothing but Events, so it shows all its rows. */
 static bool is_relevant(const struct scene *s, const struct row *row)
 {
-	return !s->kube || store_key_is_shown(s, row_key(row));
+	return !s->kube || s->store_endpoint == ADDRESS_E1 || store_key_is_shown(s, row_key(row));
 }
 
 /* A compaction keeps the only row of most keys, which teaches nothing. */

@@ -27,6 +27,11 @@ static void put_time(struct buf *out, const char *before, int64_t ms, const char
 	buf_puts(out, after);
 }
 
+static bool has_bbolt(const struct scene *s)
+{
+	return s->store_endpoint != ADDRESS_K1;
+}
+
 /* ---- watchers of a revision ---- */
 
 /* "w1 and w3 got the event. " */
@@ -38,7 +43,7 @@ static size_t put_watchers_in(struct buf *out, const struct scene *s, int64_t re
 	    [DELIVERY_FORGOTTEN] = {"is past it; older events are not kept here",
 				    "are past it; older events are not kept here"},
 	    [DELIVERY_MISSING] = {"has not received it", "have not received it"},
-	    [DELIVERY_REPLAYED] = {"got it later, from bbolt", "got it later, from bbolt"},
+	    [DELIVERY_REPLAYED] = {"got it later", "got it later"},
 	    [DELIVERY_DONE] = {"got the event", "got events"}};
 	uint32_t named[WATCHERS_NAMED];
 	size_t n = 0;
@@ -61,7 +66,8 @@ static size_t put_watchers_in(struct buf *out, const struct scene *s, int64_t re
 	if (n > WATCHERS_NAMED)
 		buf_printf(out, " and %zu more", n - WATCHERS_NAMED);
 	if (n)
-		buf_printf(out, " %s. ", of_one_and_several[state][n > 1]);
+		buf_printf(out, " %s%s. ", of_one_and_several[state][n > 1],
+			   state == DELIVERY_REPLAYED && has_bbolt(s) ? ", from bbolt" : "");
 	return n;
 }
 
@@ -212,7 +218,7 @@ static void put_key(struct buf *out, const struct scene *s)
 	put_lease_cause(out, s, mvcc_row_before(store, row), row->main);
 	buf_puts(out, ". ");
 	put_deliveries(out, s, row->main);
-	if (s->touch.nrows > 1)
+	if (s->touch.nrows > 1 && has_bbolt(s))
 		buf_printf(out, "bbolt has %s%zu rows of this key. ",
 			   s->touch.nrows == TOUCH_ROWS_MAX ? "at least " : "", s->touch.nrows);
 }
