@@ -303,7 +303,8 @@ static void store(const struct show_call *q)
 		picture(q);
 }
 
-static void wal(const struct show_call *q)
+/* A view whose argument is a size or a member.  For a member, draws the picture `prefix` + its name. */
+static void picture_or_member(const struct show_call *q, const char *prefix)
 {
 	struct bytes argument = q->p->args.n == 2 ? q->p->args.v[1] : BYTES("");
 	char what[16];
@@ -314,9 +315,19 @@ static void wal(const struct show_call *q)
 	}
 	unsigned member = command_need_member(q->s, q->j, argument);
 
-	snprintf(what, sizeof what, "wal S%u", member);
+	snprintf(what, sizeof what, "%sS%u", prefix, member);
 	if (member)
 		draw(q, what, 0, 0);
+}
+
+static void members(const struct show_call *q)
+{
+	picture_or_member(q, "");
+}
+
+static void wal(const struct show_call *q)
+{
+	picture_or_member(q, "wal ");
 }
 
 /* Any name that is not in the table: a member, its role, or an endpoint. */

@@ -473,7 +473,8 @@ void sequence_of_step(struct sequence *q, const struct scene *s, int columns, in
 	int needed =
 	    place_step(q, s, is_whole ? EARLIER_MOMENTS : (size_t)rows * MOMENTS_A_ROW, rows);
 
-	if (is_whole && needed <= rows && !lacks_start(q, s))
+	/* Without steps, as in `show members`, all rows would count as one earlier step. */
+	if (is_whole && player_step_number(s->p) && needed <= rows && !lacks_start(q, s))
 		keep_whole_steps(q, rows);
 	else
 		select_rows(q, rows);
