@@ -12,15 +12,17 @@ static const struct {
     {"crash|fail|shutdown|down", "kill",
      "`kill S1` stops a member, `interrupt r1` a background command, and `record off` a recording"},
     {"isolate|split", "partition", "`partition S3` isolates a member"},
-    {"unpartition|uncut|repair|recover|fix", "heal",
+    {"unpartition|uncut|repair|recover|revive|fix", "heal",
      "`heal` repairs the network, and `restart S1` starts a killed member"},
     {"unpause|unfreeze", "resume", "`resume S1` resumes a paused member"},
     {"freeze", "pause-member", "`pause S1` freezes a member"},
-    {"delay|latency|slow|loss", "net", "try `net S1 --delay=50ms` or `disk S1 --delay=20ms`"},
+    {"delay|latency|slow|loss", "net",
+     "try `net S1 --delay=50ms`, `disk S1 --delay=20ms` or `stall w1`"},
     {"unlock|release|resign", "lock",
      "`interrupt r1` releases the lock of the background command r1; see `jobs`"},
     {"status|state|info|members", "show",
      "`show members` shows each member's state, and which one is the leader"},
+    {"log|logs", "trace", "`show S1` shows a member's Raft log, and `trace` the internal events"},
     {"election|campaign|vote", "timeout", "`timeout S2` makes S2 start an election"},
     {"load|open|run", "source", "`demo FILE` steps through a script, and `source FILE` runs it"},
     {"ps|fg|bg|watches|watchers", "jobs", "`jobs` lists the background commands and the watchers"},
@@ -94,18 +96,19 @@ static struct bytes similar_name(struct command_table table, struct bytes word)
 	return best;
 }
 
-static bool is_member_name(struct bytes word)
+/* Are both a letter and a digit, with the same letter, such as "S1" and "s3"? */
+static bool is_same_kind(const char *example, struct bytes word)
 {
-	return word.n == 2 && toupper((unsigned char)word.p[0]) == 'S' &&
-	       isdigit((unsigned char)word.p[1]);
+	return word.n == 2 &&
+	       toupper((unsigned char)word.p[0]) == toupper((unsigned char)example[0]) &&
+	       isdigit((unsigned char)word.p[1]) && isdigit((unsigned char)example[1]);
 }
 
-/* If the user has named a member, it replaces those of the examples. */
+/* If the user has named a member or a watcher, it replaces those of the examples. */
 static void put_advice(struct buf *out, const char *advice, struct bytes argument)
 {
 	for (const char *p = advice; *p; p++)
-		buf_putc(out, is_member_name(argument) && p > advice && p[-1] == 'S' &&
-				      isdigit((unsigned char)*p)
+		buf_putc(out, p > advice && strchr("Sw", p[-1]) && is_same_kind(p - 1, argument)
 				  ? argument.p[1]
 				  : *p);
 }
