@@ -902,11 +902,17 @@ static bool is_behind(const struct claim *c)
 	       server_term(member(c, 1)) < server_term(leader);
 }
 
-static bool caught_up(const struct claim *c)
+static bool caught_up(const struct claim *c, unsigned number)
 {
-	return member(c, 1)->applied == (uint64_t)c->n[2] &&
-	       member(c, 1)->store.current_rev == c->n[3] &&
-	       world_member(c->f->before, (unsigned)c->n[1])->applied < (uint64_t)c->n[2];
+	const struct member *m = world_member(c->w, number);
+
+	return m->applied == (uint64_t)c->n[2] && m->store.current_rev == c->n[3] &&
+	       world_member(c->f->before, number)->applied < m->applied;
+}
+
+static bool all_caught_up(const struct claim *c)
+{
+	return each_named(c, c->text[1], caught_up);
 }
 
 static bool replaced_entry(const struct claim *c)
@@ -1345,7 +1351,7 @@ static const struct {
      nobody_has_quorum},
     {"(An election starts after a timeout|No running member leads)", no_leader_runs},
     {"S" N " is connected to the leader but still behind", is_behind},
-    {"S" N " caught up to entry " N ", revision " N, caught_up},
+    {"(S[0-9S, and]*) caught up to entry " N ", revision " N, all_caught_up},
     {"(.*) replaced uncommitted entries", all_lost_an_entry},
     {"S" N " replaced its entry " N, replaced_entry},
     {"No response in " SECONDS, time_passed},

@@ -669,6 +669,30 @@ static void a_missing_file_is_not_explained_by_a_usage_line(void **state)
 	expect_screens(cases, sizeof cases / sizeof *cases);
 }
 
+static void every_member_that_caught_up_is_named(void **state)
+{
+	static const char few_entries[] =
+	    "new --members=5 --snapshot-count=2 --snapshot-catchup-entries=1";
+	static const struct session_case cases[] = {
+	    {{"new --members=5 --etcd=3.6", "partition S4,S5", "put a 1", "heal", "wait 1"},
+	     "S4 and S5 caught up to entry 2, revision 2",
+	     NULL},
+	    {{"new --members=7", "pause S2 S4 S6", "put a 1", "resume S2 S4 S6"},
+	     "S2, S4 and S6 caught up to entry 2",
+	     NULL},
+	    {{few_entries, "partition S4,S5", "put a 1", "put a 2", "put a 3", "heal", "wait 1"},
+	     "S4 and S5 installed the leader's snapshot",
+	     "caught up"},
+	    {{few_entries, "partition S5", "put a 1", "put a 2", "partition S4", "put a 3", "heal",
+	      "wait 1"},
+	     "S5 installed the leader's snapshot of revision 4. S4 caught up to entry 4",
+	     NULL},
+	};
+
+	(void)state;
+	expect_stories(cases, sizeof cases / sizeof *cases);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -697,6 +721,7 @@ int main(void)
 	    cmocka_unit_test(a_keep_alive_in_the_background_does_not_hide_a_recovery),
 	    cmocka_unit_test(a_missing_file_is_not_explained_by_a_usage_line),
 	    cmocka_unit_test(a_watcher_and_a_lease_are_both_shown),
+	    cmocka_unit_test(every_member_that_caught_up_is_named),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

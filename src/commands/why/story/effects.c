@@ -289,8 +289,6 @@ static void tell_lost_write(struct narrator *n)
 static void tell_repair(struct narrator *n)
 {
 	const struct trace_record *truncation = account_effect(n->account, EFFECT_TRUNCATION);
-	const struct trace_record *snapshot = account_effect(n->account, EFFECT_SNAPSHOT);
-	const struct trace_record *applied = account_effect(n->account, EFFECT_CATCH_UP);
 	unsigned repaired = n->account->command.effects[EFFECT_TRUNCATION].members;
 
 	/* A member that is down may have died before the new entries reached its disk. */
@@ -304,13 +302,52 @@ static void tell_repair(struct narrator *n)
 		buf_printf(n->out, "S%u replaced its entry %" PRIu64 " with the leader's. ",
 			   truncation->member, truncation->entries.first);
 	}
-	if (snapshot)
-		buf_printf(n->out, "S%u installed the leader's snapshot of revision %" PRId64 ". ",
-			   snapshot->member, snapshot->apply.revision_after);
-	else if (applied && !account_effect(n->account, EFFECT_START))
-		buf_printf(n->out, "S%u caught up to entry %" PRIu64 ", revision %" PRId64 ". ",
-			   applied->member, world_member(n->w, applied->member)->applied,
-			   world_member(n->w, applied->member)->store.current_rev);
+}
+
+static void tell_snapshots(struct narrator *n)
+{
+	const struct effect *e = &n->account->command.effects[EFFECT_SNAPSHOT];
+
+	if (!e->members)
+		return;
+	put_member_list(n->out, e->members);
+	buf_puts(n->out, " installed the leader's snapshot");
+	if (e->members == 1U << e->last.member) /* only the last one's revision is known */
+		buf_printf(n->out, " of revision %" PRId64, e->last.apply.revision_after);
+	buf_puts(n->out, ". ");
+}
+
+/* Returns the set of members that have m's applied index and revision. */
+static unsigned members_level_with(const struct world *w, const struct member *m)
+{
+	unsigned level = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (world_member(w, i)->applied == m->applied &&
+		    world_member(w, i)->store.current_rev == m->store.current_rev)
+			level |= 1U << i;
+	return level;
+}
+
+static void tell_catch_up(struct narrator *n)
+{
+	const struct effect *effects = n->account->command.effects;
+	unsigned untold =
+	    effects[EFFECT_CATCH_UP].members & ~(unsigned)effects[EFFECT_SNAPSHOT].members;
+
+	if (account_effect(n->account, EFFECT_START))
+		return;
+	for (unsigned i = 1; i <= n->w->nmembers; i++) {
+		if (!(untold & 1U << i))
+			continue;
+		const struct member *m = world_member(n->w, i);
+		unsigned group = untold & members_level_with(n->w, m);
+
+		put_member_list(n->out, group);
+		buf_printf(n->out, " caught up to entry %" PRIu64 ", revision %" PRId64 ". ",
+			   m->applied, m->store.current_rev);
+		untold &= ~group;
+	}
 }
 
 /* Other programs' compactions, and the members' own. */
@@ -473,13 +510,12 @@ void tell_cluster_changes(struct narrator *n)
 void tell_details(struct narrator *n)
 {
 	static void (*const details[])(struct narrator * n) = {
-	    tell_late_commit,	   tell_lost_write,	  tell_client_causes,
-	    tell_abandoned_lease,  tell_next_step,	  tell_expiry_causes,
-	    tell_lock_change,	   tell_watch_advice,	  tell_simulated_move,
-	    tell_resume,	   tell_repair,		  tell_events,
-	    tell_missed_events,	   tell_restarted_leases, tell_compaction,
-	    tell_other_writes,	   tell_ended_client,	  tell_stopped_countdown,
-	    tell_lost_connections, tell_blocked_client,	  tell_renewed_leases};
+	    tell_late_commit,	   tell_lost_write,	tell_client_causes, tell_abandoned_lease,
+	    tell_next_step,	   tell_expiry_causes,	tell_lock_change,   tell_watch_advice,
+	    tell_simulated_move,   tell_resume,		tell_repair,	    tell_snapshots,
+	    tell_catch_up,	   tell_events,		tell_missed_events, tell_restarted_leases,
+	    tell_compaction,	   tell_other_writes,	tell_ended_client,  tell_stopped_countdown,
+	    tell_lost_connections, tell_blocked_client, tell_renewed_leases};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);
