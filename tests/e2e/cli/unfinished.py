@@ -23,8 +23,8 @@ class Unfinished(unittest.TestCase):
         self.file.parent.mkdir(parents=True)
         self.file.write_text(UNFINISHED)
 
-    def session(self, keys):
-        """Returns what the terminal was sent."""
+    def session(self, keys, when_solved=None):
+        """Returns what the terminal was sent.  when_solved is called once the keys have solved an exercise, and returns more keys."""
         keyboard, terminal = pty.openpty()
         environment = dict(os.environ, XDG_STATE_HOME=str(self.home), XDG_DATA_HOME=str(self.home), TERM='xterm')
         program = subprocess.Popen([os.environ['ETCDSCOPE'], 'repl'], stdin=terminal, stdout=terminal, stderr=terminal, env=environment)
@@ -32,6 +32,11 @@ class Unfinished(unittest.TestCase):
         shown = b''
         while b'> ' not in shown:
             shown += os.read(keyboard, 4096)
+        if when_solved:
+            os.write(keyboard, keys.encode())
+            while b'> ' not in shown.partition(b'Solved.')[2]:
+                shown += os.read(keyboard, 4096)
+            keys = when_solved()
         os.write(keyboard, (keys + 'quit\n').encode())
         try:
             while chunk := os.read(keyboard, 4096):
@@ -61,6 +66,15 @@ class Unfinished(unittest.TestCase):
         self.file.write_text(damaged)
         self.assertIn('restored only in part', self.session('exercise counter\nget /a\nget /b\n'))
         self.assertEqual((self.file.read_text(), self.copies()), (UNFINISHED + 'get /a\nget /b\n', [damaged]))
+
+    def test_a_solved_exercise_copies_the_program_of_another_session(self):
+        def begin_elsewhere():
+            self.session(UNFINISHED)
+            return 'goals\n'
+
+        self.file.unlink()
+        self.session(pasted(SOLUTION) + 'submit\n', begin_elsewhere)
+        self.assertEqual((self.file.exists(), self.copies()), (False, [UNFINISHED]))
 
 
 if __name__ == '__main__':

@@ -177,6 +177,19 @@ static void watch_does_not_deny_the_leases_that_it_counts(void **state)
 	rig_close(&r);
 }
 
+static void a_watcher_names_the_type_of_its_last_event(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "set etcd 3.6; kube on; kubectl create configmap c");
+	assert_contains(rig_draw(&r, 100, 30), "/configmaps/  synced  [PUT rev ");
+	rig_type(&r, "kubectl delete configmap c");
+	assert_contains(rig_draw(&r, 100, 30), "/configmaps/  synced  [DELETE rev ");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -185,6 +198,7 @@ int main(void)
 	    cmocka_unit_test(a_lease_has_its_newest_renewal_after_a_takeover),
 	    cmocka_unit_test(zoomed_members_keep_the_lanes),
 	    cmocka_unit_test(watch_does_not_deny_the_leases_that_it_counts),
+	    cmocka_unit_test(a_watcher_names_the_type_of_its_last_event),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

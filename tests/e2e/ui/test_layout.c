@@ -428,6 +428,30 @@ static void a_watcher_of_all_keys_says_so(void **state)
 	rig_close(&r);
 }
 
+static void the_title_of_members_has_the_direction_of_a_cut(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "cut S2 S1 --oneway; cut S2 S3 --oneway");
+	rig_draw(&r, 120, 40);
+	assert_contains(rig_row(&r, r.s.l.title[PANE_MEMBERS]), "cut S2→S1 S2→S3");
+	rig_close(&r);
+}
+
+static void the_title_of_client_has_the_exit_status(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "put a 1; put a 2; compact 3; watch a --rev=2");
+	rig_draw(&r, 120, 40);
+	assert_contains(rig_row(&r, r.s.l.title[PANE_CLIENT]), " exit 5 ");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -453,6 +477,8 @@ int main(void)
 	    cmocka_unit_test(a_txn_is_tied_only_to_a_key_that_it_compares),
 	    cmocka_unit_test(the_store_names_the_rows_that_it_omits),
 	    cmocka_unit_test(a_watcher_of_all_keys_says_so),
+	    cmocka_unit_test(the_title_of_members_has_the_direction_of_a_cut),
+	    cmocka_unit_test(the_title_of_client_has_the_exit_status),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
