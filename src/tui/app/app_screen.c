@@ -261,7 +261,8 @@ const struct command_row cmd_layout = {
     .layer = LAYER_SCREEN,
     .looks = true,
     .usage = "layout [name]",
-    .summary = "Chooses a layout, such as auto, store, raft, watch, lease, disk or latency",
+    .summary = "Chooses a layout: auto, raft, store, watch, lease, disk, latency, tiny, "
+	       "standard, large or wall",
     .example = "layout store",
     .arguments = "@layout",
     .setting = "layout",
