@@ -106,6 +106,21 @@ static void introduce_script(struct repl *r)
 	buf_free(&text);
 }
 
+/* Only a person gets letters in watch events: programs rely on the escapes. */
+static void print_output(struct repl *r, struct output printed)
+{
+	struct buf readable = {0};
+
+	if (r->loop.interactive && r->loop.out.terminal)
+		output_put_readable(&readable, printed);
+	sink_put(&r->loop.out, readable.n ? buf_bytes(&readable) : printed.text);
+	buf_free(&readable);
+	if (r->loop.out.terminal) {
+		sink_flush(&r->loop.out);
+		*signals_interrupt() = 0; /* it may have ended the output */
+	}
+}
+
 /* False: leave. */
 static bool run_line(void *arg, struct bytes line)
 {
@@ -115,11 +130,7 @@ static bool run_line(void *arg, struct bytes line)
 	struct departure before = departure_of(session_player(r->session));
 	enum session_result result = work(r, line, &out, &err);
 
-	sink_put(&r->loop.out, buf_bytes(&out));
-	if (r->loop.out.terminal) {
-		sink_flush(&r->loop.out);
-		*signals_interrupt() = 0; /* it may have ended the output */
-	}
+	print_output(r, session_output(r->session, &out));
 	if (r->loop.interactive && !err.n)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
 	if (r->loop.interactive && session_loads(r->session) == loads)
