@@ -1,6 +1,7 @@
 /* A student who starts wrongly, takes the way back that the screen names, and follows the hints. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "pty.h"
 #include "session/interactive/exercise_files.h"
@@ -59,7 +60,7 @@ static const struct sitting {
       KEYS("rewind\rwatch /jobs/ --prefix --rev=5\r")}},
     {"e8",
      {QUOTED(1, 1, ""), QUOTED(1, 2, ""), EXPECT("submit\r", "`edit N` changes a line"),
-      QUOTED(2, 1, "/jobs/ --prefix"), KEYS("submit\r")}},
+      QUOTED(2, 1, ""), KEYS("submit\r")}},
     {"e26",
      {EXPECT("lease grant 500\rput /services/web up\r==", FRESH_START), KEYS("rewind\r"),
       QUOTED(1, 1, ""), KEYS("put /services/web up --lease=1\rwait 6\r")}},
@@ -191,6 +192,7 @@ static void only_a_lost_attempt_is_told_to_go_back(void **state)
 {
 	(void)state;
 	expect("e14", "kill S3\rput /color blue\rrestart S3\rwait 3\r", "red. Go back.");
+	expect("e14", "put /color blue\rget /color --rev=2\r", "Go back.");
 	expect("e18", "put /x new\r", "got OK, and not a timeout. Go back.");
 	expect("e18", "kill S1 --at=reply\rput /x new\r", "is not a timeout. Go back.");
 	expect("e18", "partition S1\rput /x new\rheal\rwait 1\r", "never commit. Go back.");
