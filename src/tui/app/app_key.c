@@ -199,17 +199,33 @@ static void begin_command(struct app *a, uint32_t key)
 	}
 }
 
+/* Going back in an exercise may reach a place that waits for the student. */
+static bool reopens_prompt(const struct app *a, const struct command_row *row)
+{
+	bool goes_back = row == &cmd_rewind || row == &cmd_previous || row == &cmd_goto;
+
+	return goes_back && player_exercise(a->p) && !a->has_left_prompt;
+}
+
+/* Whether a key that is bound to `command` is part of a word instead. */
+static bool is_in_word(const struct app *a, uint32_t key, const char *command)
+{
+	if (a->v.typing || !continues_name(a, key))
+		return false;
+	return recent_letters(a) + 1 >= SURELY_A_WORD ||
+	       reopens_prompt(a, command_row_of(bytes_of(command)));
+}
+
 /* Whether the key's command may do what take_letters_back cannot undo: leave the start page, save a
  * setting, let time pass, open the prompt, or quit. */
 static bool is_final(const struct app *a, const struct command_row *row)
 {
 	bool moves_on = row == &cmd_next || row == &cmd_play;
-	bool goes_back = row == &cmd_rewind || row == &cmd_previous || row == &cmd_goto;
-	bool opens_prompt = goes_back && player_exercise(a->p) && !a->has_left_prompt;
 
 	if (a->v.overlay != OVERLAY_NONE || row == &cmd_demos)
 		return false;
-	return a->v.welcome || row == &cmd_close || row == &cmd_etcd_version || opens_prompt ||
+	return a->v.welcome || row == &cmd_close || row == &cmd_etcd_version ||
+	       reopens_prompt(a, row) ||
 	       (moves_on && (player_exercise(a->p) || !player_next_text(a->p)[0]));
 }
 
@@ -311,9 +327,7 @@ void app_key(struct app *a, uint32_t key)
 		      : a->v.typing && a->v.overlay != OVERLAY_NONE && turns_page ? IN_PAGES
 										  : where(a);
 	const char *command = own_escape ? NULL : key_command(key, at);
-	bool word =
-	    !a->v.typing && recent_letters(a) + 1 >= SURELY_A_WORD && continues_name(a, key);
-	if (command && !word) {
+	if (command && !is_in_word(a, key, command)) {
 		remember_letter(a, key);
 		tty_work(a->loop.tty);
 		buf_clear(&a->v.notice); /* it has been read, or it is said again */

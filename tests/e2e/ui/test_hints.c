@@ -174,6 +174,8 @@ static void a_command_after_the_last_goal_arrives_whole(void **state)
 	expect("e3", SWAP "get /primary\r", "GOALS solved");
 	expect("e3", SWAP "kill S3\r", "> kill S3");
 	expect("e3", SWAP "history /primary\r", "etcdscope  history /primary");
+	expect("e3", SWAP "trace", "S1> trace");
+	expect("e3", SWAP "theme", "S1> theme");
 	expect("e3", SWAP LEFT, "GOALS 0 of 1");
 	expect("e3", SWAP "h", "GOALS 0 of 1");
 }
