@@ -92,6 +92,9 @@ static enum session_result run_allowed(struct session *s, const struct command_l
 static enum session_result run_command(struct session *s, const struct command_line *l,
 				       struct buf *out, struct buf *err)
 {
+	/* It would become an empty step before the demo's first question. */
+	if (s->sourced->scope.has_questions && session_repeats_version(s, l))
+		return SESSION_OK;
 	struct buf paths = {0};
 	bool force = session_write_targets(s, l, &paths);
 	enum session_result result = check_targets(s, &paths, force, err);
@@ -322,10 +325,10 @@ const struct command_row cmd_source = {
     .unnoted = true,
     .usage = "source <file>",
     .summary = "Runs the commands of a script",
-    .description =
-	"They run as if you had typed them, so the requests of the script's set-up get "
-	"names such as r1 too. Later requests then have higher numbers than under "
-	"`demo` or `etcdscope run`. Narration, questions and answers are kept for `save`.",
+    .description = "They run as if you had typed them, so the requests of the script's set-up get "
+		   "names such as r1 too. Later requests then have higher numbers than under "
+		   "`demo` or `etcdscope run`. Narration, questions and answers are kept for "
+		   "`save`, but the set-up becomes a step: `demo FILE` continues a demo as it is.",
     .example = "source lesson.scope",
     .arguments = "@file",
     .on_session = run_source,

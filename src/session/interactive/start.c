@@ -90,6 +90,12 @@ bool session_takes_version(struct session *s, const struct command_line *l, stru
 	       session_choose_version(s, version_set_by(l), err);
 }
 
+bool session_repeats_version(const struct session *s, const struct command_line *l)
+{
+	return s->chosen_version && version_set_by(l) == s->chosen_version && !s->loads &&
+	       !player_typed(s->player);
+}
+
 static bool is_back_without_unit(const struct command_line *l)
 {
 	return l->row == &cmd_back &&

@@ -141,6 +141,11 @@ class Source(Case):
             self.assertTrue(saved.startswith('# Two puts\n'))
             self.pipe(arguments=['run', '--verify', 'saved.scope'])
 
+    def test_saving_a_sourced_demo_adds_no_step(self):
+        saved = self.session('repl', *LESSON.splitlines())
+        self.printed_at_terminal('source saved.scope', 'save again.scope')
+        self.assertEqual(self.read('again.scope'), saved)
+
     def test_the_rules_of_an_exercise_are_left_out(self):
         exercise = pathlib.Path('demos/exercises/03-swap.scope').read_text()
         (self.home / 'swap.scope').write_text(exercise)
