@@ -39,6 +39,11 @@ void input_was_read(struct input *in, const struct command_line *l)
 	in->command_at = l->row ? (uint32_t)(l->command.p - l->text.p) : 0;
 }
 
+bool input_quits(const struct input *in)
+{
+	return in->row && in->row->layer == LAYER_QUIT;
+}
+
 void input_set_text(struct input *in, struct bytes text)
 {
 	in->command_at = 0;

@@ -92,6 +92,8 @@ struct branch {
 
 struct input *input_new(enum item_kind kind, struct bytes text, size_t line);
 struct bytes input_text(const struct input *in);
+/* Returns true if it is the `quit` or `exit` that ends a script. */
+bool input_quits(const struct input *in);
 void input_set_text(struct input *in, struct bytes text);
 /* Parses the command on the first call.  The input owns the result; NULL: it is no command. */
 const struct command_facts *input_facts(struct input *in);

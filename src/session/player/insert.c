@@ -242,7 +242,8 @@ enum shell_result player_insert(struct player *p, const struct command_line *l, 
 	in->by_key = source == FROM_KEY;
 	in->roles = roles;
 	in->free_play = p->stage.numbering && !was_numbering;
-	p->rewrites += in->free_play;
+	p->rewrites +=
+	    in->free_play || (p->at.input && input_quits(p->b->inputs.v[p->at.input - 1]));
 	if (in->typed) {
 		in->stop_at = p->stop_typed;
 		p->stop_typed = UINT64_MAX;

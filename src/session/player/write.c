@@ -214,7 +214,11 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 	while (i < end) {
 		if (i == question_at)
 			buf_puts(out, "#?\n");
-		i = write_merged(p, i, end, out, with_output);
+		if (input_quits(p->b->inputs.v[i]) &&
+		    i + 1 < end) /* commands were added after it */
+			write_annotations(p->b->inputs.v[i++], out);
+		else
+			i = write_merged(p, i, end, out, with_output);
 	}
 }
 

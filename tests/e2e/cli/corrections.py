@@ -200,6 +200,12 @@ class Continuing(Case):
             self.assertEqual(commands(self.read(name)), [*commands(text), 'get b --print-value-only'])
         self.assertEqual(list(self.home.glob('*-1.scope')), [])
 
+    def test_commands_after_the_quit_of_a_script_are_not_cut_off(self):
+        (self.home / 'ends.scope').write_text('put a 1\nquit\n')
+        self.type_and_kill('repl', ['demo ends.scope', 'goto end', 'record running.scope', 'get a'])
+        for name in 'running.scope', 'done.scope':
+            self.assertEqual(self.pipe(arguments=['run', name]).stdout, 'OK\na\n1\n')
+
     def test_mistakes_are_rejected(self):
         for arguments, lines in (['missing.scope'], []), (['script.scope', 'lesson.scope'], []), (['script.scope'], ['save']):
             self.assertEqual(self.run_program([PROGRAM, 'repl', *arguments], lines).returncode, 2)
