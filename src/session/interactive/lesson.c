@@ -241,6 +241,18 @@ static bool restore_annotations(struct session *s, const cJSON *branch, struct b
 	return ok;
 }
 
+/* The index of the last item that is not a `set`; SIZE_MAX if there is none. */
+static size_t last_before_settings(const struct scope *scope)
+{
+	for (size_t i = scope->items.n; i-- > 0;) {
+		const struct command_row *row = command_row_of(scope->items.v[i].text);
+
+		if (!row || !row->sets)
+			return i;
+	}
+	return SIZE_MAX;
+}
+
 /* Types a branch's commands again where it left its parent. */
 static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 {
@@ -249,13 +261,13 @@ static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 	struct command_line line = {0};
 	struct scope scope = {0};
 	bool ok = script_of(branch, &text) && scope_parse(&scope, "branch", buf_bytes(&text), err);
+	size_t last = last_before_settings(&scope);
 
 	go_to(p, branch, "parent");
 	for (size_t i = 0; ok && i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
-			/* The `stepping` that the player inserts itself is never the last command. */
-			player_reset_stepping(p, i + 1 == scope.items.n ? RESET_AND_BRANCH
-									: RESET_NEVER);
+			/* A `stepping` that the player has inserted always precedes another command. */
+			player_reset_stepping(p, i == last ? RESET_AND_BRANCH : RESET_NEVER);
 			ok = command_line_read(&line, scope.items.v[i].text, err) &&
 			     player_replay_in_branch(p, &line, commands == 0, err);
 			commands++;

@@ -31,7 +31,9 @@ static const struct input *stepping_input(const struct player *p)
 /* True if the command that left the lesson has been undone.  Older journals lack this rule. */
 static bool is_back_at_lesson(const struct player *p)
 {
-	return p->stepping_reset == RESET_AND_BRANCH && player_left_lesson(p) &&
+	bool has_left = p->branches.v[0]->script && !p->b->script;
+
+	return p->stepping_reset == RESET_AND_BRANCH && has_left &&
 	       player_inputs_begun(p) == p->b->from_input;
 }
 

@@ -44,7 +44,7 @@ async function startPageStays() {
 
 async function steppingStaysOutsideTheDemoAfterAReload() {
   await open(page + "#demo=3&step=3");
-  await run("stepping on");
+  await run("stepping on", "set view S2");
   await reload();
   await shows("You left the demo");
   await run("lesson");

@@ -10,7 +10,8 @@
  *   * branches             what is typed in a lesson begins a branch
  *   = reset-stepping on    from here on such a branch does not inherit `stepping on`
  *   = reset-stepping always  nor does a branch that begins in the middle of a command
- *   = reset-stepping branch  likewise, and `stepping` begins such a branch too
+ *   = reset-stepping branch  likewise, and `stepping` begins such a branch too; nor is `stepping on`
+ *                          inherited after an undo of the branch's commands
  *   @ main 12 0            the player stands here: branch, inputs, events
  *   > txn                  a command begins ...
  *   + mod("a") = "1"       ... and has more lines
