@@ -31,7 +31,7 @@ void report_free(struct report *r);
 /* Adds a message, unless it is empty.  If `command` is not empty, its start is quoted first. */
 void report_add(struct report *r, enum report_kind kind, struct bytes command,
 		struct bytes message);
-/* Notes that another command follows, so that the screen no longer shows the latest one. */
+/* Notes that another command follows, which may take the latest one off the screen. */
 void report_next_command(struct report *r);
 /* Appends the errors, the warning, the notes and the counts, as lines.  They are not escaped. */
 void report_put(struct buf *out, const struct report *r);

@@ -68,7 +68,7 @@ struct heading player_heading(const struct player *p);
 /* Whether the latest command is one that the user has added to a script without questions.  Such a
  * command stays in the script's branch and step. */
 bool player_continues_script(const struct player *p);
-/* Returns true if the latest command was added to a script, in which it begins no step. */
+/* The same for any script: in `repl`, commands also join one that has questions. */
 bool player_is_after_addition(const struct player *p);
 /* True between two events of a command, and before a further command of a lesson's step.  False while
  * the clock runs in real time. */

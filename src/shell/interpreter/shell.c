@@ -193,7 +193,7 @@ void shell_warn(const struct shell *s, const struct command_line *l, struct buf 
 	if (l->row && l->row->sets && l->nargs == 2 && s->set_removed_fault)
 		buf_printf(out,
 			   "warning: this setting created the members again, without their faults: "
-			   "type `new --%.*s=%.*s` first, and then the faults",
+			   "repeat the faults, or begin with `new --%.*s=%.*s`",
 			   (int)l->args[0].n, l->args[0].p, (int)l->args[1].n, l->args[1].p);
 	else
 		command_line_warn(l, out);
