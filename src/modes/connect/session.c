@@ -186,9 +186,10 @@ static int run_console(struct live *lv)
 
 /* ---- both ---- */
 
-static struct session *new_session(unsigned version, struct buf *warning)
+static struct session *new_session(unsigned version, const char *theme, struct buf *warning)
 {
-	struct session_options options = {.picture = screen_picture_hook, .journal = false};
+	struct session_options options = {
+	    .picture = screen_picture_hook, .theme = theme, .journal = false};
 
 	config_init(&options.cfg);
 	options.cfg.members = 1;
@@ -225,7 +226,7 @@ static int host_session(struct live *lv, const struct options *common, struct bu
 		      narrates ? &lv->log : NULL);
 	lv->observer.browser.wait = live_fetch_shown;
 	lv->observer.browser.arg = lv;
-	lv->session = new_session(lv->remote.version, err);
+	lv->session = new_session(lv->remote.version, common->theme, err);
 	session_set_host(lv->session, &host);
 	/* Not so in `run --endpoints`, which must print what the simulator has recorded. */
 	lv->bridge.shell->failures_bypass_filters = true;
