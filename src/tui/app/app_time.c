@@ -47,11 +47,6 @@ bool app_play_step(struct app *a)
 	return stepped;
 }
 
-static const char *next_lesson_keys(const struct app *a)
-{
-	return a->v.typing ? "ESC D" : "D";
-}
-
 static void offer_next_demo(struct app *a)
 {
 	const struct demo *next = session_next_demo(a->session);
@@ -61,7 +56,7 @@ static void offer_next_demo(struct app *a)
 	buf_puts(&text, player_exercise(a->p) ? "This is the end. `edit` returns to your program."
 					      : buf_str(&a->v.notice));
 	if (next && !player_exercise(a->p))
-		buf_printf(&text, " %s starts the next %s: %s.", next_lesson_keys(a),
+		buf_printf(&text, " %sD starts the next %s: %s.", view_key_prefix(&a->v),
 			   next->exercise ? "exercise" : "demo", next->title);
 	if (exercise)
 		buf_printf(&text, " To practise this one, type `exercise %s`.", exercise->name);
@@ -95,8 +90,8 @@ static void put_standstill(const struct app *a, struct buf *out)
 	    attempt->state == ATTEMPT_SOLVED)
 		commentary_put_standstill(a->p, out);
 	else if (attempt->exercise->kind == EXERCISE_PREDICT)
-		buf_printf(out, "Not solved. `rewind` starts again; %s opens the next lesson.",
-			   next_lesson_keys(a));
+		buf_printf(out, "Not solved. %sr starts again; %sD opens the next lesson.",
+			   view_key_prefix(&a->v), view_key_prefix(&a->v));
 	else
 		buf_puts(out,
 			 "This attempt has failed. ← undoes a command; `rewind` starts again.");

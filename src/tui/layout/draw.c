@@ -24,7 +24,7 @@ struct short_text key_hint(const struct scene *s, const char *keys)
 	if (s->v->live && scene_is_phone(s))
 		snprintf(hint.text, sizeof hint.text, " (tap)");
 	else if (s->v->live)
-		snprintf(hint.text, sizeof hint.text, " (%s%s)", s->v->typing ? "ESC " : "", keys);
+		snprintf(hint.text, sizeof hint.text, " (%s%s)", view_key_prefix(s->v), keys);
 	return hint;
 }
 

@@ -115,4 +115,10 @@ struct view {
 	int extra_client_rows;	 /* for a printed picture, which cannot be scrolled */
 };
 
+/* Returns what a hint must put before a letter key: "ESC " while the prompt is open, and otherwise "". */
+static inline const char *view_key_prefix(const struct view *v)
+{
+	return v->typing ? "ESC " : "";
+}
+
 #endif

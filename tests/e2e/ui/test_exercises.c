@@ -51,7 +51,7 @@ static void space_names_the_keys_after_a_failure(void **state)
 
 	(void)state;
 	press(s, "9\r9\r9\r9\r9\r ");
-	assert_shows(s, "! Not solved. `rewind` starts again; D opens the next lesson.");
+	assert_shows(s, "! Not solved. r starts again; D opens the next lesson.");
 	press(s, "r");
 	assert_shows(s, "GOALS question 1 of 5");
 	stop(s);

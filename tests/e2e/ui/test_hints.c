@@ -233,6 +233,8 @@ static void no_letter_key_is_advised_at_an_open_prompt(void **state)
 	expect("e3", SWAP ":get /primary\r", "ESC D next");
 	expect("e3", SWAP ":get /primary\r\033D", "Exercise 25");
 	expect("e1", "9\r9\r9\r9\r9\r: ", "ESC D opens the next lesson");
+	expect("e1", "9\r9\r9\r9\r9\r", "are right. r starts again.");
+	expect("e1", "9\r9\r9\r9\r9\r:", "are right. ESC r starts again.");
 	expect("3", ":goto end\r ", "ESC D starts the next demo");
 }
 

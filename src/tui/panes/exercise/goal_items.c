@@ -217,10 +217,11 @@ static void read_prediction(struct reader *r)
 		add_hints(r);
 		buf_printf(&r->g->status, "question %zu of %zu", a->commands + 1, r->e->goals.n);
 	} else {
-		buf_printf(
-		    add(r, LOOK_TEXT, RANK_NEEDED, ""), "%d of %zu answers are right.%s", right,
-		    r->e->goals.n,
-		    a->state == ATTEMPT_SOLVED || !r->s->v->live ? "" : " `rewind` starts again.");
+		struct buf *text = add(r, LOOK_TEXT, RANK_NEEDED, "");
+
+		buf_printf(text, "%d of %zu answers are right.", right, r->e->goals.n);
+		if (a->state != ATTEMPT_SOLVED && r->s->v->live)
+			buf_printf(text, " %sr starts again.", view_key_prefix(r->s->v));
 		buf_puts(&r->g->status, a->state == ATTEMPT_SOLVED ? "solved" : "not solved");
 	}
 }
