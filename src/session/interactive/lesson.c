@@ -266,7 +266,8 @@ static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 	go_to(p, branch, "parent");
 	for (size_t i = 0; ok && i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
-			/* A `stepping` that the player has inserted always precedes another command. */
+			/* A final `stepping` was typed, so it must leave the lesson.  An earlier
+			 * one may have been inserted by the player. */
 			player_reset_stepping(p, i == last ? RESET_AND_BRANCH : RESET_NEVER);
 			ok = command_line_read(&line, scope.items.v[i].text, err) &&
 			     player_replay_in_branch(p, &line, commands == 0, err);

@@ -92,7 +92,7 @@ static enum session_result run_allowed(struct session *s, const struct command_l
 static enum session_result run_command(struct session *s, const struct command_line *l,
 				       struct buf *out, struct buf *err)
 {
-	/* It would become an empty step before the demo's first question. */
+	/* A repeated `set etcd` would become an empty step before the demo's first question. */
 	if (s->sourced->scope.has_questions && session_repeats_version(s, l))
 		return SESSION_OK;
 	struct buf paths = {0};

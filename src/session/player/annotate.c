@@ -22,7 +22,7 @@ void player_annotate(struct player *p, struct bytes line)
 {
 	struct buf *to = annotations_after(p, player_inputs_begun(p));
 	bool asks = scope_line_kind(line) == LINE_QUESTION;
-	bool is_first_question = asks && !player_has_asked(p); /* a bare `#?` may now precede it */
+	bool is_first_question = asks && !player_has_asked(p);
 
 	if (asks && !p->stage.numbering) { /* a question would end the lesson's set-up */
 		buf_putc(to, '#');
@@ -30,6 +30,7 @@ void player_annotate(struct player *p, struct bytes line)
 	}
 	buf_put_bytes(to, line);
 	buf_putc(to, '\n');
+	/* The first question can add a bare `#?` earlier in the script (needs_question_at). */
 	p->rewrites += is_first_question || to == &p->opening || p->at.input < p->b->inputs.n;
 }
 

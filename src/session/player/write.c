@@ -214,8 +214,8 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 	while (i < end) {
 		if (i == question_at)
 			buf_puts(out, "#?\n");
-		if (input_quits(p->b->inputs.v[i]) &&
-		    i + 1 < end) /* commands were added after it */
+		/* A `quit` would keep the commands that were added after it from running. */
+		if (input_quits(p->b->inputs.v[i]) && i + 1 < end)
 			write_annotations(p->b->inputs.v[i++], out);
 		else
 			i = write_merged(p, i, end, out, with_output);
