@@ -266,6 +266,7 @@ static enum session_result run_explicit(struct session *s, const struct command_
 	output_cut(player_line_parts(s->player), out->n);
 	player_take_status(s->player); /* && and || must not test an earlier command */
 	session_choose_stepping(s, l);
+	session_choose_unplayed(s, l);
 	if (session_takes_version(s, l, err))
 		return SESSION_OK;
 	if (screen_setting_of(s, l))

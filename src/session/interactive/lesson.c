@@ -102,9 +102,10 @@ static void remove_answers(struct buf *script)
 
 static void put_annotations(struct buf *out, const struct player *p, size_t branch)
 {
+	size_t places = player_own_inputs(p, branch) + (branch == 0); /* main has the opening too */
 	bool has_any = false;
 
-	for (size_t left = player_own_inputs(p, branch) + 1; left-- > 0;) {
+	for (size_t left = places; left-- > 0;) {
 		struct bytes lines = player_annotations(p, branch, left);
 
 		if (!lines.n)

@@ -160,6 +160,11 @@ bool session_return_for_edit(struct session *s, struct bytes line);
 /* start.c */
 #define JOURNAL_START_VERSION "start-etcd"
 #define JOURNAL_RESET_STEPPING "reset-stepping"
+#define JOURNAL_KEEP_UNPLAYED "keep-unplayed"
+/* Calls player_keep_unplayed, and records that in the journal. */
+void session_keep_unplayed(struct session *s, bool on);
+/* Before a command for which it matters, turns that on at a terminal, and off in a pipe. */
+void session_choose_unplayed(struct session *s, const struct command_line *l);
 /* player_reset_stepping, by its name in the journal, where a change is recorded. */
 void session_reset_stepping(struct session *s, struct bytes name);
 /* The etcd version of a new session at a terminal: the saved choice, or else 3.6. */

@@ -138,14 +138,35 @@ void session_reset_stepping(struct session *s, struct bytes name)
 	journal_setting(s->journal, JOURNAL_RESET_STEPPING, reset_names[when], &s->warning);
 }
 
+static bool is_typed(const struct session *s)
+{
+	return (s->screen || s->remembers_version) && !s->sourcing;
+}
+
 /* Piped and sourced lines inherit `stepping on`: they may go on with `step`. */
 void session_choose_stepping(struct session *s, const struct command_line *l)
 {
-	bool is_typed = (s->screen || s->remembers_version) && !s->sourcing;
 	bool matters = l->row == &cmd_stepping || player_world(s->player)->cfg.stepping ||
 		       player_at(s->player).event;
 
 	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL && matters)
 		session_reset_stepping(
-		    s, bytes_of(reset_names[is_typed ? RESET_AND_BRANCH : RESET_NEVER]));
+		    s, bytes_of(reset_names[is_typed(s) ? RESET_AND_BRANCH : RESET_NEVER]));
+}
+
+void session_keep_unplayed(struct session *s, bool on)
+{
+	player_keep_unplayed(s->player, on);
+	journal_setting(s->journal, JOURNAL_KEEP_UNPLAYED, on ? "on" : "off", &s->warning);
+}
+
+/* A sourced file counts as typed until it moves in the history itself: it may then name branches. */
+void session_choose_unplayed(struct session *s, const struct command_line *l)
+{
+	bool moves = l->row && l->row->layer == LAYER_PLAYER;
+
+	if (s->restoring || is_typed(s) == player_keeps_unplayed(s->player))
+		return;
+	if (s->sourcing ? moves : player_has_undone_additions(s->player))
+		session_keep_unplayed(s, is_typed(s));
 }

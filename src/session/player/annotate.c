@@ -1,6 +1,6 @@
 /* Narration and questions that a user types while playing.  They are attached to the inputs, so they
  * move no position and begin no branch.  They appear only in what is written. */
-#include "session/player/state.h"
+#include "session/player/branches.h"
 
 static bool is_before_first_command(const struct player *p, size_t inputs)
 {
@@ -40,15 +40,15 @@ size_t player_own_inputs(const struct player *p, size_t branch)
 {
 	const struct branch *b = p->branches.v[branch];
 
-	return b->inputs.n - b->from_input;
+	return b->inputs.n - player_shared_inputs(p, b);
 }
 
 struct bytes player_annotations(const struct player *p, size_t branch, size_t left)
 {
 	const struct branch *b = p->branches.v[branch];
 
-	if (left == player_own_inputs(p, branch))
-		return branch == 0 ? buf_bytes(&p->opening) : BYTES("");
+	if (left == b->inputs.n)
+		return buf_bytes(&p->opening);
 	const struct buf *lines = b->inputs.v[b->inputs.n - left - 1]->annotations;
 
 	return lines ? buf_bytes(lines) : BYTES("");

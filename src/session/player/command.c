@@ -170,7 +170,9 @@ const struct command_row cmd_back = {
 	"The simulation returns to its earlier state. If you then type a command, "
 	"etcdscope starts an alternative history, called a branch. The commands that "
 	"you stepped back over are not lost: the `branch` command returns to them. "
-	"At a terminal, the default unit is the command once you have added one to a script.",
+	"At a terminal, the default unit is the command once you have added one to a script. "
+	"If the script has unplayed steps, your next command then stays in it, and the undone ones "
+	"move to the new branch.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,

@@ -44,6 +44,11 @@ bool input_quits(const struct input *in)
 	return in->row && in->row->layer == LAYER_QUIT;
 }
 
+bool input_is_addition(const struct input *in)
+{
+	return !in->line && !in->setup;
+}
+
 void input_set_text(struct input *in, struct bytes text)
 {
 	in->command_at = 0;
@@ -173,14 +178,29 @@ size_t branch_fresh(const struct branch *b)
 	return i;
 }
 
+bool branch_shares_input(const struct branch *b, const struct branch *other, size_t i)
+{
+	return i < other->inputs.n && other->inputs.v[i] == b->inputs.v[i];
+}
+
+void branch_remove(struct branch *b, size_t first, size_t end)
+{
+	for (size_t i = first; i < end; i++)
+		input_drop(b->inputs.v[i]);
+	memmove(b->inputs.v + first, b->inputs.v + end, (b->inputs.n - end) * sizeof *b->inputs.v);
+	b->inputs.n -= end - first;
+	for (size_t step = b->starts.n; step > 0 && b->starts.v[step - 1] >= end; step--)
+		b->starts.v[step - 1] -= end - first;
+	branch_drop_points(b, first);
+}
+
 void branch_remove_last(struct branch *b)
 {
-	size_t last = --b->inputs.n;
+	size_t last = b->inputs.n - 1;
 
-	input_drop(b->inputs.v[last]);
 	if (b->starts.n && b->starts.v[b->starts.n - 1] == last)
 		b->starts.n--;
-	branch_drop_points(b, last);
+	branch_remove(b, last, last + 1);
 }
 
 void branch_drop_points(struct branch *b, size_t i)

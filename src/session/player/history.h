@@ -94,6 +94,8 @@ struct input *input_new(enum item_kind kind, struct bytes text, size_t line);
 struct bytes input_text(const struct input *in);
 /* Returns true if it is the `quit` or `exit` that ends a script. */
 bool input_quits(const struct input *in);
+/* Returns true unless it is set-up, or was loaded from a script. */
+bool input_is_addition(const struct input *in);
 void input_set_text(struct input *in, struct bytes text);
 /* Parses the command on the first call.  The input owns the result; NULL: it is no command. */
 const struct command_facts *input_facts(struct input *in);
@@ -110,6 +112,10 @@ struct branch *branch_fork(const struct branch *b, const char *name, struct play
 /* Takes over the input, which becomes number i; what followed comes after it, in the steps that it
  * was in. */
 void branch_insert(struct branch *b, size_t i, struct input *in, bool begins_step);
+/* Removes the inputs in [first, end), and the checkpoints that depend on them.  None may begin a step. */
+void branch_remove(struct branch *b, size_t first, size_t end);
+/* Returns true if input i of b is also input i of the other branch. */
+bool branch_shares_input(const struct branch *b, const struct branch *other, size_t i);
 /* Removes the last input, which no other branch has, and the checkpoints behind its beginning. */
 void branch_remove_last(struct branch *b);
 /* Forgets the checkpoints behind the beginning of input i. */

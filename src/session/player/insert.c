@@ -1,34 +1,9 @@
 #include "session/player/insert.h"
 
-#include <stdio.h>
-
 #include "session/script/escape.h"
 #include "session/player/legacy.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
-
-/* --- branches */
-
-static void name_branch(const struct player *p, char name[24])
-{
-	size_t n = p->branches.n; /* 1: "b" ... 25: "z", then b2 ... */
-
-	if (n <= 25)
-		snprintf(name, 24, "%c", (char)('a' + n));
-	else
-		snprintf(name, 24, "%c%zu", (char)('b' + (n - 1) % 25), (n - 1) / 25 + 1);
-}
-
-void player_fork(struct player *p, struct player_position at)
-{
-	char name[24];
-
-	name_branch(p, name);
-	struct branch *f = branch_fork(p->b, name, at);
-	p->b->left_at = p->at;
-	vec_push(&p->branches, f);
-	p->b = f;
-}
 
 /* A command runs in the form in which it is saved, because its output may quote it. */
 static struct input *input_of_item(const struct scope_item *it)
@@ -74,10 +49,18 @@ bool player_leaves_lesson(const struct player *p, const struct command_row *row)
 	       (p->stepping_reset == RESET_AND_BRANCH && !p->b->is_whatif_run);
 }
 
+/* True if a new input takes the place of the undone ones, and so needs no branch of its own. */
+static bool replaces_undone(const struct player *p)
+{
+	return p->keeps_unplayed && player_has_undone_additions(p);
+}
+
 static void add_begun(struct player *p, struct input *in, struct player_mark mark, bool begins_step)
 {
 	bool leaves = in->typed && player_leaves_lesson(p, in->row);
 
+	if (!leaves && replaces_undone(p))
+		player_branch_off_undone(p);
 	/* Inside a command the branch is there already, and holds what ran of it. */
 	if (p->at.input < (p->b->script ? branch_fresh(p->b) : p->b->inputs.n) ||
 	    (leaves && !p->left_inside))
@@ -181,7 +164,9 @@ static bool ends_set_up(const struct player *p, const struct command_line *l, en
 {
 	if (p->stage.numbering || !p->name || p->legacy_history || !l->row)
 		return false;
-	return p->at.input == p->b->inputs.n || p->at.input < branch_fresh(p->b) ||
+	bool forks = p->at.input < branch_fresh(p->b) && !replaces_undone(p);
+
+	return p->at.input == p->b->inputs.n || forks ||
 	       (source == FROM_PERSON && player_leaves_lesson(p, l->row));
 }
 

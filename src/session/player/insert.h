@@ -1,9 +1,9 @@
 /* Inserts a line as an input at the current position, between two others, and runs it.  If a later
- * input has already run, the line begins a branch. */
+ * input has already run, the line begins a branch (but see player_keep_unplayed). */
 #ifndef SESSION_PLAYER_INSERT_H
 #define SESSION_PLAYER_INSERT_H
 
-#include "session/player/state.h"
+#include "session/player/branches.h"
 
 /* Where a line comes from. */
 enum source {
@@ -32,8 +32,5 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 void branch_add_script(struct branch *b, const struct scope *s);
 /* Returns true if typing this command leaves the lesson for free play.  Settings do not. */
 bool player_leaves_lesson(const struct player *p, const struct command_row *row);
-/* Creates a branch with the current one's inputs up to `at`, which must be between two inputs, and
- * makes it current. */
-void player_fork(struct player *p, struct player_position at);
 
 #endif

@@ -14,6 +14,15 @@ enum stepping_reset {
 /* Sets that policy for later commands.  It does not turn stepping off itself. */
 void player_reset_stepping(struct player *p, enum stepping_reset when);
 
+/* Returns true if only added commands, all undone, lie between the position and a script's unplayed
+ * steps. */
+bool player_has_undone_additions(const struct player *p);
+/* If on, a command at such a position joins the script, and the undone ones move to a new branch.  By
+ * default, the command begins a branch that lacks the unplayed steps. */
+void player_keep_unplayed(struct player *p, bool on);
+/* Returns that setting. */
+bool player_keeps_unplayed(const struct player *p);
+
 /* Runs a command of a stored branch.  The first one begins the branch at the current position; no
  * other begins one.  A command that an exercise rejects is kept, and does not run.  Returns false,
  * with a message in err, for any other malformed command. */
@@ -42,7 +51,7 @@ void player_return_to_exercise(struct player *p);
 /* Returns the number of inputs that a branch does not share with its parent. */
 size_t player_own_inputs(const struct player *p, size_t branch);
 /* Returns the lines of player_annotate that the branch owns at a place; the player keeps them.
- * `left` is at most player_own_inputs. */
+ * `left` is less than player_own_inputs; in main it may equal that. */
 struct bytes player_annotations(const struct player *p, size_t branch, size_t left);
 /* Adds such lines to the current branch, at the nearest place that it owns.  Returns false, and adds
  * nothing, unless each is a `#`, `#?` or `#=` line with its newline. */

@@ -214,7 +214,7 @@ bool player_is_after_addition(const struct player *p)
 {
 	const struct input *last = p->b->script ? last_command(p) : NULL;
 
-	return last && !last->line && !last->setup;
+	return last && input_is_addition(last);
 }
 
 bool player_continues_script(const struct player *p)
@@ -321,9 +321,8 @@ bool player_lacks_typed_of(const struct player *p, size_t i)
 
 	for (size_t k = 0; k < b->inputs.n; k++) {
 		const struct input *in = b->inputs.v[k];
-		bool is_shared = k < p->b->inputs.n && p->b->inputs.v[k] == in;
 
-		if (!is_shared && (in->typed || in->annotations))
+		if (!branch_shares_input(b, p->b, k) && (in->typed || in->annotations))
 			return true;
 	}
 	return false;

@@ -464,21 +464,13 @@ void player_keep_lessons(struct player *p, bool on)
 	p->keeps_lessons = on;
 }
 
-static const struct branch *parent_of(const struct player *p, const struct branch *b)
-{
-	for (size_t i = 0; i < p->branches.n; i++)
-		if (strcmp(p->branches.v[i]->name, b->parent) == 0)
-			return p->branches.v[i];
-	return NULL;
-}
-
 /* NULL: there is none. */
 static const struct branch *script_left(const struct player *p)
 {
 	const struct branch *b = p->b;
 
 	while (b && !b->script)
-		b = parent_of(p, b);
+		b = player_parent_of(p, b);
 	return b == p->b ? NULL : b;
 }
 
@@ -492,7 +484,7 @@ const char *player_lesson_branch(const struct player *p)
 	const struct branch *b = script_left(p);
 
 	while (b && (!b->script || b->is_whatif_run))
-		b = parent_of(p, b);
+		b = player_parent_of(p, b);
 	return b ? b->name : NULL;
 }
 
@@ -504,7 +496,7 @@ bool player_left_lesson(const struct player *p)
 bool player_back_to_script(struct player *p)
 {
 	const struct branch *b =
-	    p->b->script && p->b->is_whatif_run ? parent_of(p, p->b) : script_left(p);
+	    p->b->script && p->b->is_whatif_run ? player_parent_of(p, p->b) : script_left(p);
 
 	return b && player_switch(p, b->name);
 }

@@ -83,7 +83,7 @@ struct player {
 
 	volatile sig_atomic_t *interrupt;
 	uint64_t interrupts;
-	bool keeps_lessons;
+	bool keeps_lessons, keeps_unplayed;
 	enum stepping_reset stepping_reset;
 	bool left_inside;    /* the branch for the next command has been begun already */
 	uint64_t stop_typed; /* what is typed next is interrupted after so many events */

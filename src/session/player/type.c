@@ -3,6 +3,7 @@
  *   it changes nothing             printed, and forgotten (player_line)
  *   a person's, inside a lesson    a branch of free play: the lesson's text speaks of it alone
  *   nothing behind has run yet     one more input of this branch, inside the present step
+ *   only undone additions have run likewise; they move to a branch (player_keep_unplayed)
  *   something behind has run       a branch: the old future is kept, the new one begins here
  *   in the middle of a command     a branch as well: what ran of the command becomes `step`s
  */

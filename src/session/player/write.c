@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "session/script/escape.h"
 #include "session/player/exercises.h"
-#include "session/player/state.h"
+#include "session/player/branches.h"
 #include "session/script/rows.h"
 
 static bool has_flag(const struct command_line *l, const char *name)
@@ -269,13 +269,14 @@ uint64_t player_rewrites(const struct player *p)
 size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 {
 	const struct branch *b = p->branches.v[i];
-	size_t parent = player_branch_line(p, i).parent;
+	const struct branch *parent = player_parent_of(p, b);
+	size_t shared = player_shared_inputs(p, b);
 
-	if (parent == SIZE_MAX)
+	if (!parent)
 		write_settings(p, b, out);
-	for (size_t k = b->from_input; k < b->inputs.n; k++)
+	for (size_t k = shared; k < b->inputs.n; k++)
 		write_input(p, b->inputs.v[k], out, false);
-	return parent == SIZE_MAX ? 0 : p->branches.v[parent]->inputs.n - b->from_input;
+	return parent ? parent->inputs.n - shared : 0;
 }
 
 void player_write_all(struct player *p, struct buf *out)

@@ -98,6 +98,12 @@ class UndoRule(Case):
         'reopened script': ['demo script.scope', 'goto end'],
         'continued script': ['demo script.scope', 'goto end', 'put c 1', 'put d 1'],
         'continued lesson': ['demo lesson.scope', 'goto end', 'put c 1'],
+        'start of a script': ['demo script.scope'],
+        'middle of a script': ['demo script.scope', 'goto 2'],
+        'recording in a script': ['demo script.scope', 'goto 2', 'record running.scope', 'put c 1'],
+        'start of a lesson': ['demo lesson.scope'],
+        'middle of a lesson': ['demo 3', 'goto 3'],
+        'middle of a lesson that is stepping': ['demo 1', 'goto 3'],
     }
     MISTAKES = ['put x 1', 'del a', 'kill S1', 'partition S2', 'wait 3', 'put x 1 &', 'lock l &', 'stepping on']
     WAYS_BACK = {'screen': ['undo', LEFT], 'repl': ['undo']}
@@ -109,7 +115,7 @@ class UndoRule(Case):
             for mistake, back in itertools.product(self.MISTAKES, ways):
                 with self.subTest(place=place, front_end=front_end, mistake=mistake, back=back):
                     self.assertEqual(self.session(front_end, *start, mistake, back, 'put z 9'), expected)
-                    if place == 'recording':
+                    if 'record running.scope' in start:
                         self.assertEqual(commands(self.read('running.scope')), commands(expected))
 
 
@@ -131,6 +137,46 @@ class Undo(Case):
         printed = self.printed_at_terminal('put a 1', 'user add eve:secret', 'put b 1', 'put c', 'undo', 'undo', 'demo 3')
         undone = [line[line.index('Undone'):] for line in printed.splitlines() if 'Undone' in line]
         self.assertEqual(undone, ['Undone: put b 1', 'Undone: user add'])
+
+
+class UndoInsideScript(Case):
+    UNDONE = 'demo script.scope', 'goto 2', 'put x 1', 'back command'
+    BEGINNING = ['set etcd 3.6', 'put a 1']
+
+    def test_the_unplayed_steps_stay(self):
+        for front_end in FRONT_ENDS:
+            saved = self.session(front_end, *self.UNDONE, 'put y 1', 'kill S1', 'undo 2', 'put z 1', 'goto 3', 'get b')
+            self.assertEqual(commands(saved), [*self.BEGINNING, 'put z 1', 'put b 1', 'get b'])
+            self.pipe(arguments=['run', '--verify', 'saved.scope'])
+
+    def test_the_undone_command_is_kept_in_a_branch(self):
+        self.assertEqual(commands(self.session('screen', *self.UNDONE, 'put z 1', 'branch b')), [*self.BEGINNING, 'put x 1'])
+
+    def test_a_rejected_line_or_a_view_keeps_it_in_the_script(self):
+        self.assertEqual(commands(self.session('repl', *self.UNDONE, 'put', 'show store')), [*self.BEGINNING, 'put x 1', 'put b 1'])
+
+    def test_source_keeps_the_unplayed_steps(self):
+        self.assertEqual(self.session('repl', *self.UNDONE, 'source lesson.scope'), self.session('repl', *self.UNDONE[:2], 'source lesson.scope'))
+
+    def test_a_setting_in_a_lesson_can_be_corrected(self):
+        start = 'demo 3', 'goto 3'
+        self.assertEqual(self.session('screen', *start, 'set endpoint S3', 'undo', 'set endpoint S2'), self.session('screen', *start, 'set endpoint S2'))
+
+    def test_the_table_of_whatif_is_not_shown_for_the_new_command(self):
+        start = self.UNDONE[:2]
+        self.printed_at_terminal(*start, 'put x 1', 'whatif', 'undo', 'put z 1', 'export corrected.txt')
+        self.printed_at_terminal(*start, 'put z 1', 'export direct.txt')
+        self.assertEqual(self.read('corrected.txt'), self.read('direct.txt'))
+
+    def test_a_pipe_and_a_sourced_file_begin_a_branch(self):
+        lines = 'put y 1', 'back command', 'put z 1'
+        (self.home / 'moves.scope').write_text('\n'.join(lines))
+        self.printed_at_terminal(*self.UNDONE, 'source moves.scope', 'save sourced.scope')
+        self.type_and_kill('repl', [*self.UNDONE, 'put w 1', 'undo'])
+        self.pipe(*lines, 'save restored.scope', arguments=['--restore', 'repl'])
+        self.pipe(*self.UNDONE, *lines, 'save piped.scope')
+        for name in 'sourced.scope', 'restored.scope', 'piped.scope':
+            self.assertEqual(commands(self.read(name)), [*self.BEGINNING, 'put z 1'], name)
 
 
 class Source(Case):

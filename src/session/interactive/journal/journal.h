@@ -12,6 +12,7 @@
  *   = reset-stepping always  nor does a branch that begins in the middle of a command
  *   = reset-stepping branch  likewise, and `stepping` begins such a branch too; nor is `stepping on`
  *                          inherited after an undo of the branch's commands
+ *   = keep-unplayed on     until `off`, a command after an undo keeps a script's unplayed steps
  *   @ main 12 0            the player stands here: branch, inputs, events
  *   > txn                  a command begins ...
  *   + mod("a") = "1"       ... and has more lines

@@ -22,6 +22,12 @@
 #include <string.h>
 #include <sys/stat.h>
 
+static bool is_start_setting(const struct record *r)
+{
+	return r->kind == RECORD_SETTING && !bytes_is(r->name, JOURNAL_RESET_STEPPING) &&
+	       !bytes_is(r->name, JOURNAL_KEEP_UNPLAYED);
+}
+
 bool session_take_settings(struct session_options *o, const struct left_journal *l,
 			   struct buf *notice)
 {
@@ -32,7 +38,7 @@ bool session_take_settings(struct session_options *o, const struct left_journal 
 	o->keeps_lessons = false;
 	for (size_t i = 0; ok && i < l->records.n; i++) {
 		const struct record *r = &l->records.v[i];
-		if (r->kind != RECORD_SETTING || bytes_is(r->name, JOURNAL_RESET_STEPPING))
+		if (!is_start_setting(r))
 			continue;
 		buf_clear(&name);
 		buf_put_bytes(&name, r->name);
@@ -282,6 +288,8 @@ static bool bring_back(struct restoring *g, const struct record *r)
 	case RECORD_SETTING:
 		if (bytes_is(r->name, JOURNAL_RESET_STEPPING))
 			session_reset_stepping(g->s, buf_bytes(&r->text));
+		else if (bytes_is(r->name, JOURNAL_KEEP_UNPLAYED))
+			session_keep_unplayed(g->s, bytes_is(buf_bytes(&r->text), "on"));
 		return true;
 	case RECORD_POSITION:
 		return go_to_place(g->s, r, &g->why);

@@ -1,0 +1,85 @@
+#include "session/player/branches.h"
+
+#include <stdio.h>
+
+static void name_branch(const struct player *p, char name[24])
+{
+	size_t n = p->branches.n; /* 1: "b" ... 25: "z", then b2 ... */
+
+	if (n <= 25)
+		snprintf(name, 24, "%c", (char)('a' + n));
+	else
+		snprintf(name, 24, "%c%zu", (char)('b' + (n - 1) % 25), (n - 1) / 25 + 1);
+}
+
+static struct branch *add_branch(struct player *p, struct player_position at)
+{
+	char name[24];
+
+	name_branch(p, name);
+	struct branch *added = branch_fork(p->b, name, at);
+
+	vec_push(&p->branches, added);
+	return added;
+}
+
+void player_fork(struct player *p, struct player_position at)
+{
+	p->b->left_at = p->at;
+	p->b = add_branch(p, at);
+}
+
+const struct branch *player_parent_of(const struct player *p, const struct branch *b)
+{
+	for (size_t i = 0; i < p->branches.n; i++)
+		if (strcmp(p->branches.v[i]->name, b->parent) == 0)
+			return p->branches.v[i];
+	return NULL;
+}
+
+size_t player_shared_inputs(const struct player *p, const struct branch *b)
+{
+	const struct branch *parent = player_parent_of(p, b);
+	size_t n = parent ? b->from_input : 0;
+
+	while (n > 0 && !branch_shares_input(b, parent, n - 1))
+		n--;
+	return n;
+}
+
+/* --- undone additions in the middle of a script */
+
+void player_keep_unplayed(struct player *p, bool on)
+{
+	p->keeps_unplayed = on;
+}
+
+bool player_keeps_unplayed(const struct player *p)
+{
+	return p->keeps_unplayed;
+}
+
+bool player_has_undone_additions(const struct player *p)
+{
+	const struct branch *b = p->b;
+	size_t step_end = branch_step_end(b, branch_step(b, p->at)).input, end = p->at.input;
+
+	if (!b->script || p->at.input < b->from_input)
+		return false;
+	while (end < step_end && input_is_addition(b->inputs.v[end]))
+		end++;
+	return end > p->at.input && end < b->inputs.n && !b->inputs.v[end]->begun;
+}
+
+void player_branch_off_undone(struct player *p)
+{
+	struct player_position end = {branch_fresh(p->b), 0};
+	struct branch *undone = add_branch(p, end);
+
+	undone->from_input = p->at.input;
+	undone->left_at = p->at;
+	if (p->whatif.branch == p->b && position_cmp(p->whatif.after, p->at) > 0)
+		p->whatif.branch = undone;
+	branch_remove(p->b, p->at.input, end.input);
+	p->rewrites++;
+}
