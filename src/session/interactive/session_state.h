@@ -178,7 +178,7 @@ void session_set_up(struct session *s);
 void session_choose_stepping(struct session *s, const struct command_line *l);
 /* True if the line is a user's first `set etcd X`, which has then restarted free play. */
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err);
-/* True if the line is the `set etcd X` with which free play has begun, and nothing has been typed. */
+/* True if the line is the `set etcd X` with which free play has begun, and no typed command precedes it. */
 bool session_repeats_version(const struct session *s, const struct command_line *l);
 /* Some commands have other defaults at a terminal than in a pipe or a journal: `new` has the chosen etcd
  * version, and `back` counts the commands that were added to a script.  For such a command, appends a form

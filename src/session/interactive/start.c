@@ -23,7 +23,7 @@ bool session_has_default_cluster(const struct session *s)
 
 	return s->chosen_version && !session_setting(s, "etcd") && player_is_fresh(s->player) &&
 	       player_world(s->player)->cfg.etcd_version == s->chosen_version &&
-	       (last == &cmd_new || !player_typed(s->player));
+	       (last == &cmd_new || !player_is_after_typed(s->player));
 }
 
 void session_set_up(struct session *s)
@@ -93,7 +93,7 @@ bool session_takes_version(struct session *s, const struct command_line *l, stru
 bool session_repeats_version(const struct session *s, const struct command_line *l)
 {
 	return s->chosen_version && version_set_by(l) == s->chosen_version && !s->loads &&
-	       !player_typed(s->player);
+	       !player_is_after_typed(s->player);
 }
 
 static bool is_back_without_unit(const struct command_line *l)

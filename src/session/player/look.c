@@ -315,6 +315,14 @@ size_t player_typed_with_shared(const struct player *p)
 	return n;
 }
 
+bool player_is_after_typed(const struct player *p)
+{
+	for (size_t i = player_inputs_begun(p); i > 0; i--)
+		if (p->b->inputs.v[i - 1]->typed)
+			return true;
+	return false;
+}
+
 bool player_lacks_typed_of(const struct player *p, size_t i)
 {
 	const struct branch *b = p->branches.v[i];

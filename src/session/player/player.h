@@ -175,6 +175,8 @@ size_t player_branch_typed(const struct player *p, size_t i);
 size_t player_typed(const struct player *p);
 /* The typed commands of the present branch, including those that it shares with its parent. */
 size_t player_typed_with_shared(const struct player *p);
+/* Returns true if a typed command precedes the position.  Undone ones do not count. */
+bool player_is_after_typed(const struct player *p);
 /* Returns true if branch i has a typed command or narration that it does not share with the present one. */
 bool player_lacks_typed_of(const struct player *p, size_t i);
 

@@ -192,6 +192,13 @@ class Source(Case):
         self.printed_at_terminal('source saved.scope', 'save again.scope')
         self.assertEqual(self.read('again.scope'), saved)
 
+    def test_an_undone_command_does_not_change_the_version(self):
+        versioned = tempfile.NamedTemporaryFile('w', suffix='.scope')
+        self.addCleanup(versioned.close)
+        print('set etcd 3.6', LESSON, sep='\n', file=versioned, flush=True)
+        for line in 'source lesson.scope', f'source {versioned.name}':
+            self.assertEqual(self.session('repl', 'put x 1', 'undo', line), self.session('repl', line))
+
     def test_the_rules_of_an_exercise_are_left_out(self):
         exercise = pathlib.Path('demos/exercises/03-swap.scope').read_text()
         (self.home / 'swap.scope').write_text(exercise)
