@@ -14,6 +14,7 @@
 #include "modes/connect/past.h"
 #include "modes/connect/verdict.h"
 #include "session/interactive/rows.h"
+#include "session/player/live.h"
 #include "session/player/outputs.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
@@ -159,6 +160,7 @@ static void inspect_bridge(struct live *lv, const struct command_line *l, struct
 {
 	shell_run(lv->bridge.shell, l);
 	bridge_take_output(&lv->bridge, out);
+	player_set_line_status(session_player(lv->session), lv->bridge.shell->exit_status);
 }
 
 static void explain(struct live *lv, const struct command_line *l, struct buf *out)
@@ -182,6 +184,7 @@ static void run_offline(struct live *lv, const struct command_line *l, struct bu
 
 	shell_run(shell, l);
 	buf_put_bytes(out, buf_bytes(&shell->out));
+	player_set_line_status(session_player(lv->session), shell->exit_status);
 	if (shell->exit_status)
 		remember_error(lv, buf_bytes(&shell->last_error));
 }
@@ -466,6 +469,7 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 	else if (shell->exit_status)
 		report_failure(lv, l, buf_str(&output));
 	player_mutable_shell(session_player(lv->session))->exit_status = shell->exit_status;
+	player_set_line_status(session_player(lv->session), shell->exit_status);
 	lv->failed_command = shell->exit_status ? l->row->name : NULL;
 	buf_free(&output);
 	vec_free(&parts);

@@ -326,7 +326,7 @@ enum session_result person_types(void *serving, const struct command_line *l, st
 	struct serving *sv = serving;
 	enum session_result result;
 
-	player_take_status(sv->feed.player);
+	player_set_line_status(sv->feed.player, 0);
 	if (l->row->layer == LAYER_PLAYER)
 		buf_clear(&sv->asked);
 	if (press(sv, l) || run_own(sv, l, out, err))
@@ -335,9 +335,11 @@ enum session_result person_types(void *serving, const struct command_line *l, st
 		result = change(sv, l, out, err);
 	else
 		result = session_run_here(sv->session, l, out, err);
-	sv->status = player_take_status(sv->feed.player);
-	if (sv->status)
+	int status = player_line_status(sv->feed.player);
+
+	if (status)
 		buf_clear(&sv->activity.failure);
-	loop_settle(sv);
+	loop_settle(sv); /* it may run the requests of clients */
+	player_set_line_status(sv->feed.player, status);
 	return result;
 }

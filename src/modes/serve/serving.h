@@ -88,7 +88,6 @@ struct serving {
 	struct poll_source input; /* standard input, while the caller of loop_serve waits for it */
 	VEC(struct client_cut) cuts;
 	struct control *control; /* NULL: no --control */
-	int status;		 /* exit status of the last typed command */
 
 	struct activity activity;
 	struct lease_uses leases;

@@ -264,7 +264,7 @@ static enum session_result run_explicit(struct session *s, const struct command_
 					struct buf *out, struct buf *err)
 {
 	output_cut(player_line_parts(s->player), out->n);
-	player_take_status(s->player); /* && and || must not test an earlier command */
+	player_set_line_status(s->player, 0); /* && and || must not test an earlier command */
 	session_choose_stepping(s, l);
 	session_choose_unplayed(s, l);
 	if (session_takes_version(s, l, err))
@@ -384,11 +384,9 @@ enum session_result session_run(struct session *s, struct bytes text, struct buf
 	return result;
 }
 
-/* A host keeps the status in the shell, since its commands need not pass the player. */
 bool session_succeeded(const struct session *s)
 {
-	return (s->host ? player_shell(s->player)->exit_status : player_line_status(s->player)) ==
-	       0;
+	return player_line_status(s->player) == 0;
 }
 
 struct output session_output(const struct session *s, const struct buf *out)

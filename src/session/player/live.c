@@ -105,10 +105,7 @@ void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg
 	p->discarded_arg = arg;
 }
 
-int player_take_status(struct player *p)
+void player_set_line_status(struct player *p, int status)
 {
-	int status = p->line_status;
-
-	p->line_status = 0;
-	return status;
+	p->line_status = status;
 }

@@ -33,7 +33,7 @@ void player_forget_future(struct player *p);
  * happened, and its memory may have been freed. */
 void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg);
 
-/* Returns etcdctl's exit status for the last command, and resets it to 0. */
-int player_take_status(struct player *p);
+/* Sets what player_line_status returns, for a command that the player does not run itself. */
+void player_set_line_status(struct player *p, int status);
 
 #endif

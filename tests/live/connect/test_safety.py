@@ -90,6 +90,16 @@ class Writes(Case):
         self.assertIn("outcome is unknown", self.pipe(first, "lease grant 60 --command-timeout=30s\n", "--allow=write"))
         self.assertEqual(first.requests("LeaseGrant"), 1)
 
+    def test_a_conditional_write_tests_the_command_before_it(self):
+        member = self.member()
+        lines = [f"get a --rev=99; {succeeds} || put a 1" for succeeds in ("goto end", "why", "help put")]
+        lines += [f"get a; {fails} && put a 1" for fails in ("get a --rev=99", "put", "history a --bad", "jobs x")]
+        for line in lines:
+            self.pipe(member, line + "\n", "--allow=write")
+            self.assertEqual(member.requests("Put"), 0, line)
+        self.pipe(member, "put || put b 1\n", "--allow=write")
+        self.assertEqual(member.requests("Put"), 1)
+
     def test_ctrl_c_drops_the_rest_of_a_paste(self):
         member = self.member()
         session = self.connect([member], "--allow=write", terminal=True)

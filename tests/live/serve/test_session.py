@@ -24,6 +24,13 @@ class Time(Case):
         self.assertEqual(waits.next()[1, 3], 3)
         self.assertNotIn("leaves", s.recording())
 
+    def test_a_conditional_write_tests_the_command_before_it(self):
+        s, c = self.serve(), self.connect()
+        s.type(*(f"get a --rev=99; {succeeds} || put a 1" for succeeds in ("goto end", "why", "help put")), may_fail=True)
+        s.type(*(f"get a; {fails} && put a 1" for fails in ("get a --rev=99", "put", "history a --bad")), may_fail=True)
+        s.type("put || put b 1", "continue", may_fail=True)
+        self.assertEqual(c.call("KV/Range", {1: "b"})[2, 3], 2)
+
     def test_leases_run_out_by_the_clock(self):
         s, c = self.serve(), self.connect()
         c.call("KV/Put", {1: "a", 3: c.call("Lease/LeaseGrant", {1: 2})[2]})

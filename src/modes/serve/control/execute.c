@@ -50,7 +50,7 @@ static void run_line(struct serving *sv, const struct command_line *l, struct re
 	if (result == SESSION_SCREEN)
 		buf_printf(&r->err, "%s works only when typed on the screen", l->row->name);
 	r->quits = result == SESSION_QUIT;
-	r->status = r->err.n && result != SESSION_OK ? PROGRAM_USAGE : sv->status;
+	r->status = r->err.n && result != SESSION_OK ? PROGRAM_USAGE : player_line_status(p);
 	if (r->status)
 		move_error(sv, r);
 	else if (l->row->group == GROUP_FAULTS)
