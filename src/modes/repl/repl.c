@@ -127,14 +127,17 @@ static bool run_line(void *arg, struct bytes line)
 	struct repl *r = arg;
 	struct buf out = {0}, err = {0};
 	unsigned loads = session_loads(r->session);
-	struct departure before = departure_of(session_player(r->session));
+	struct undone_log undone = {0};
+
+	if (r->loop.interactive)
+		undone_log_begin(&undone, r->session);
 	enum session_result result = work(r, line, &out, &err);
 
 	print_output(r, session_output(r->session, &out));
 	if (r->loop.interactive && !err.n)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
-	if (r->loop.interactive && session_loads(r->session) == loads)
-		undone_put(&err, session_player(r->session), &before);
+	if (r->loop.interactive)
+		undone_log_end(&undone, &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
 	if (r->loop.interactive && session_loads(r->session) != loads)

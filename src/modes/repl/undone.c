@@ -54,3 +54,30 @@ bool undone_put(struct buf *out, const struct player *p, const struct departure 
 		buf_printf(out, "\nUndone: %zu more.", count - NAMED_MAX);
 	return true;
 }
+
+static void log_command(void *arg)
+{
+	struct undone_log *log = arg;
+	const struct player *p = session_player(log->session);
+
+	if (session_loads(log->session) == log->loads)
+		undone_put(&log->lines, p, &log->before);
+	log->loads = session_loads(log->session);
+	log->before = departure_of(p);
+}
+
+void undone_log_begin(struct undone_log *log, struct session *s)
+{
+	*log = (struct undone_log){
+	    .session = s, .loads = session_loads(s), .before = departure_of(session_player(s))};
+	session_after_command(s, log_command, log);
+}
+
+void undone_log_end(struct undone_log *log, struct buf *out)
+{
+	session_after_command(log->session, NULL, NULL);
+	if (out->n && log->lines.n)
+		buf_putc(out, '\n');
+	buf_put_bytes(out, buf_bytes(&log->lines));
+	buf_free(&log->lines);
+}

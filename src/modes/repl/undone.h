@@ -3,7 +3,7 @@
 #ifndef MODES_REPL_UNDONE_H
 #define MODES_REPL_UNDONE_H
 
-#include "session/player/player.h"
+#include "session/interactive/session.h"
 
 /* Where the player was before a line.  Loading a script makes it invalid. */
 struct departure {
@@ -18,5 +18,18 @@ struct departure departure_of(const struct player *p);
  * true.  The newest comes first, and no password is shown.  The text is not escaped, and has no final
  * newline. */
 bool undone_put(struct buf *out, const struct player *p, const struct departure *before);
+
+/* Collects those lines for each command of a typed line, because a later one may begin a branch. */
+struct undone_log {
+	struct session *session;
+	unsigned loads;
+	struct departure before;
+	struct buf lines;
+};
+
+/* Starts collecting.  The log must stay at its address until undone_log_end. */
+void undone_log_begin(struct undone_log *log, struct session *s);
+/* Appends the collected lines to `out`, and frees them. */
+void undone_log_end(struct undone_log *log, struct buf *out);
 
 #endif

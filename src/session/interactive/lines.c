@@ -193,6 +193,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		result = session_run_parsed(s, &r->command, out, err);
 		if (!s->host)
 			unknown_lease_note(r, player_shell(s->player));
+		if (s->after_command)
+			s->after_command(s->after_command_arg);
 	}
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
@@ -213,6 +215,12 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		session_add_to_report(s, REPORT_NOTE, "The rest of the line was not run.");
 	buf_free(&text);
 	return result;
+}
+
+void session_after_command(struct session *s, void (*notify)(void *arg), void *arg)
+{
+	s->after_command = notify;
+	s->after_command_arg = arg;
 }
 
 bool session_paste_has_exited(const struct session *s)

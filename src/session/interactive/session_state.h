@@ -54,6 +54,8 @@ struct session {
 	unsigned members;		    /* of a cluster whose script names no number */
 	session_export *export;		    /* NULL: nobody draws */
 	void *export_arg;
+	void (*after_command)(void *arg); /* may be NULL */
+	void *after_command_arg;
 	const char *theme; /* see session_options */
 	bool opening;	   /* the player has the start of a script that is not in the journal yet */
 	bool restored, restore_failed;	  /* see session_was_restored, session_restore_failed */

@@ -3,6 +3,7 @@ import itertools
 import os
 import pathlib
 import pty
+import re
 import select
 import signal
 import subprocess
@@ -137,6 +138,10 @@ class Undo(Case):
         printed = self.printed_at_terminal('put a 1', 'user add eve:secret', 'put b 1', 'put c', 'undo', 'undo', 'demo 3')
         undone = [line[line.index('Undone'):] for line in printed.splitlines() if 'Undone' in line]
         self.assertEqual(undone, ['Undone: put b 1', 'Undone: user add'])
+
+    def test_repl_names_it_in_a_line_of_several_commands(self):
+        printed = self.printed_at_terminal('put a 1', 'undo; put b 1', 'put c 1; undo && put d 1; undo')
+        self.assertEqual(re.findall(r'Undone: put (\w)', printed), ['a', 'c', 'd'])
 
 
 class UndoInsideScript(Case):
