@@ -71,6 +71,21 @@ bool player_has_undone_additions(const struct player *p)
 	return end > p->at.input && end < b->inputs.n && !b->inputs.v[end]->begun;
 }
 
+/* Tables, hints and verdicts are found by branch and position, so they must follow their commands. */
+static void move_later_results(struct player *p, const struct branch *to)
+{
+	if (p->whatif.branch == p->b && position_cmp(p->whatif.after, p->at) > 0)
+		p->whatif.branch = to;
+	if (p->hints.branch == p->b && position_cmp(p->hints.at, p->at) > 0)
+		p->hints.branch = to;
+	for (size_t i = 0; i < p->submissions.n; i++) {
+		struct submission *s = p->submissions.v[i];
+
+		if (s->branch == p->b && s->input > p->at.input)
+			s->branch = to;
+	}
+}
+
 void player_branch_off_undone(struct player *p)
 {
 	struct player_position end = {branch_fresh(p->b), 0};
@@ -78,8 +93,7 @@ void player_branch_off_undone(struct player *p)
 
 	undone->from_input = p->at.input;
 	undone->left_at = p->at;
-	if (p->whatif.branch == p->b && position_cmp(p->whatif.after, p->at) > 0)
-		p->whatif.branch = undone;
+	move_later_results(p, undone);
 	branch_remove(p->b, p->at.input, end.input);
 	p->rewrites++;
 }

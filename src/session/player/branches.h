@@ -1,4 +1,4 @@
-/* Creates branches. */
+/* The tree of a player's branches: creates them, and relates each to its parent. */
 #ifndef SESSION_PLAYER_BRANCHES_H
 #define SESSION_PLAYER_BRANCHES_H
 

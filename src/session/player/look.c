@@ -1,5 +1,5 @@
 /* What a player shows: the story of the present step, the command that ran last, branches. */
-#include "session/player/state.h"
+#include "session/player/branches.h"
 #include "base/text.h"
 #include "session/exercise/notes.h"
 #include "session/player/lessons.h"
@@ -346,9 +346,9 @@ size_t player_typed(const struct player *p)
 }
 
 /* "; left main in step 2, after `put a 1`" */
-static void describe_origin(const struct branch *b, struct buf *out)
+static void describe_origin(const struct player *p, const struct branch *b, struct buf *out)
 {
-	size_t i = b->from_input;
+	size_t i = player_shared_inputs(p, b);
 
 	buf_printf(out, "; left %s in step %zu", b->parent, b->from_step);
 	while (i > 0 && b->inputs.v[i - 1]->kind != ITEM_COMMAND)
@@ -388,7 +388,7 @@ void player_branch_describe(const struct player *p, size_t i, struct buf *out)
 	buf_printf(out, "step %zu of %zu, %zu command%s", step, count_steps(p, b), n,
 		   n == 1 ? "" : "s");
 	if (b->parent[0])
-		describe_origin(b, out);
+		describe_origin(p, b, out);
 }
 
 struct player_input player_input_at(const struct player *p, size_t i)

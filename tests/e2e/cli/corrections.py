@@ -173,6 +173,23 @@ class UndoInsideScript(Case):
         self.printed_at_terminal(*start, 'put z 1', 'export direct.txt')
         self.assertEqual(self.read('corrected.txt'), self.read('direct.txt'))
 
+    def test_a_recording_is_copied_before_it_loses_the_command(self):
+        printed = self.printed_at_terminal(*self.UNDONE[:2], 'record r.scope', 'put x 1', 'undo', 'put z 1')
+        self.assertIn('r-1.scope', printed)
+        self.assertEqual(commands(self.read('r-1.scope')), [*self.BEGINNING, 'put x 1', 'put b 1'])
+
+    def test_the_verdict_stays_with_the_undone_program(self):
+        solution = pathlib.Path('demos/exercises/solutions/04-counter.scope').read_text()
+        (self.home / 'program.scope').write_text('set etcd 3.5\n' + solution)
+        self.printed_at_terminal('demo program.scope', 'goto 4', 'retry if $TXN = FAILURE', 'submit', 'export solved.txt',
+                                 'undo', 'put /other 1', 'export changed.txt')
+        self.assertIn('Holds in all', self.read('solved.txt'))
+        self.assertNotIn('Holds in all', self.read('changed.txt'))
+
+    def test_branch_names_an_origin_that_main_still_has(self):
+        printed = self.printed_at_terminal(*self.UNDONE[:3], 'put y 1', 'undo', 'put w 1', 'undo 2', 'put z 1', 'branch')
+        self.assertEqual(re.findall('after `(.*)`', printed), ['put a 1', 'put a 1'])
+
     def test_a_pipe_and_a_sourced_file_begin_a_branch(self):
         lines = 'put y 1', 'back command', 'put z 1'
         (self.home / 'moves.scope').write_text('\n'.join(lines))

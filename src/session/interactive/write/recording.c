@@ -118,6 +118,10 @@ static bool left_typed_branch(const struct session *s)
 
 	if (r->loads != s->loads)
 		return false;
+	/* A new branch may hold undone commands that the recorded one has lost. */
+	for (size_t i = r->branches; i < player_branches(s->player); i++)
+		if (player_lacks_typed_of(s->player, i))
+			return true;
 	for (size_t i = 0; i < player_branches(s->player); i++)
 		if (strcmp(r->branch, player_branch_at(s->player, i)) == 0)
 			return player_lacks_typed_of(s->player, i) ||
