@@ -89,19 +89,14 @@ static bool next_step(struct plain *t)
 
 /* ---- lines ---- */
 
-static void tell_changes(struct plain *t, const struct departure *before)
+static void tell_changes(struct plain *t, const char *undone)
 {
-	if (same_position(before->at, player_at(t->p)))
-		return;
 	if (player_steps(t->p) && player_step_number(t->p) != t->step) {
 		tell_step(t);
 		return;
 	}
-	struct buf undone = {0};
-
-	if (t->prompts && undone_put(&undone, t->p, before)) {
-		plain_prose(t, "", buf_str(&undone));
-		buf_free(&undone);
+	if (undone[0]) {
+		plain_prose(t, "", undone);
 		plain_members(t, true);
 	} else {
 		if (player_world(t->p)->cfg.stepping)
@@ -125,18 +120,23 @@ static bool has_error(struct output printed)
 static enum session_result run_line(struct conversation *c, struct bytes line)
 {
 	struct plain *t = &c->t;
-	struct buf out = {0}, err = {0};
-	struct departure before = departure_of(t->p);
+	struct buf out = {0}, err = {0}, undone = {0};
+	struct player_position before = player_at(t->p);
 	unsigned loads = session_loads(t->session);
+	struct undone_log log = {0};
+
+	if (t->prompts)
+		undone_log_begin(&log, t->session);
 	enum session_result r = line.p ? session_exec(t->session, line, &out, &err)
 				       : session_end_block(t->session, &out, &err);
 
+	undone_log_end(&log, &undone);
 	t->p = session_player(t->session);
-	bool has_moved = !same_position(before.at, player_at(t->p));
+	bool has_moved = undone.n || !same_position(before, player_at(t->p));
 	bool is_rejected =
 	    r == SESSION_ERROR || (!has_moved && has_error(session_output(t->session, &out)));
 	c->is_stuck =
-	    is_rejected || (player_at(t->p).input < before.at.input && player_left_lesson(t->p));
+	    is_rejected || (player_at(t->p).input < before.input && player_left_lesson(t->p));
 	t->asked = t->asked && !has_moved;
 	bool has_loaded = session_loads(t->session) != loads;
 	if (r != SESSION_ERROR)
@@ -146,14 +146,15 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	plain_put(t, buf_bytes(&out));
 	if (has_loaded)
 		plain_start(t);
-	else
-		tell_changes(t, &before);
+	else if (has_moved)
+		tell_changes(t, buf_str(&undone));
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
 		plain_prose(t, "Error: ", buf_str(&err));
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
+	buf_free(&undone);
 	buf_free(&out);
 	buf_free(&err);
 	return r;

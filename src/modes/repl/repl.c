@@ -136,8 +136,7 @@ static bool run_line(void *arg, struct bytes line)
 	print_output(r, session_output(r->session, &out));
 	if (r->loop.interactive && !err.n)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
-	if (r->loop.interactive)
-		undone_log_end(&undone, &err);
+	undone_log_end(&undone, &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
 	if (r->loop.interactive && session_loads(r->session) != loads)

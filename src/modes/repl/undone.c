@@ -8,7 +8,7 @@
 
 enum { NAMED_MAX = 10 };
 
-struct departure departure_of(const struct player *p)
+static struct departure departure_of(const struct player *p)
 {
 	struct departure here = {.at = player_at(p), .inputs_begun = player_inputs_begun(p)};
 
@@ -41,18 +41,17 @@ static void put_input(struct buf *out, const struct player *p, size_t i)
 		buf_put_bytes(out, first_line);
 }
 
-bool undone_put(struct buf *out, const struct player *p, const struct departure *before)
+static void put_undone(struct buf *out, const struct player *p, const struct departure *before)
 {
 	size_t count = 0;
 
 	if (!has_gone_back(p, before))
-		return false;
+		return;
 	for (size_t i = before->inputs_begun; i > player_at(p).input; i--)
 		if (player_input_at(p, i - 1).text && ++count <= NAMED_MAX)
 			put_input(out, p, i - 1);
 	if (count > NAMED_MAX)
 		buf_printf(out, "\nUndone: %zu more.", count - NAMED_MAX);
-	return true;
 }
 
 static void log_command(void *arg)
@@ -61,7 +60,7 @@ static void log_command(void *arg)
 	const struct player *p = session_player(log->session);
 
 	if (session_loads(log->session) == log->loads)
-		undone_put(&log->lines, p, &log->before);
+		put_undone(&log->lines, p, &log->before);
 	log->loads = session_loads(log->session);
 	log->before = departure_of(p);
 }
@@ -75,6 +74,8 @@ void undone_log_begin(struct undone_log *log, struct session *s)
 
 void undone_log_end(struct undone_log *log, struct buf *out)
 {
+	if (!log->session)
+		return;
 	session_after_command(log->session, NULL, NULL);
 	if (out->n && log->lines.n)
 		buf_putc(out, '\n');

@@ -12,14 +12,8 @@ struct departure {
 	char branch[24];
 };
 
-/* Returns the player's present place. */
-struct departure departure_of(const struct player *p);
-/* If the player has gone back in the same branch, appends a line for each undone command and returns
- * true.  The newest comes first, and no password is shown.  The text is not escaped, and has no final
- * newline. */
-bool undone_put(struct buf *out, const struct player *p, const struct departure *before);
-
-/* Collects those lines for each command of a typed line, because a later one may begin a branch. */
+/* Collects "Undone: COMMAND" lines, without passwords.  It is updated after each command of a typed line,
+ * because the next one may replace the undone commands. */
 struct undone_log {
 	struct session *session;
 	unsigned loads;
@@ -29,7 +23,7 @@ struct undone_log {
 
 /* Starts collecting.  The log must stay at its address until undone_log_end. */
 void undone_log_begin(struct undone_log *log, struct session *s);
-/* Appends the collected lines to `out`, and frees them. */
+/* Appends the collected lines to `out`, and frees them.  Does nothing for a zeroed log. */
 void undone_log_end(struct undone_log *log, struct buf *out);
 
 #endif

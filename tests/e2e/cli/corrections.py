@@ -139,9 +139,11 @@ class Undo(Case):
         undone = [line[line.index('Undone'):] for line in printed.splitlines() if 'Undone' in line]
         self.assertEqual(undone, ['Undone: put b 1', 'Undone: user add'])
 
-    def test_repl_names_it_in_a_line_of_several_commands(self):
-        printed = self.printed_at_terminal('put a 1', 'undo; put b 1', 'put c 1; undo && put d 1; undo')
-        self.assertEqual(re.findall(r'Undone: put (\w)', printed), ['a', 'c', 'd'])
+    def test_it_is_named_in_a_line_of_several_commands(self):
+        lines = 'put v 1', 'undo; put w 1', 'put x 1; undo && put y 1', 'undo 2; put z 1'
+        for mode, start in itertools.product(['repl', '--plain'], [[], ['demo script.scope', 'goto 2']]):
+            printed = self.printed_at_terminal(*start, *lines, arguments=[mode])
+            self.assertEqual(re.findall(r'Undone: put (\w)', printed), ['v', 'x', 'y', 'w'], (mode, start))
 
 
 class UndoInsideScript(Case):
