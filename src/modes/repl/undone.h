@@ -5,14 +5,15 @@
 
 #include "session/interactive/session.h"
 
-/* Where the player was before a line.  Loading a script makes it invalid. */
+/* Where the player was before a command.  Loading a script makes it invalid. */
 struct departure {
 	struct player_position at;
 	size_t inputs_begun;
 	char branch[24];
 };
 
-/* Collects "Undone: COMMAND" lines, without passwords.  It is updated after each command of a typed line,
+/* Collects "Undone: COMMAND" lines: unescaped, without passwords or a final newline.
+ *  It is updated after each command of a typed line,
  * because the next one may replace the undone commands. */
 struct undone_log {
 	struct session *session;

@@ -167,12 +167,14 @@ const struct command_row cmd_back = {
     .usage = "back [step | event | command] [N]",
     .summary = "Goes back N steps, events or commands (default: one step)",
     .description =
-	"The simulation returns to its earlier state. If you then type a command, "
-	"etcdscope starts an alternative history, called a branch. The commands that "
-	"you stepped back over are not lost: the `branch` command returns to them. "
+	"The simulation returns to its earlier state. The later commands remain, and run again if "
+	"you go forward. "
+	"If you type a command instead, etcdscope starts an alternative history without them, "
+	"called a branch; "
+	"the `branch` command returns to them. "
 	"At a terminal, the default unit is the command once you have added one to a script. "
-	"If the script has unplayed steps, your next command then stays in it, and the undone ones "
-	"move to the new branch.",
+	"If you go back over added commands only, your next command replaces them, and the script "
+	"keeps its remaining steps.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,
@@ -213,7 +215,8 @@ const struct command_row cmd_branch = {
 	"Lists the branches, or switches to one; on the screen, `lesson` returns to the demo",
     .description =
 	"A branch is an alternative history of the session. Typing a command during a demo, or "
-	"after stepping back, creates a new branch. The original branch is named main.",
+	"after stepping back, creates a new branch. The original branch is named main. "
+	"Commands that you undo and replace in the middle of a script move to a new branch.",
     .example = "branch main",
     .arguments = "@branch",
     .on_player = change_branch,

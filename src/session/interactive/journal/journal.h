@@ -37,7 +37,7 @@
  *   .                      ... and the text is whole
  *   > demo 3               the text of a demo stands there too, before its `.`
  *
- * Who does not know a mark passes over its line, so older programs read this as well.  A journal is
+ * A reader skips a line with an unknown mark, but rejects an unknown setting.  A journal is
  * locked as long as its session runs.
  */
 #ifndef SESSION_JOURNAL_JOURNAL_H
