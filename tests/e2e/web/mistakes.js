@@ -52,4 +52,12 @@ async function steppingStaysOutsideTheDemoAfterAReload() {
   await lacks("stepping");
 }
 
-check(commandAfterTheLastGoal, editAfterLeavingTheCounterexample, lostAttempt, startPageStays, steppingStaysOutsideTheDemoAfterAReload);
+async function correctedSettingKeepsTheDemo() {
+  await open(page + "#demo=3&step=3");
+  await run("set endpoint S3", "undo", "set endpoint S2");
+  await reload();
+  await run("goto 5");
+  await shows("step 5 of");
+}
+
+check(correctedSettingKeepsTheDemo, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, lostAttempt, startPageStays, steppingStaysOutsideTheDemoAfterAReload);
