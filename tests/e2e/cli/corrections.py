@@ -192,6 +192,14 @@ class UndoInsideScript(Case):
         printed = self.printed_at_terminal(*self.UNDONE[:3], 'put y 1', 'undo', 'put w 1', 'undo 2', 'put z 1', 'branch')
         self.assertEqual(re.findall('after `(.*)`', printed), ['put a 1', 'put a 1'])
 
+    def test_a_journal_with_a_corrupt_rule_is_kept(self):
+        self.type_and_kill('repl', [*self.UNDONE, 'put z 1'])
+        journal, = self.home.glob('etcdscope/journal-*')
+        corrupt = journal.read_text().replace('keep-unplayed on', 'keep-unplayed oX')
+        journal.write_text(corrupt)
+        self.assertIn('expected on or off', self.run_program([PROGRAM, '--restore', 'repl'], []).stderr)
+        self.assertEqual(journal.read_text(), corrupt)
+
     def test_a_pipe_and_a_sourced_file_begin_a_branch(self):
         lines = 'put y 1', 'back command', 'put z 1'
         (self.home / 'moves.scope').write_text('\n'.join(lines))

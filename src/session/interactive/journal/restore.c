@@ -279,6 +279,16 @@ static void use_rules(struct restoring *g, unsigned rules)
 	player_use_legacy_history(g->s->player, false);
 }
 
+static bool keep_unplayed(struct restoring *g, struct bytes value)
+{
+	if (!bytes_is(value, "on") && !bytes_is(value, "off")) {
+		buf_puts(&g->why, "invalid value of " JOURNAL_KEEP_UNPLAYED ": expected on or off");
+		return false;
+	}
+	session_keep_unplayed(g->s, bytes_is(value, "on"));
+	return true;
+}
+
 static bool bring_back(struct restoring *g, const struct record *r)
 {
 	buf_clear(&g->why);
@@ -288,9 +298,8 @@ static bool bring_back(struct restoring *g, const struct record *r)
 	case RECORD_SETTING:
 		if (bytes_is(r->name, JOURNAL_RESET_STEPPING))
 			session_reset_stepping(g->s, buf_bytes(&r->text));
-		else if (bytes_is(r->name, JOURNAL_KEEP_UNPLAYED))
-			session_keep_unplayed(g->s, bytes_is(buf_bytes(&r->text), "on"));
-		return true;
+		return !bytes_is(r->name, JOURNAL_KEEP_UNPLAYED) ||
+		       keep_unplayed(g, buf_bytes(&r->text));
 	case RECORD_POSITION:
 		return go_to_place(g->s, r, &g->why);
 	case RECORD_INTERRUPT:
