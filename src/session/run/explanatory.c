@@ -28,7 +28,7 @@ static bool loads_file(const struct command_line *l)
 	return false;
 }
 
-static bool only_explains(const struct command_line *l)
+bool command_only_explains(const struct command_line *l)
 {
 	if (l->row == &cmd_help || l->row == &cmd_why || l->row == &cmd_bug || has_help_flag(l) ||
 	    loads_file(l))
@@ -280,7 +280,7 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 	struct bytes first = first_result_line(recorded);
 	enum output_kind kind = first_result_kind(output);
 
-	if (command && only_explains(command))
+	if (command && command_only_explains(command))
 		return bytes_starts(first, BYTES("| Error: ")) || !output_is_error(kind);
 	if (command && command->row == &cmd_whatif && first.n > strlen("| ") &&
 	    whatif_runs_agree((struct bytes){first.p + strlen("| "), first.n - strlen("| ")},
@@ -294,6 +294,32 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 	if (command && kind == OUTPUT_HELP && may_be_help(first))
 		return true;
 	return results_agree(command, recorded, actual, output);
+}
+
+bool differs_within_explanations(const explanation_ranges *ranges, struct bytes recorded,
+				 struct bytes actual, struct output output)
+{
+	size_t i = 0;
+	bool was_inside = false;
+
+	for (struct output line; output_next_line(&output, &line);) {
+		size_t line_end = line.offset + line.text.n + 1;
+		struct bytes now = next_line(&actual), old;
+
+		while (i < ranges->n && ranges->v[i].end <= line_end)
+			i++;
+		bool is_inside = i < ranges->n && ranges->v[i].begin < line_end;
+
+		if (was_inside && is_inside)
+			continue;
+		do
+			old = next_line(&recorded);
+		while (was_inside && old.n && !bytes_eq(old, now));
+		if (!bytes_eq(old, now))
+			return false;
+		was_inside = is_inside;
+	}
+	return was_inside || !next_line(&recorded).n;
 }
 
 bool output_depends_on_mode(const struct command_line *command)

@@ -175,7 +175,8 @@ static bool is_tolerated(const struct rerun *x, struct bytes region, struct byte
 	if (x->o->mode != RUN_VERIFY || x->o->verify_all || !x->scope.has_output ||
 	    (x->scope.of_this_release && !output_depends_on_mode(command)))
 		return false;
-	return explanatory_difference(command, region, output, runner_output(r));
+	return explanatory_difference(command, region, output, runner_output(r)) ||
+	       differs_within_explanations(&r->explanations, region, output, runner_output(r));
 }
 
 /* Up to release 0.4, control characters beyond ASCII were recorded without escapes. */

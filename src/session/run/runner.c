@@ -143,6 +143,7 @@ void runner_free(struct runner *r)
 	line_reader_free(&r->reader);
 	buf_free(&r->unrepeated);
 	vec_free(&r->parts);
+	vec_free(&r->explanations);
 	buf_free(&r->trace_text);
 	buf_free(&r->output);
 }
@@ -311,15 +312,27 @@ static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 	return true;
 }
 
+static void mark_explanation(struct runner *r, size_t begin)
+{
+	const struct line_reader *reader = &r->reader;
+	struct explanation_range range = {begin,
+					  reader->next < reader->count ? r->output.n : SIZE_MAX};
+
+	if (reader->count > 1 && command_only_explains(&reader->command))
+		vec_push(&r->explanations, range);
+}
+
 static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 {
 	const struct command_line *l = &r->reader.command;
 	struct buf note = {0};
+	size_t printed = r->output.n;
 
 	if (!r->screen_is_lost && pictures_session(l))
 		repeat_for_screen(r);
 	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
 
+	mark_explanation(r, printed);
 	if (ok && l->row)
 		keep_for_screen(r, l->text);
 	if (r->reader.has_fronted && !r->target)
@@ -352,7 +365,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	buf_clear(&r->trace_text);
 	r->agreed = 0;
 	buf_clear(&r->output);
-	r->parts.n = 0;
+	r->parts.n = r->explanations.n = 0;
 	r->was_rejected = false;
 	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,

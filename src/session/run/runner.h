@@ -3,6 +3,7 @@
 #define SESSION_RUN_RUNNER_H
 
 #include "commands/whatif/command.h"
+#include "session/run/explanatory.h"
 #include "session/script/line_reader.h"
 #include "session/script/stage.h"
 #include "session/run/run.h"
@@ -38,9 +39,10 @@ struct runner {
 	bool numbering;	       /* as given to runner_init */
 	struct buf output;     /* of the last line, unless the shell has all of it */
 	struct output_parts parts;
-	bool was_rejected; /* a command of the last line has rejected its arguments */
-	bool violated;	   /* a rule was broken: the script ends here */
-	bool noted_host;   /* see pasted_warn_of_host */
+	explanation_ranges explanations; /* in `output`; empty for a single command */
+	bool was_rejected;		 /* a command of the last line has rejected its arguments */
+	bool violated;			 /* a rule was broken: the script ends here */
+	bool noted_host;		 /* see pasted_warn_of_host */
 };
 
 /* The runner must stay where it is: its shells point to it.  name: of the script; "-" is standard

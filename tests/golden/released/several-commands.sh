@@ -1,0 +1,17 @@
+#!/bin/sh
+# Release 1379629d recorded help, which has changed since, in lines of several commands.  Only the results beside it must agree.
+set -eu
+recording=tests/golden/released/1379629d/several-commands.scope
+
+differs() {
+	status=0
+	"$ETCDSCOPE" run "$@" || status=$?
+	[ "$status" = 1 ]
+}
+
+"$ETCDSCOPE" run --verify "$recording"
+differs --verify=all "$recording"
+for change in 's/^put a 1/put a 2/' 's/^get a;/get b;/' 's/; get a;/; get b;/' 's/; get a$/; get b/' 's/&& help/|| help/'; do
+	sed "$change" "$recording" >"$TMPDIR/changed.scope"
+	differs --verify "$TMPDIR/changed.scope"
+done
