@@ -89,14 +89,14 @@ static bool next_step(struct plain *t)
 
 /* ---- lines ---- */
 
-static void tell_changes(struct plain *t, const char *undone)
+static void tell_changes(struct plain *t, const char *undone, bool ends_back)
 {
 	if (player_steps(t->p) && player_step_number(t->p) != t->step) {
 		tell_step(t);
 		return;
 	}
-	if (undone[0]) {
-		plain_prose(t, "", undone);
+	plain_prose(t, "", undone);
+	if (ends_back) {
 		plain_members(t, true);
 	} else {
 		if (player_world(t->p)->cfg.stepping)
@@ -132,7 +132,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 
 	undone_log_end(&log, &undone);
 	t->p = session_player(t->session);
-	bool has_moved = undone.n || !same_position(before, player_at(t->p));
+	bool has_moved = !same_position(before, player_at(t->p));
 	bool is_rejected =
 	    r == SESSION_ERROR || (!has_moved && has_error(session_output(t->session, &out)));
 	c->is_stuck =
@@ -146,8 +146,8 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	plain_put(t, buf_bytes(&out));
 	if (has_loaded)
 		plain_start(t);
-	else if (has_moved)
-		tell_changes(t, buf_str(&undone));
+	else if (has_moved || undone.n)
+		tell_changes(t, buf_str(&undone), log.ends_back);
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)

@@ -45,8 +45,6 @@ static void put_undone(struct buf *out, const struct player *p, const struct dep
 {
 	size_t count = 0;
 
-	if (!has_gone_back(p, before))
-		return;
 	for (size_t i = before->inputs_begun; i > player_at(p).input; i--)
 		if (player_input_at(p, i - 1).text && ++count <= NAMED_MAX)
 			put_input(out, p, i - 1);
@@ -58,9 +56,14 @@ static void log_command(void *arg)
 {
 	struct undone_log *log = arg;
 	const struct player *p = session_player(log->session);
+	struct player_position at = player_at(p);
 
-	if (session_loads(log->session) == log->loads)
+	if (session_loads(log->session) == log->loads && has_gone_back(p, &log->before)) {
 		put_undone(&log->lines, p, &log->before);
+		log->ends_back = true;
+	} else if (at.input != log->before.at.input || at.event != log->before.at.event) {
+		log->ends_back = false;
+	}
 	log->loads = session_loads(log->session);
 	log->before = departure_of(p);
 }

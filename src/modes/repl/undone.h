@@ -13,13 +13,14 @@ struct departure {
 };
 
 /* Collects "Undone: COMMAND" lines: unescaped, without passwords or a final newline.
- *  It is updated after each command of a typed line,
- * because the next one may replace the undone commands. */
+ * The log is updated after each command of a typed line, because the next command may replace the
+ * undone ones. */
 struct undone_log {
 	struct session *session;
 	unsigned loads;
 	struct departure before;
 	struct buf lines;
+	bool ends_back; /* the last move went back; still valid after undone_log_end */
 };
 
 /* Starts collecting.  The log must stay at its address until undone_log_end. */

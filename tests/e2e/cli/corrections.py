@@ -145,6 +145,14 @@ class Undo(Case):
             printed = self.printed_at_terminal(*start, *lines, arguments=[mode])
             self.assertEqual(re.findall(r'Undone: put (\w)', printed), ['v', 'x', 'y', 'w'], (mode, start))
 
+    def test_plain_explains_the_rest_of_such_a_line(self):
+        printed = self.printed_at_terminal('put a 1', 'undo; kill S2; kill S3; put b 1', arguments=['--plain'])
+        self.assertRegex(printed, '(?s)Undone: put a 1.*Why: No response')
+
+    def test_plain_keeps_the_question_after_a_step_back_and_forward(self):
+        printed = self.printed_at_terminal('demo 3', 'goto 3', 'back; next', '=', arguments=['--plain'])
+        self.assertIn('Answer:', printed.rpartition('Undone')[2])
+
 
 class UndoInsideScript(Case):
     UNDONE = 'demo script.scope', 'goto 2', 'put x 1', 'back command'
