@@ -167,14 +167,12 @@ const struct command_row cmd_back = {
     .usage = "back [step | event | command] [N]",
     .summary = "Goes back N steps, events or commands (default: one step)",
     .description =
-	"The simulation returns to its earlier state. The later commands remain, and run again if "
-	"you go forward. "
-	"If you type a command instead, etcdscope starts an alternative history without them, "
-	"called a branch; "
+	"The simulation returns to its earlier state. The later commands run again if you go "
+	"forward. "
+	"If you type a command instead, they are kept in another branch of the history; "
 	"the `branch` command returns to them. "
 	"At a terminal, the default unit is the command once you have added one to a script. "
-	"If you go back over added commands only, your next command replaces them, and the script "
-	"keeps its remaining steps.",
+	"Undoing only added commands there does not cut off the steps that you have never played.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,
@@ -215,8 +213,7 @@ const struct command_row cmd_branch = {
 	"Lists the branches, or switches to one; on the screen, `lesson` returns to the demo",
     .description =
 	"A branch is an alternative history of the session. Typing a command during a demo, or "
-	"after stepping back, creates a new branch. The original branch is named main. "
-	"Commands that you undo and replace in the middle of a script move to a new branch.",
+	"after stepping back, creates a new branch. The original branch is named main.",
     .example = "branch main",
     .arguments = "@branch",
     .on_player = change_branch,
