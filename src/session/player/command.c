@@ -169,10 +169,12 @@ const struct command_row cmd_back = {
     .description =
 	"The simulation returns to its earlier state. The later commands run again if you go "
 	"forward. "
-	"If you type a command instead, they are kept in another branch of the history; "
+	"If you type a command instead, the later commands are kept in another branch of the "
+	"history; "
 	"the `branch` command returns to them. "
 	"At a terminal, the default unit is the command once you have added one to a script. "
-	"Undoing only added commands there does not cut off the steps that you have never played.",
+	"If you then undo only commands that you added, the script keeps its later steps, unless "
+	"you have already played them.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,
