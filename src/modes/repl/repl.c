@@ -106,7 +106,7 @@ static void introduce_script(struct repl *r)
 	buf_free(&text);
 }
 
-/* Only a person gets letters in watch events: programs rely on the escapes. */
+/* Watch events show UTF-8 unescaped only at a terminal, because programs rely on the escapes. */
 static void print_output(struct repl *r, struct output printed)
 {
 	struct buf readable = {0};

@@ -18,9 +18,7 @@ static struct departure departure_of(const struct player *p)
 
 static bool has_gone_back(const struct player *p, const struct departure *before)
 {
-	struct player_position at = player_at(p);
-	bool is_earlier = at.input != before->at.input ? at.input < before->at.input
-						       : at.event < before->at.event;
+	bool is_earlier = position_cmp(player_at(p), before->at) < 0;
 
 	return is_earlier && before->inputs_begun <= player_end(p).input &&
 	       strcmp(player_branch_name(p), before->branch) == 0;
@@ -56,12 +54,11 @@ static void log_command(void *arg)
 {
 	struct undone_log *log = arg;
 	const struct player *p = session_player(log->session);
-	struct player_position at = player_at(p);
 
 	if (session_loads(log->session) == log->loads && has_gone_back(p, &log->before)) {
 		put_undone(&log->lines, p, &log->before);
 		log->ends_back = true;
-	} else if (at.input != log->before.at.input || at.event != log->before.at.event) {
+	} else if (position_cmp(player_at(p), log->before.at) != 0) {
 		log->ends_back = false;
 	}
 	log->loads = session_loads(log->session);

@@ -354,8 +354,7 @@ enum session_result session_run_parsed(struct session *s, const struct command_l
 	report_next_command(&s->report);
 	s->bytes_after_steps = 0; /* the commands of a sourced file count their own */
 	enum session_result result = run_parsed(s, l, out, err);
-	struct player_position now = player_at(s->player);
-	bool is_step = !s->host && (now.input != before.input || now.event != before.event);
+	bool is_step = !s->host && position_cmp(player_at(s->player), before) != 0;
 
 	if (!is_step)
 		s->bytes_after_steps = after_steps + out->n - printed;

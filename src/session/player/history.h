@@ -102,8 +102,6 @@ const struct command_facts *input_facts(struct input *in);
 /* Keeps what was found when its text was read into l. */
 void input_was_read(struct input *in, const struct command_line *l);
 
-int position_cmp(struct player_position a, struct player_position b);
-
 /* A branch without inputs. */
 struct branch *branch_new(const char *name);
 void branch_free(struct branch *b);

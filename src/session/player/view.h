@@ -20,6 +20,9 @@ struct player_position {
 	uint64_t event; /* events of the running input */
 };
 
+/* Returns -1 if a is earlier than b, 0 if they are equal, and 1 if a is later. */
+int position_cmp(struct player_position a, struct player_position b);
+
 /* The simulation's counters at the start of the current step (in free play: of the command).  The
  * screen marks what is newer. */
 struct player_mark {
