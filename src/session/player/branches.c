@@ -37,6 +37,15 @@ const struct branch *player_parent_of(const struct player *p, const struct branc
 	return NULL;
 }
 
+const struct branch *player_script_ancestor(const struct player *p)
+{
+	const struct branch *b = p->b;
+
+	while (b && !b->script)
+		b = player_parent_of(p, b);
+	return b == p->b ? NULL : b;
+}
+
 size_t player_shared_inputs(const struct player *p, const struct branch *b)
 {
 	const struct branch *parent = player_parent_of(p, b);

@@ -12,6 +12,8 @@ void player_fork(struct player *p, struct player_position at);
 void player_branch_off_undone(struct player *p);
 /* Returns the branch that b has left, which the player owns; NULL for main. */
 const struct branch *player_parent_of(const struct player *p, const struct branch *b);
+/* Returns the script branch that the current one has left for free play; NULL if there is none. */
+const struct branch *player_script_ancestor(const struct player *p);
 /* Returns the number of inputs that b shares with its parent.  It is less than from_input if
  * player_branch_off_undone has taken some from the parent. */
 size_t player_shared_inputs(const struct player *p, const struct branch *b);

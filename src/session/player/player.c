@@ -464,24 +464,14 @@ void player_keep_lessons(struct player *p, bool on)
 	p->keeps_lessons = on;
 }
 
-/* NULL: there is none. */
-static const struct branch *script_left(const struct player *p)
-{
-	const struct branch *b = p->b;
-
-	while (b && !b->script)
-		b = player_parent_of(p, b);
-	return b == p->b ? NULL : b;
-}
-
 bool player_left_script(const struct player *p)
 {
-	return script_left(p) != NULL;
+	return player_script_ancestor(p) != NULL;
 }
 
 const char *player_lesson_branch(const struct player *p)
 {
-	const struct branch *b = script_left(p);
+	const struct branch *b = player_script_ancestor(p);
 
 	while (b && (!b->script || b->is_whatif_run))
 		b = player_parent_of(p, b);
@@ -495,8 +485,8 @@ bool player_left_lesson(const struct player *p)
 
 bool player_back_to_script(struct player *p)
 {
-	const struct branch *b =
-	    p->b->script && p->b->is_whatif_run ? player_parent_of(p, p->b) : script_left(p);
+	const struct branch *b = p->b->script && p->b->is_whatif_run ? player_parent_of(p, p->b)
+								     : player_script_ancestor(p);
 
 	return b && player_switch(p, b->name);
 }

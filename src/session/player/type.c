@@ -29,13 +29,13 @@ static const struct input *stepping_input(const struct player *p)
 	return NULL;
 }
 
-/* True if the command that left the lesson has been undone.  Older journals lack this rule. */
+/* True if the command that left the lesson has been undone. */
 static bool is_back_at_lesson(const struct player *p)
 {
-	bool has_left = p->branches.v[0]->script && !p->b->script;
+	size_t begun = player_inputs_begun(p);
+	const struct branch *lesson = begun <= p->b->from_input ? player_script_ancestor(p) : NULL;
 
-	return p->stepping_reset == RESET_AND_BRANCH && has_left &&
-	       player_inputs_begun(p) == p->b->from_input;
+	return lesson && begun && branch_shares_input(p->b, lesson, begun - 1);
 }
 
 /* Is the command about to leave a lesson that has turned stepping on?  `step` keeps it on, and
@@ -44,7 +44,8 @@ static bool inherits_stepping(const struct player *p, const struct command_row *
 {
 	if (p->stepping_reset == RESET_NEVER || !row || row == &cmd_step || row == &cmd_stepping)
 		return false;
-	bool leaves = player_leaves_lesson(p, row) || (is_back_at_lesson(p) && !row->sets);
+	bool leaves = player_leaves_lesson(p, row) ||
+		      (p->stepping_reset == RESET_AND_BRANCH && !row->sets && is_back_at_lesson(p));
 
 	return leaves && stepping_input(p) && !stepping_input(p)->typed;
 }

@@ -105,6 +105,8 @@ class UndoRule(Case):
         'start of a lesson': ['demo lesson.scope'],
         'middle of a lesson': ['demo 3', 'goto 3'],
         'middle of a lesson that is stepping': ['demo 1', 'goto 3'],
+        'stepped branch of a lesson': ['demo 1', 'goto 3', 'step', 'step', 'undo'],
+        'before the start of such a branch': ['demo 1', 'goto 3', 'step', 'goto 2'],
     }
     MISTAKES = ['put x 1', 'del a', 'kill S1', 'partition S2', 'wait 3', 'put x 1 &', 'lock l &', 'stepping on']
     WAYS_BACK = {'screen': ['undo', LEFT], 'repl': ['undo']}
