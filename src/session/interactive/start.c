@@ -160,8 +160,8 @@ void session_keep_unplayed(struct session *s, bool on)
 	journal_setting(s->journal, JOURNAL_KEEP_UNPLAYED, on ? "on" : "off", &s->warning);
 }
 
-/* A sourced file keeps the setting until its own `back`, `goto` or `branch`.  From there on it gets the
- * branches that a pipe would get, because its later lines may name them. */
+/* A sourced file leaves keeps_unplayed unchanged until it runs `back`, `goto`, `continue` or `branch`.
+ * It then gets the branches that a pipe would get, because its later lines may name them. */
 void session_choose_unplayed(struct session *s, const struct command_line *l)
 {
 	bool moves = l->row && l->row->layer == LAYER_PLAYER;

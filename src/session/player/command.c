@@ -174,7 +174,7 @@ const struct command_row cmd_back = {
 	"the `branch` command returns to them. "
 	"At a terminal, the default unit is the command once you have added one to a script. "
 	"If you then undo only commands that you added, the script keeps its later steps, unless "
-	"you have already played them.",
+	"you have already played any of them.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,

@@ -55,8 +55,8 @@ enum shell_result player_pass_time(struct player *p, struct bytes text, struct b
  * play with a world of its own. */
 enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
 			      struct buf *err);
-/* The exit status of the last line of player_line, even if that did not become an input; or what
- * player_set_line_status has set since. */
+/* Returns the exit status of the last line given to player_line, even if it did not become an input.
+ * player_set_line_status overrides it. */
 int player_line_status(const struct player *p);
 /* If that line failed without becoming an input, appends what `why` adds to its error. */
 void player_explain_line(struct player *p, struct buf *out);
