@@ -8,6 +8,7 @@
 #include "modes/web/css.h"
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
+#include "session/exercise/notes.h"
 #include "session/run/rerun.h"
 #include "tui/panes/story/selection_story.h"
 #include "tui/screen/legend.h"
@@ -92,7 +93,7 @@ static void put_requested(struct buf *out, const struct app *a)
 		if (s.selection.kind)
 			put_selection(out, &s);
 	} else if (hint) {
-		buf_printf(out, "Hint: %s", e->hints.v[hint - 1]);
+		notes_put_hint(out, e, player_attempt(a->p), hint);
 	} else {
 		buf_puts(out, a->v.reveal ? player_next_answer(a->p) : a->v.said);
 	}
