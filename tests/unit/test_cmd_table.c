@@ -315,6 +315,40 @@ static void completion(void **state)
 	buf_free(&out);
 }
 
+/* If `values` lists only words, such as "on|off", the first of them must be offered. */
+static void complete_setting(struct shell *s, const char *name, const char *values)
+{
+	static const char *const formats[][2] = {{"set ", " "}, {"new --", "="}};
+	struct buf line = {0}, out = {0};
+
+	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+		buf_clear(&line);
+		buf_printf(&line, "%s%s%s", formats[i][0], name, formats[i][1]);
+		complete(&out, s, line.p);
+		if (!values)
+			assert_string_equal(buf_str(&out), "");
+		else if (strchr(values, '|') && !strstr(values, ".."))
+			assert_true(bytes_find(buf_bytes(&out),
+					       (struct bytes){values, strcspn(values, "|")}));
+		buf_puts(&line, "pods/");
+		assert_string_equal(complete(&out, s, line.p), "");
+	}
+	buf_free(&line);
+	buf_free(&out);
+}
+
+static void completion_after_every_setting(void **state)
+{
+	struct shell *s = shell_with(3);
+
+	(void)state;
+	for (const struct screen_setting *row = screen_settings; row->name; row++)
+		complete_setting(s, row->name, row->offered ? row->offered : row->values);
+	for (size_t i = 0; i < config_nsettings(); i++)
+		complete_setting(s, config_setting(i)->name, config_setting(i)->values);
+	shell_free(s);
+}
+
 static void hints(void **state)
 {
 	static const char *const pairs[][2] = {
@@ -395,6 +429,7 @@ int main(void)
 	    cmocka_unit_test(every_row_is_complete),
 	    cmocka_unit_test(examples_run),
 	    cmocka_unit_test(completion),
+	    cmocka_unit_test(completion_after_every_setting),
 	    cmocka_unit_test(hints),
 	    cmocka_unit_test(settings_take_the_durations_that_wait_takes),
 	    cmocka_unit_test(every_key_action_can_be_typed),

@@ -318,7 +318,7 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_commands(a, NULL);
 	else if (bytes_is(what, "@value") && setting) {
 		for (const struct screen_setting *s = screen_settings; s->name; s++)
-			if (bytes_is(*setting, s->name))
+			if (bytes_is(*setting, s->name) && (s->offered || s->values))
 				offer_values(a, bytes_of(s->offered ? s->offered : s->values),
 					     NULL);
 		for (size_t i = 0; i < config_nsettings(); i++)
