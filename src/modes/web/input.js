@@ -26,9 +26,12 @@ function isForButtons(event) {
   return true;
 }
 
+// Some Android keyboards send ENTER while they still compose the last word.  An ENTER that only confirms a word has the code 229.
+const isForComposition = (event) => event.isComposing && event.keyCode !== 13;
+
 function onKey(event) {
   const name = nameOf(event), line = $("line");
-  if (!calls || event.isComposing || $("dialog").open || (name === "Ctrl-c" && hasSelection()) || isForButtons(event)) return;
+  if (!calls || isForComposition(event) || $("dialog").open || (name === "Ctrl-c" && hasSelection()) || isForButtons(event)) return;
   if (calls.web_is_busy() && (name === "Escape" || name === "Ctrl-c")) return act(calls.web_stop);
   if (line.hidden && scrollY > $("stage").clientHeight / 2) return; // the keys scroll the explanation
   if (!callWith(name, calls.web_takes_key)) {

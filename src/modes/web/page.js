@@ -87,6 +87,12 @@ async function addDemos() {
   for (const [name, text] of packed ? JSON.parse(new TextDecoder().decode(await gunzip(packed))) : []) callWith(name + "\0" + text, calls.web_add_demo);
 }
 
+// An iPhone zooms in on a focused field with a small font, unless the viewport limits the scale.  Pinching ignores that limit
+// in Safari, but not on Android.
+function preventFocusZoom() {
+  if (/iPhone|iPod/.test(navigator.userAgent)) document.querySelector("meta[name=viewport]").content += ", maximum-scale=1";
+}
+
 async function main() {
   $("start-over").onclick = startOver; // first, since it is the way out of a failed start
   if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined")
@@ -100,6 +106,7 @@ async function main() {
   calls.web_motion(!matchMedia("(prefers-reduced-motion: reduce)").matches);
   for (const line of textsIn(stored(HISTORY))) callWith(line, calls.web_add_history);
   showLegend();
+  preventFocusZoom();
   fitScreen();
   listen();
   importReleasedWork();

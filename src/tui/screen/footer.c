@@ -27,12 +27,12 @@ static void add_item_spots(const struct scene *s, int x, int y, int w, const str
 
 void draw_keys(const struct scene *s, struct canvas *c, int y)
 {
-	enum { ALWAYS_SHOWN = 2 }; /* the last items */
-
 	if (y < 0 || !s->v->live)
 		return;
 	struct key_bar bar = key_bar_of(s, !overlay_is_whole(s, c));
-	size_t last = bar.n - ALWAYS_SHOWN, fitting = 0;
+	/* The last items are help and quit, but a page has no quit. */
+	size_t always_shown = s->v->page && !s->v->typing ? 1 : 2;
+	size_t last = bar.n - always_shown, fitting = 0;
 	int room = c->columns + 1, x = 1;
 
 	for (size_t i = last; i < bar.n; i++)

@@ -1,7 +1,7 @@
 // node browser.js PAGE HOMEWORK EXERCISE: see browser.sh.
 "use strict";
 const fs = require("fs"), path = require("path"), assert = require("assert");
-const { ask, value, screen, words, until, shows, idle, lacks, wish, open, reload, resize, key, type, run, paste, find, mouse, click, swipe, check, CTRL, SHIFT } = require("./chromium.js");
+const { ask, value, screen, words, until, shows, idle, lacks, wish, newTab, open, reload, resize, key, type, run, paste, find, mouse, click, swipe, check, CTRL, SHIFT } = require("./chromium.js");
 const [page, homework, exercise] = process.argv.slice(2), plain = path.resolve("build/web/page.html");
 const field = () => value("$('line').value");
 const hears = (pattern) => until("to hear " + pattern, async () => pattern.test(await words()));
@@ -214,6 +214,48 @@ async function touch() {
   await shows("DOWN");
 }
 
+async function failedPredictionOnAPhone() {
+  for (const width of [360, 390]) {
+    for (const [name, answers] of [["e1", "99999"], ["e5", "99999"], ["e16", "99999"]]) {
+      await newTab();
+      await resize(width, 700);
+      await open(`${plain}#demo=${name}`);
+      await shows("type your answer");
+      const start = await screen();
+      for (const answer of answers) if ((await screen()).includes("type your answer")) await run("submit " + answer);
+      await click("r start again");
+      await until("the first question", (text) => text === start);
+    }
+  }
+}
+
+// The viewport's limit keeps an iPhone from zooming in on the prompt, and would keep Android from pinching.
+async function viewportOfPhones() {
+  for (const [system, isLimited] of [["iPhone; CPU iPhone OS 17_5 like Mac OS X", true], ["Linux; Android 14; Pixel 8", false]]) {
+    await ask("Emulation.setUserAgentOverride", { userAgent: `Mozilla/5.0 (${system}) Mobile` });
+    await open(plain);
+    assert.strictEqual(await value("document.querySelector('meta[name=viewport]').content.includes('maximum-scale=1')"), isLimited);
+    assert.doesNotMatch(await value("source.match(/<meta name=.viewport.*/)[0]"), /maximum-scale/, "an exported page would inherit the limit");
+  }
+}
+
+async function enterWhileComposing() {
+  const enter = (code) => ask("Input.dispatchKeyEvent", { type: "rawKeyDown", key: "Enter", windowsVirtualKeyCode: code });
+  await resize(390, 700);
+  await open(plain);
+  await click("Type");
+  await ask("Input.insertText", { text: "put color " });
+  await ask("Input.imeSetComposition", { text: "red", selectionStart: 3, selectionEnd: 3 });
+  await enter(229); // only confirms the word
+  await idle();
+  assert.strictEqual(await field(), "put color red");
+  await enter(13);
+  await shows("> put color red");
+  assert.strictEqual(await field(), "");
+  await ask("Input.insertText", { text: "get color" });
+  assert.strictEqual(await field(), "get color");
+}
+
 async function selection() {
   await open(plain);
   await run("put name José", "watch name --rev=2");
@@ -265,7 +307,7 @@ async function liveRegionOfWideWindow() {
   await hears(/^Not yet\. If that one disk fails, the write is gone\.$/);
   await run("exercise 14");
   await key("=");
-  await hears(/^Hint: Keep the put away/);
+  await hears(/^note: Hint 1 of 2: Keep the put away/);
 }
 
 async function motion() {
@@ -301,4 +343,5 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, selection, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);
+check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, failedPredictionOnAPhone, viewportOfPhones, enterWhileComposing,
+  selection, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);
