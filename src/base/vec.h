@@ -15,10 +15,22 @@
 		size_t n, cap;                                                                     \
 	}
 
+/* Under AddressSanitizer, a short array grows without spare capacity.  A read past its end is then
+ * reported, and so is a pointer that was kept across a push. */
+#if defined(__SANITIZE_ADDRESS__)
+#define vec_grows_exactly(want) ((want) <= 64)
+#elif defined(__has_feature)
+#define vec_grows_exactly(want) (__has_feature(address_sanitizer) && (want) <= 64)
+#else
+#define vec_grows_exactly(want) 0
+#endif
+
 #define vec_reserve(vec, want)                                                                     \
 	do {                                                                                       \
 		if ((vec)->cap < (want)) {                                                         \
 			size_t cap_ = (vec)->cap ? 2 * (vec)->cap : 8;                             \
+			if (vec_grows_exactly(want))                                               \
+				cap_ = (want);                                                     \
 			while (cap_ < (want))                                                      \
 				cap_ *= 2;                                                         \
 			(vec)->v = xrealloc((vec)->v, cap_ * sizeof *(vec)->v);                    \

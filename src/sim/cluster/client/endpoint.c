@@ -79,8 +79,10 @@ void endpoint_watch_arrives(struct world *w, uint64_t stream)
 {
 	const struct watch_client *c = watch_client_of_stream(w, stream);
 
-	if (c && handlers(w, c->endpoint)->watch)
-		handlers(w, c->endpoint)->watch(w, endpoint_state(w, c->endpoint), c);
+	if (!c || !handlers(w, c->endpoint)->watch)
+		return;
+	struct watch_client stable = *c; /* the endpoint's own watches move w->relays */
+	handlers(w, c->endpoint)->watch(w, endpoint_state(w, c->endpoint), &stable);
 }
 
 void endpoint_cancel(struct world *w, const struct call *c)
