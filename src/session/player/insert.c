@@ -55,15 +55,22 @@ static bool replaces_undone(const struct player *p)
 	return p->keeps_unplayed && player_has_undone_additions(p);
 }
 
+/* True if a command that leaves a lesson must still begin its branch.  Inside a command, the branch
+ * is there already, unless player_leave_inside only finished that command.  If that was in the last
+ * step, the lesson's own branch continues: journals and pipes depend on that. */
+static bool lacks_own_branch(const struct player *p)
+{
+	return !p->left_inside || branch_step(p->b, p->at) < p->b->starts.n;
+}
+
 static void add_begun(struct player *p, struct input *in, struct player_mark mark, bool begins_step)
 {
 	bool leaves = in->typed && player_leaves_lesson(p, in->row);
 
 	if (!leaves && replaces_undone(p))
 		player_branch_off_undone(p);
-	/* Inside a command the branch is there already, and holds what ran of it. */
 	if (p->at.input < (p->b->script ? branch_fresh(p->b) : p->b->inputs.n) ||
-	    (leaves && !p->left_inside))
+	    (leaves && lacks_own_branch(p)))
 		player_fork(p, p->at);
 	if (leaves)
 		p->b->script = false;

@@ -15,6 +15,8 @@ struct demo_rig {
 
 /* A demo at its beginning.  Run from the root of the project; a failure ends the test. */
 void demo_open(struct demo_rig *d, int number);
+/* The same for the script in a file, such as an incident. */
+void demo_open_file(struct demo_rig *d, const char *path);
 void demo_close(struct demo_rig *d);
 
 #endif
