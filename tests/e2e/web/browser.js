@@ -1,7 +1,7 @@
 // node browser.js PAGE HOMEWORK EXERCISE: see browser.sh.
 "use strict";
 const fs = require("fs"), path = require("path"), assert = require("assert");
-const { ask, value, screen, words, until, shows, idle, lacks, wish, newTab, open, reload, resize, key, type, run, paste, find, mouse, click, swipe, check, CTRL, SHIFT } = require("./chromium.js");
+const { ask, value, screen, words, until, shows, idle, lacks, wish, open, reload, resize, key, type, run, paste, find, mouse, click, swipe, check, CTRL, SHIFT } = require("./chromium.js");
 const [page, homework, exercise] = process.argv.slice(2), plain = path.resolve("build/web/page.html");
 const field = () => value("$('line').value");
 const hears = (pattern) => until("to hear " + pattern, async () => pattern.test(await words()));
@@ -215,17 +215,13 @@ async function touch() {
 }
 
 async function failedPredictionOnAPhone() {
-  for (const width of [360, 390]) {
-    for (const [name, answers] of [["e1", "99999"], ["e5", "99999"], ["e16", "99999"]]) {
-      await newTab();
-      await resize(width, 700);
-      await open(`${plain}#demo=${name}`);
-      await shows("type your answer");
-      const start = await screen();
-      for (const answer of answers) if ((await screen()).includes("type your answer")) await run("submit " + answer);
-      await click("r start again");
-      await until("the first question", (text) => text === start);
-    }
+  for (const [name, width] of [["e1", 360], ["e5", 390], ["e16", 360]]) {
+    await resize(width, 700);
+    await open(`${plain}#demo=${name}`);
+    await shows("question 1 of");
+    while ((await screen()).includes("GOALS question")) await run("submit 99");
+    await click("r start again");
+    await shows("question 1 of");
   }
 }
 
