@@ -21,8 +21,9 @@ raft_tests := $(sort $(wildcard tests/conformance/raft/*.c))
 bench   := $(sort $(wildcard tests/bench/*.c))
 tests   := $(sort $(wildcard tests/unit/test_*.c tests/e2e/ui/test_*.c tests/unit/demos/test_*.c))
 support := $(filter-out $(tests),$(sort $(wildcard tests/unit/*.c tests/e2e/ui/*.c tests/unit/demos/*.c)))
+page_tests := $(sort $(wildcard tests/e2e/web/*.c))
 fuzzers := $(filter-out $(left_out),$(sort $(wildcard tests/fuzz/*.c)))
-test_c  := $(wildcard tests/fuzz/tools/*.c tests/suite/*.c) $(raft_tests) $(bench) $(tests) $(support)
+test_c  := $(wildcard tests/fuzz/tools/*.c tests/suite/*.c) $(raft_tests) $(bench) $(tests) $(support) $(page_tests)
 
 # cmocka 2 deprecates assert_in_range, and cmocka 1 lacks its successors.
 test_cppflags := -DCMOCKA_DISABLE_DEPRECATION_WARNINGS $(call heads,cmocka vterm)
@@ -39,8 +40,9 @@ $(B)/etcdscope-bench: $(call obj,$(bench)) $(archive)
 	$(call link)
 
 # One program for each directory of tests, and a symbolic link to it for each test_NAME.c: see tests/suite.
-$(call obj,$(tests)): es_extra = $(test_cppflags) -include tests/suite/suite.h -DSUITE=$(basename $(notdir $@))
-$(call obj,$(tests)): tests/suite/suite.h
+suite_objects = $(call obj,$(tests) tests/e2e/web/test_sessions.c)
+$(suite_objects): es_extra = $(test_cppflags) -include tests/suite/suite.h -DSUITE=$(basename $(notdir $@))
+$(suite_objects): tests/suite/suite.h
 test_start = $(call obj,tests/suite/main.c tests/unit/register.c)
 objects_in = $(call obj,$(sort $(wildcard tests/$(1)/*.c)))
 $(B)/tests/unit/suites: $(call objects_in,unit)
@@ -59,6 +61,12 @@ $(test_bins):
 unit_support = $(call obj,$(filter $(wildcard tests/unit/*.c),$(support)))
 $(B)/alone/test_%: $(B)/obj/tests/unit/test_%.o $(test_start) $(unit_support) $(archive)
 	$(call link,$(test_ldlibs))
+
+# The page's C code in a native program.  Its objects precede the archive, and so replace the terminal and the host's files.
+page_sessions = tests/e2e/web/test_sessions
+page_ldflags = -Wl,--wrap=mkdir,--wrap=opendir
+$(B)/$(page_sessions): $(call obj,$(page_tests) $(web) tests/suite/main.c) $(archive)
+	$(call link,$(page_ldflags) $(test_ldlibs))
 
 # All fuzzers in one program, which replays their seeds in the build with sanitizers.
 $(call obj,$(fuzzers)): es_extra = -DLLVMFuzzerTestOneInput=fuzz_$(basename $(notdir $@))
@@ -99,7 +107,7 @@ slow-programs: test-programs
 	$(Q)$(MAKE) $(jobs) page-if-possible asan-programs
 asan-programs:
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds \
-		$(call if_installed,cmocka,build/asan/alone/test_recordings)
+		$(call if_installed,cmocka,build/asan/alone/test_recordings $(if $(filter Linux,$(shell uname -s)),build/asan/$(page_sessions)))
 page-if-possible:
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
 

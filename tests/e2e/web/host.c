@@ -1,0 +1,232 @@
+#include "host.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cjson/cJSON.h>
+
+#include "base/die.h"
+#include "base/os/monotonic.h"
+#include "base/split.h"
+#include "modes/web/web.h"
+#include "tui/canvas/canvas.h"
+
+enum { TURNS_BEFORE_STOP = 20 };
+
+/* ---- the system: a simulated clock and no directories ---- */
+
+static int64_t now_ms;
+
+/* These two replace base/os/monotonic.c.  Each reading takes a millisecond. */
+int64_t monotonic_ms(void)
+{
+	return ++now_ms;
+}
+
+int64_t monotonic_us(void)
+{
+	return monotonic_ms() * 1000;
+}
+
+/* The linker's --wrap sends the program's calls here.  The sanitizers need the real mkdir. */
+int fail_mkdir(void) __asm__("__wrap_mkdir");
+void *fail_opendir(void) __asm__("__wrap_opendir");
+
+int fail_mkdir(void)
+{
+	errno = ENOENT;
+	return -1;
+}
+
+void *fail_opendir(void)
+{
+	errno = ENOENT;
+	return NULL;
+}
+
+static void set_environment(void)
+{
+	setenv("HOME", "/.", 1); /* as engine.js does */
+	unsetenv("XDG_CONFIG_HOME");
+	unsetenv("XDG_DATA_HOME");
+	unsetenv("XDG_STATE_HOME");
+}
+
+/* ---- texts ---- */
+
+void host_put(struct bytes text)
+{
+	char *room = web_room(text.n);
+
+	if (text.n)
+		memcpy(room, text.p, text.n);
+}
+
+void host_put_named(const char *name, struct bytes text)
+{
+	struct buf both = {0};
+
+	buf_add(&both, name, strlen(name) + 1);
+	buf_put_bytes(&both, text);
+	host_put(buf_bytes(&both));
+	buf_free(&both);
+}
+
+/* Reads each byte, so that the sanitizers check it. */
+static void read_bytes(const void *p, size_t n)
+{
+	for (const volatile char *byte = p; n; n--)
+		(void)*byte++;
+}
+
+static void read_text(const char *text)
+{
+	read_bytes(text, strlen(text));
+}
+
+/* ---- storage ---- */
+
+static void store(struct host *h, const char *kind, const char *name, const char *text)
+{
+	buf_printf(&h->storage, "%s%c%s%c%s%c", kind, 0, name, 0, text, 0);
+}
+
+/* Calls `take` with the name and the text of each record of this kind. */
+static void load(const struct host *h, const char *kind, void (*take)(const char *, struct bytes))
+{
+	struct bytes rest = buf_bytes(&h->storage), its_kind, name, text;
+
+	while (bytes_split(&rest, 0, &its_kind) && bytes_split(&rest, 0, &name) &&
+	       bytes_split(&rest, 0, &text))
+		if (bytes_is(its_kind, kind))
+			take(name.p, text);
+}
+
+static void take_solution(const char *name, struct bytes text)
+{
+	host_put_named(name, text);
+	web_add_solution();
+}
+
+static void take_settings(const char *name, struct bytes text)
+{
+	(void)name;
+	host_put_named("", text);
+	web_add_file();
+}
+
+static void take_history(const char *name, struct bytes text)
+{
+	(void)name;
+	host_put(text);
+	web_add_history();
+}
+
+static const cJSON *next_script(const cJSON **branch)
+{
+	const cJSON *script = cJSON_GetObjectItem(*branch, "script");
+
+	*branch = (*branch)->next;
+	return script;
+}
+
+static bool has_same_scripts(const char *lesson, const char *other)
+{
+	cJSON *a = cJSON_Parse(lesson), *b = cJSON_Parse(other);
+	const cJSON *x = cJSON_GetObjectItem(a, "branches")->child;
+	const cJSON *y = cJSON_GetObjectItem(b, "branches")->child;
+	bool is_same = true;
+
+	while (is_same && x && y)
+		is_same = cJSON_Compare(next_script(&x), next_script(&y), true);
+	is_same = is_same && !x && !y;
+	cJSON_Delete(a);
+	cJSON_Delete(b);
+	return is_same;
+}
+
+static void take_work(const char *name, struct bytes text)
+{
+	(void)name;
+	host_put(text);
+	if (!web_open_lesson(0))
+		fprintf(stderr, "the stored work does not open: %s\n", web_error());
+	else if (!has_same_scripts(text.p, web_lesson(true)))
+		fprintf(stderr, "stored:\n%s\nreopened:\n%s\n", text.p, web_lesson(true));
+	else
+		return;
+	abort();
+}
+
+void host_store_work(struct host *h)
+{
+	store(h, "work", "", web_lesson(true));
+}
+
+/* ---- the page ---- */
+
+static void add_page_source(void)
+{
+	struct buf source = {0};
+
+	check_that(buf_read_file(&source, "src/modes/web/page.html") == 0);
+	host_put(buf_bytes(&source));
+	web_page();
+	buf_free(&source);
+}
+
+void host_start(struct host *h)
+{
+	set_environment();
+	load(h, "solution", take_solution);
+	load(h, "settings", take_settings);
+	web_begin();
+	load(h, "history", take_history);
+	add_page_source();
+	read_text(web_legend());
+	load(h, "work", take_work);
+	host_update(h);
+}
+
+static void empty_outbox(struct host *h)
+{
+	for (; web_outbox_kind()[0]; web_outbox_next()) {
+		read_bytes(web_outbox_text(), web_outbox_size());
+		if (strcmp(web_outbox_kind(), "download") != 0)
+			store(h, web_outbox_kind(), web_outbox_name(), web_outbox_text());
+	}
+}
+
+static void show(struct host *h)
+{
+	empty_outbox(h);
+	read_text(web_styles(false));
+	read_bytes(web_draw(h->columns, h->rows),
+		   (size_t)(h->columns * h->rows) * sizeof(struct cell));
+	if (web_line_column() >= 0)
+		check_that(web_line_cursor() <= strlen(web_line_text()));
+	if (!web_is_busy())
+		read_text(web_words());
+}
+
+void host_update(struct host *h)
+{
+	for (int turn = 0; web_is_busy(); turn++) {
+		if (turn >= TURNS_BEFORE_STOP) {
+			show(h);
+			web_stop();
+		}
+		web_go_on();
+	}
+	show(h);
+}
+
+void host_wait(struct host *h, int ms)
+{
+	now_ms += ms;
+	if (web_due() >= 0)
+		web_go_on();
+	host_update(h);
+}
