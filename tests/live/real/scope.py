@@ -23,7 +23,7 @@ def opens_block(line):
     if not words or words[0] not in ("txn", "tx", "t") or "-h" in words or "--help" in words:
         return False
     rest = [w for w in words[1:] if not w.startswith("-")]
-    while rest and rest[0] in ("json", "fields", "simple", "table"):  # the value of -w
+    while rest and rest[0] in ("json", "fields", "protobuf", "simple", "table"):  # the value of -w
         rest.pop(0)
     return not (rest and rest[0] in ("if", "then"))
 
