@@ -480,8 +480,6 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 static enum session_result dispatch(struct live *lv, const struct command_line *l, bool confirmed,
 				    struct buf *out, struct buf *err)
 {
-	size_t before = err->n;
-
 	if (moves_in_time(l->row))
 		move_in_time(lv, l, err);
 	else if (l->row == &cmd_keys && !lv->console)
@@ -505,13 +503,23 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 		return read_history(lv, l, out, err) ? SESSION_OK : SESSION_ERROR;
 	else if (may_send(lv, l, confirmed, err))
 		run_on_cluster(lv, l, out);
-	return err->n > before ? SESSION_ERROR : SESSION_OK;
+	return err->n ? SESSION_ERROR : SESSION_OK;
 }
 
-enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,
-				     struct buf *err)
+/* For a command that has succeeded, but probably not as it was meant. */
+static void put_warning(const struct command_line *l, struct buf *err)
 {
-	struct live *lv = live;
+	if (l->row == &cmd_back && bytes_is(l->args[-1], "undo")) /* the name as it was typed */
+		buf_puts(err, "warning: nothing was undone: `undo` only shows the past. See "
+			      "\"Undoing a mistake\" in `man etcdscope-connect`");
+	else
+		command_line_warn(l, err);
+}
+
+/* `err` must be empty. */
+static enum session_result run_command(struct live *lv, const struct command_line *l,
+				       struct buf *out, struct buf *err)
+{
 	bool confirmed = bytes_eq(buf_bytes(&lv->unconfirmed), l->text) &&
 			 lv->remote.now_ms <= lv->confirm_by_ms;
 
@@ -525,12 +533,29 @@ enum session_result live_run_command(void *live, const struct command_line *l, s
 	if (result == SESSION_ERROR)
 		remember_error(lv, buf_bytes(err));
 	live_show(lv);
-	if (!*signals_interrupt())
+	if (!*signals_interrupt()) {
+		if (result == SESSION_OK && !player_line_status(session_player(lv->session)))
+			put_warning(l, err);
 		return result;
+	}
 	if (lv->console && isatty(STDIN_FILENO))
 		*signals_interrupt() = 0;
 	buf_puts(err, err->n ? "" : "interrupted; a write that was sent may still take effect");
 	return SESSION_ERROR;
+}
+
+/* Without the screen, `err` may still hold a warning about an earlier command of the line. */
+enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,
+				     struct buf *err)
+{
+	struct buf message = {0};
+	enum session_result result = run_command(live, l, out, &message);
+
+	if (message.n && err->n && err->p[err->n - 1] != '\n')
+		buf_putc(err, '\n');
+	buf_put_bytes(err, buf_bytes(&message));
+	buf_free(&message);
+	return result;
 }
 
 void live_end_line(void *live, const char *error)
