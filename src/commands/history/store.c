@@ -52,6 +52,22 @@ static int64_t oldest(const struct store *s)
 	return s->compacted > 1 ? s->compacted : 1;
 }
 
+/* Such a time is valid for an older backup, but it may also be a local time. */
+static void warn_if_after_end(const struct dates *dates, int64_t us, struct buf *out)
+{
+	enum { TOLERANCE_US = 60 * 1000000 }; /* several intervals between renewals */
+	struct renewal last = dates->renewals.v[dates->renewals.n - 1];
+
+	if (us - last.us <= TOLERANCE_US)
+		return;
+	buf_puts(out, "WARNING: ");
+	date_put_time(out, us);
+	buf_puts(out, " is after the file's last known time, ");
+	date_put_time(out, last.us);
+	buf_printf(out, ", so it selects revision %" PRId64 "; a time without a zone is in UTC\n",
+		   last.revision);
+}
+
 static bool parse_time(const struct dates *dates, struct bytes word, int64_t *rev, struct buf *err)
 {
 	char text[64];
@@ -70,6 +86,7 @@ static bool parse_time(const struct dates *dates, struct bytes word, int64_t *re
 			      "file of Kubernetes");
 		return false;
 	}
+	warn_if_after_end(dates, us, err);
 	*rev = dates_revision_at(dates, us);
 	if (!*rev) {
 		buf_puts(err, "the earliest time that is known is ");

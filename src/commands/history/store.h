@@ -68,7 +68,7 @@ bool store_has_key(const struct store *s, struct bytes key);
 void store_sort_by_key(const struct store *s, change_list *list);
 
 /* Parses a readable revision: a number, `start`, `end` or a time.  Otherwise returns false, with a
- * message in `err`. */
+ * message in `err`.  A time after the last known one is valid, but appends a line of warning. */
 bool store_parse_revision(const struct store *s, struct bytes word, int64_t *rev, struct buf *err);
 /* Parses like store_parse_revision, but also accepts a compacted revision. */
 bool store_parse_since(const struct store *s, struct bytes word, int64_t *rev, struct buf *err);

@@ -35,14 +35,16 @@ static void run_deleted(struct query *q)
 	struct store store = query_store_with_wal(q, q->in->shown);
 	struct history_call call = call_on(q, &store);
 	struct flag_value since = query_flag(q, "since");
+	struct buf repeated = {0}; /* the listing has already warned of a late time */
 	int64_t from = 0;
 
 	if (history_list_deletions(&call) &&
-	    (!since.set || store_parse_since(&store, since.text, &from, q->message)))
+	    (!since.set || store_parse_since(&store, since.text, &from, &repeated)))
 		file_store_warn_of_untraced(&store, selection_read(q->shell, &q->p, 0).range, from,
 					    q->message);
 	else
 		q->result = INSPECT_REFUSED;
+	buf_free(&repeated);
 }
 
 /* The newest state of an open file.  False: the command has failed. */
@@ -58,15 +60,19 @@ static bool read_file_side(struct query *q, size_t source, struct store *store, 
 /* A revision of the shown store, or else the end of another one.  False: the command has failed. */
 static bool read_side(struct query *q, struct bytes word, struct store *store, int64_t *revision)
 {
+	struct buf said = {0};
 	size_t source;
+	bool ok = store_parse_revision(store, word, revision, &said);
 
-	if (store_parse_revision(store, word, revision, q->message))
-		return true;
-	if (!inspector_find(q->in, word, &source))
-		return query_refuse(
-		    q, "%s", q->in->n > 1 ? "; the path of an open file is accepted too" : "");
-	buf_clear(q->message);
-	return read_file_side(q, source, store, revision);
+	if (ok)
+		buf_put_bytes(q->message, buf_bytes(&said));
+	else if (inspector_find(q->in, word, &source))
+		ok = read_file_side(q, source, store, revision);
+	else
+		query_refuse(q, "%s%s", buf_str(&said),
+			     q->in->n > 1 ? "; the path of an open file is accepted too" : "");
+	buf_free(&said);
+	return ok;
 }
 
 static void run_diff(struct query *q)
