@@ -189,6 +189,21 @@ void change_begin_script(struct buf *out, const struct store *s, const char *pur
 		    "echo 'Made from a DAMAGED file: values may be old, wrong or missing.' >&2\n");
 }
 
+/* Only a timeout stops the script: `get` may reject an option, or a user, that `txn` accepts. */
+void change_put_connection_test(struct buf *out)
+{
+	buf_puts(out,
+		 "\n"
+		 "# etcdctl txn has no timeout, so first test that the cluster responds.\n"
+		 "error=$(etcdctl \"$@\" get health 2>&1 >/dev/null </dev/null) || case $error in\n"
+		 "*'deadline exceeded'*)\n"
+		 "\tprintf '%s\\n' \"$error\" >&2\n"
+		 "\techo 'Nothing was written: check --endpoints, --cacert, --cert and --key,' \\\n"
+		 "\t\t'and that the cluster has a quorum.' >&2\n"
+		 "\texit 1\n"
+		 "esac\n");
+}
+
 void change_put_lease_comment(struct buf *out, const struct key_value *kv)
 {
 	if (kv->lease)

@@ -34,6 +34,8 @@ void change_report_origin(struct buf *out, const struct change_head *head);
 /* Appends the preamble of a shell script whose arguments go to etcdctl.  It has a warning if the
  * store is corrupt. */
 void change_begin_script(struct buf *out, const struct store *s, const char *purpose);
+/* Appends lines that end such a script, with etcdctl's error and status 1, if a read times out. */
+void change_put_connection_test(struct buf *out);
 /* Appends a comment line of that script if the key had a lease. */
 void change_put_lease_comment(struct buf *out, const struct key_value *kv);
 /* Appends a line for `etcdctl txn` that deletes a key, or puts it without a lease.  With

@@ -220,6 +220,15 @@ static bool is_selected(const struct selection *s, const struct merge *m)
 					    selection_has_value(s, m->stores[NEW], m->at[NEW]));
 }
 
+static void explain_no_difference(const struct history_call *call, const struct selection *s,
+				  int64_t from, int64_t to)
+{
+	buf_printf(call->message, "no difference between revisions %" PRId64 " and %" PRId64 "%s",
+		   from, to, selection_is_narrowed(s) ? " in the selected objects" : "");
+	if (!s->range.end.n && !call->recorded)
+		buf_puts(call->message, PREFIX_HINT);
+}
+
 bool history_diff(const struct history_call *call, struct diff_side from, struct diff_side to)
 {
 	struct selection selection = selection_read(call->shell, call->p, KEY_ARGUMENT);
@@ -244,6 +253,8 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	while (complete && history_proceeds(call) && merge_next(&m)) {
 		if (!is_selected(&selection, &m))
 			continue;
+		if (script && !found && !call->recorded)
+			change_put_connection_test(call->out);
 		found = true;
 		if (script)
 			complete = put_script(call, &m, &risks);
@@ -257,10 +268,7 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	if (call->json)
 		buf_puts(call->out, "]}\n");
 	else if (!found)
-		buf_printf(call->message,
-			   "no difference between revisions %" PRId64 " and %" PRId64 "%s",
-			   from.revision, to.revision,
-			   selection_is_narrowed(&selection) ? " in the selected objects" : "");
+		explain_no_difference(call, &selection, from.revision, to.revision);
 	return complete;
 }
 

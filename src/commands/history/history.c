@@ -79,7 +79,7 @@ static void explain_empty(const struct history_call *call, bool deletions)
 		buf_printf(call->message, " (the past before revision %" PRId64 " is compacted)",
 			   call->store->compacted);
 	if (call->p->args.n && !flag_named(call->p, "prefix").number)
-		buf_puts(call->message, "; --prefix selects all keys with that prefix");
+		buf_puts(call->message, PREFIX_HINT);
 }
 
 static bool list(const struct history_call *call, bool deletions)

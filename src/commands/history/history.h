@@ -10,6 +10,7 @@ struct history_call {
 	struct shell *shell;
 	const struct parsed *p; /* the command line, parsed for a command of rows.h */
 	bool json;
+	bool recorded; /* recordings have this output, so it must stay as it is */
 	struct buf *out;
 	struct buf *message;  /* gets the error, or a hint */
 	struct buf *warnings; /* gets lines for standard error; may be `message`, or NULL */
@@ -23,6 +24,9 @@ static inline bool history_proceeds(const struct history_call *call)
 {
 	return !call->proceed || call->proceed(call->arg);
 }
+
+/* Ends the message about an empty result if a single key was selected. */
+#define PREFIX_HINT "; --prefix selects all keys with that prefix"
 
 /* A store at a readable revision. */
 struct diff_side {

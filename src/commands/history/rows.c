@@ -36,6 +36,7 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 				    .warnings = s->scratch->warnings};
 
 	store.observed = command_mode() == IN_CONNECT;
+	call.recorded = !store.observed;
 	if (w.set && format != FORMAT_SIMPLE && format != FORMAT_JSON) {
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "unsupported output format: %s has -w simple and -w json",

@@ -15,6 +15,13 @@ is diff "$(answer $db 'diff start end')" 'added    put a again
 changed  put b 3  # was 2 at 7
 deleted  del c  # was 1 at 9
 added    put d 2'
+for case in 'e 1' 'e --script 1' 'e --contains=2 1' 'z --prefix 0' '--contains=zzz 0'; do
+	answer $db "diff 15 14 ${case% *}" >/dev/null
+	has "$work/err" 'no difference between revisions 15 and 14'
+	is "hints of diff ${case% *}" "$(grep -c '; --prefix selects all keys' "$work/err")" "${case##* }"
+done
+is "the simulator's diff, which recordings have" "$(printf 'put ab 1\ndiff 2 1 a\n' | "$ETCDSCOPE" run - | tail -1)" \
+	'# no difference between revisions 2 and 1'
 is 'get after a move' "$(answer $db 'goto 12\nback\nget d' | tail -1)" 1
 is 'a compacted revision' "$(answer $db 'goto 3')" ''
 has "$work/err" 'revision 3 has been compacted: 9 to 16 can be read'
@@ -65,6 +72,19 @@ answer "$work/k.db" 'show numbers --limit=0\nhistory /registry/lease --prefix\nl
 has "$work/out" 'encrypted (aescbc)'
 has "$work/out" "$(sed -n 's/^  renewTime: "\(.*\)\..*/\1Z/p' $values/lease.yaml)  put /registry/lease <Lease, "
 has "$work/err" 'auger decode must directly follow a get'
+
+# A time after the last renewal of a Lease object, which is at 16:56:57 in k.db
+cp $db "$work/other.db"
+late=2026-12-24T17:56
+for line in "deleted --since=$late" "history --since=$late" "undelete /registry/deployment --rev=$late" "goto ${late}:00Z" "diff start $late" \
+	"diff $late other.db" "deleted --since=$late -w json"; do
+	echo "$line" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" >"$work/out" 2>"$work/err"
+	is "status of $line" $? 0
+	is "warnings of $line" "$(grep -c "WARNING: $late:00Z is after .* 2026-12-24T16:56:57Z.* is in UTC$" "$work/err")" 1
+	is "output of $line" "$(cat "$work/out")" \
+		"$(echo "$line" | sed "s/$late/2026-12-24T16:57/" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" 2>"$work/err")"
+	is "warnings within a minute, of $line" "$(grep -c UTC "$work/err")" 0
+done
 
 printf 'put k%s @repeat(50000,x)\n' 1 2 3 4 5 | sed "\$a\\
 snapshot save $work/long.db --to-host" | "$ETCDSCOPE" run - >/dev/null

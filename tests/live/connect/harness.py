@@ -176,13 +176,13 @@ class Case(unittest.TestCase):
         self.home.mkdir()
         self.environment = dict(ENVIRONMENT, HOME=str(self.home), TERM="xterm-256color", LC_ALL="C.UTF-8")
 
-    def cluster(self, size, *flags, scheme="http", programs=ETCD, names=None):
+    def cluster(self, size, *flags, scheme="http", programs=ETCD, names=None, own_flags=lambda member: ()):
         names = names or ["m%d" % (i + 1) for i in range(size)]
         ports = free_ports(2 * size)
         members = [Member(self, names[i], ports[2 * i:], scheme, programs) for i in range(size)]
         initial = "--initial-cluster=" + ",".join("%s=%s" % (m.name, m.peer_url) for m in members)
         for member in members:
-            member.flags = [initial, "--pre-vote=true", *flags]
+            member.flags = [initial, "--pre-vote=true", *flags, *own_flags(member)]
             member.start()
         for member in members:
             member.wait()
@@ -216,8 +216,8 @@ class SeriesCase(Case):
         except Unavailable as reason:
             self.skipTest(str(reason))
 
-    def cluster(self, size, *flags):
-        return super().cluster(size, *flags, programs=self.programs)
+    def cluster(self, size, *flags, **options):
+        return super().cluster(size, *flags, programs=self.programs, **options)
 
     def topic(self, name):
         """The text of `why NAME`, on one line."""

@@ -210,8 +210,15 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 	      format == RESTORE_SCRIPT ? by_family : namespaces_first);
 }
 
+bool restore_is_plain(const struct restore_item *item)
+{
+	return !item->identity && !item->encrypted;
+}
+
 bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first)
 {
+	if (restore_is_plain(item) && restore_is_plain(first))
+		return true;
 	return bytes_eq(item->family.key, first->family.key) &&
 	       (item->family.generation <= 1 ||
 		item->family.generation == first->family.generation);

@@ -67,6 +67,8 @@ void restore_put_namespace_key(struct buf *out, struct bytes key);
 /* Finds the owners, and sorts the items. */
 void restore_plan_order(struct restore_plan *plan, const struct store *target,
 			enum restore_format format);
+/* Returns true if the value is neither a Kubernetes object nor encrypted, so it has no family. */
+bool restore_is_plain(const struct restore_item *item);
 /* May the script write this item in the transaction that begins with `first`? */
 bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first);
 

@@ -87,31 +87,68 @@ static const char script_functions[] =
     "\t[ \"${reply#SUCCESS}\" != \"$reply\" ]\n"
     "}\n"
     "\n"
+    "skip() {\n"
+    "\tprintf 'skipped, because it exists: %s\\n' \"$1\"\n"
+    "\tskipped=$((skipped + 1))\n"
+    "}\n"
+    "\n"
+    "count_restored() {\n"
+    "\trestored=$((restored + $(printf '%s' \"$1\" | grep -c ^put || :)))\n"
+    "}\n"
+    "\n"
     "# Runs the puts on standard input in one transaction, except those whose keys exist.\n"
     "restore() {\n"
     "\tputs=$(cat)\n"
     "\tuntil [ -z \"$puts\" ] || if_absent \"$(keys_of \"$puts\")\" \"$puts\" \"$@\"; do\n"
     "\t\twhile IFS= read -r key; do\n"
     "\t\t\tif_absent \"$key\" '' \"$@\" && continue\n"
-    "\t\t\tprintf 'skipped, because it exists: %s\\n' \"$key\"\n"
-    "\t\t\tskipped=$((skipped + 1))\n"
+    "\t\t\tskip \"$key\"\n"
     "\t\t\tputs=$(printf '%s\\n' \"$puts\" | grep -vF \"put -- $key \") || :\n"
     "\t\tdone <<KEYS\n"
     "$(keys_of \"$puts\")\n"
     "KEYS\n"
     "\tdone\n"
-    "\trestored=$((restored + $(printf '%s' \"$puts\" | grep -c ^put || :)))\n"
+    "\tcount_restored \"$puts\"\n"
+    "}\n"
+    "\n"
+    "# Runs the puts on standard input in one transaction, or one by one if that fails.\n"
+    "restore_unrelated() {\n"
+    "\tputs=$(sed '/^#/d')\n"
+    "\tif written=$(if_absent \"$(keys_of \"$puts\")\" \"$puts\" \"$@\" && echo yes || echo no); "
+    "then\n"
+    "\t\t[ \"$written\" = no ] || { count_restored \"$puts\"; return; }\n"
+    "\telse\n"
+    "\t\techo 'Sending the keys of that transaction one by one.' >&2\n"
+    "\t\terrors=$((errors + 1))\n"
+    "\tfi\n"
+    "\twhile IFS= read -r put; do\n"
+    "\t\tkey=$(keys_of \"$put\")\n"
+    "\t\tif if_absent \"$key\" \"$put\" \"$@\"; then\n"
+    "\t\t\trestored=$((restored + 1))\n"
+    "\t\telse\n"
+    "\t\t\tskip \"$key\"\n"
+    "\t\tfi\n"
+    "\tdone <<PUTS\n"
+    "$puts\n"
+    "PUTS\n"
     "}\n"
     "\n"
     "report() {\n"
     "\techo \"keys: $total, restored: $restored, skipped: $skipped\"\n"
-    "\t[ $((restored + skipped)) = $total ] ||\n"
-    "\t\techo 'Stopped early. It is safe to run the script again.' >&2\n"
-    "}\n"
-    "\n"
-    "restored=0 skipped=0\n"
-    "trap report EXIT\n"
-    "restore_all \"$@\"\n";
+    "\tdoubt='A write that got no response may have succeeded'\n"
+    "\tif [ $((restored + skipped)) != $total ]; then\n"
+    "\t\techo \"Stopped early. It is safe to run the script again. $doubt.\" >&2\n"
+    "\telif [ $errors != 0 ] && [ $skipped != 0 ]; then\n"
+    "\t\techo \"$doubt; its keys are then counted as skipped.\" >&2\n"
+    "\tfi\n"
+    "}\n";
+
+/* Without the trap for INT, dash would not run the one for EXIT after Ctrl-C. */
+static const char script_main[] = "\n"
+				  "restored=0 skipped=0 errors=0\n"
+				  "trap report EXIT\n"
+				  "trap 'exit 130' INT\n"
+				  "restore_all \"$@\"\n";
 
 /* etcd's default limits are 128 operations and 1.5 MiB; the rest is for the request's framing. */
 enum { TRANSACTION_PUTS_MAX = 128, TRANSACTION_BYTES_MAX = 1 << 20 };
@@ -127,7 +164,8 @@ static void end_transaction(struct buf *out, struct transaction *t)
 	if (t->comments.n)
 		buf_printf(out, "\n%s", t->comments.p);
 	if (t->puts.n)
-		buf_printf(out, "restore \"$@\" <<'END'\n%sEND\n", t->puts.p);
+		buf_printf(out, "%s \"$@\" <<'END'\n%sEND\n",
+			   restore_is_plain(t->first) ? "restore_unrelated" : "restore", t->puts.p);
 	buf_free(&t->comments);
 	buf_free(&t->puts);
 	*t = (struct transaction){0};
@@ -145,6 +183,12 @@ static void make_room(struct buf *out, struct transaction *t, const struct resto
 		t->first = item;
 	t->count++;
 	t->bytes += bytes;
+}
+
+/* The comment on a plain key stays above its put, also in a long transaction. */
+static struct buf *comments_of(struct transaction *t)
+{
+	return restore_is_plain(t->first) && t->puts.n ? &t->puts : &t->comments;
 }
 
 static void put_request(struct transaction *t, struct restore_plan *plan,
@@ -166,7 +210,7 @@ static void put_request(struct transaction *t, struct restore_plan *plan,
 		kv.value = buf_bytes(&detached);
 	}
 	plan->leased += kv.lease || kv.inherits_lease;
-	change_put_lease_comment(&t->comments, &kv);
+	change_put_lease_comment(comments_of(t), &kv);
 	change_put_request(&t->puts, &kv, false);
 	buf_free(&revived);
 	buf_free(&detached);
@@ -188,7 +232,7 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 	}
 	make_room(out, t, item, 2 * kv.key.n + kv.value.n);
 	warn_of_rival(plan, item);
-	put_comment(&t->comments, plan, item);
+	put_comment(comments_of(t), plan, item);
 	/* The comment may have read another value. */
 	if (!item->value || !plan->store->ops->fetch(plan->store, item->value, &kv))
 		return false;
@@ -214,6 +258,8 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 	buf_printf(out, "total=%zu\n\nrestore_all() {", written);
 	buf_put_bytes(out, buf_bytes(&body));
 	buf_printf(out, "}\n%s", script_functions);
+	change_put_connection_test(out);
+	buf_puts(out, script_main);
 	buf_free(&body);
 	if (unread)
 		buf_printf(

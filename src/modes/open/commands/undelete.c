@@ -6,6 +6,7 @@
 #include "base/os/new_file.h"
 #include "base/path.h"
 #include "commands/history/change.h"
+#include "commands/history/history.h"
 #include "datadir/member/leased_keys.h"
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
@@ -351,7 +352,7 @@ static void report_nothing_found(struct query *q, const struct undelete *u)
 {
 	query_refuse(q, "%s", why_nothing(q, u));
 	if (!u->selection.range.end.n && !u->plan.items.n)
-		buf_puts(q->message, "; --prefix selects all keys with that prefix");
+		buf_puts(q->message, PREFIX_HINT);
 	if (!u->plan.items.n && !u->rev && u->store.compacted > 0 && u->since <= u->store.compacted)
 		buf_printf(q->message,
 			   "\ndeletions up to revision %" PRId64

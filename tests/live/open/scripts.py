@@ -1,0 +1,67 @@
+"""Generates the scripts of `undelete` and `diff --script` from a real member's snapshot, and runs them."""
+
+import base64
+import contextlib
+import json
+import os
+import signal
+import subprocess
+import sys
+
+sys.path.append("tests/live/connect")
+from harness import ETCDSCOPE, PATIENCE, SeriesCase
+
+PREFIX = "/app/"
+
+
+def numbered(count):
+    return {b"/app/%05d" % n: b"value %d" % n for n in range(count)}
+
+
+def stored(member, *options):
+    """The keys under PREFIX and their values, as bytes."""
+    response = json.loads(member.ctl("get", PREFIX, "--prefix", "-w", "json", *options))
+    return {base64.b64decode(kv["key"]): base64.b64decode(kv.get("value", "")) for kv in response.get("kvs", [])}
+
+
+def revision(member):
+    return member.client().call("KV/Range", {1: "any"})[1, 3]
+
+
+def end_group(process):
+    if process.returncode is None:
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGKILL)
+        process.communicate()
+
+
+def finish(process):
+    """Returns the exit status, the standard output and the standard error of a script."""
+    out, err = process.communicate(timeout=PATIENCE)
+    return process.returncode, out, err
+
+
+class ScriptCase(SeriesCase):
+    def delete(self, member, values):
+        """Puts and deletes the keys, and writes undelete.sh and diff.sh, which both restore them."""
+        client, puts = member.client(), [{2: {1: key, 2: value}} for key, value in values.items()]
+        for start in range(0, len(puts), 10):
+            client.call("KV/Txn", {2: puts[start:start + 10]})
+        before = revision(member)
+        member.ctl("del", PREFIX, "--prefix")
+        member.ctl("snapshot", "save", str(self.home / "now.db"))
+        for name, command in ("undelete", "undelete %s --prefix" % PREFIX), ("diff", "diff end %d --script" % before):
+            script = subprocess.check_output([ETCDSCOPE, "open", "now.db", *command.split()], cwd=self.home, env=self.environment)
+            (self.home / (name + ".sh")).write_bytes(script)
+
+    def start(self, script, *options, shell="sh"):
+        """Starts a script in a process group of its own."""
+        environment = dict(self.environment, PATH=self.programs + os.pathsep + os.environ["PATH"])
+        process = subprocess.Popen([shell, script, *options], cwd=self.home, env=environment, encoding="latin-1", start_new_session=True,
+                                   stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end_group, process)
+        return process
+
+    def restore(self, script, *options, shell="sh"):
+        """Runs a script with timeouts that suit a busy machine."""
+        return finish(self.start(script, "--dial-timeout=60s", "--command-timeout=60s", *options, shell=shell))

@@ -1,0 +1,162 @@
+"""The scripts of `undelete` and `diff --script` finish, or say why they cannot."""
+
+import os
+import shutil
+import signal
+import threading
+import types
+import unittest
+
+from scripts import PREFIX, ScriptCase, finish, numbered, revision, stored
+from certificates import certificate
+from harness import PATIENCE, end_process, endpoints
+from proxies import Relay
+from realetcd import free_port
+
+SHELLS = [shell for shell in ("sh", "bash") if shutil.which(shell)]
+SCRIPTS = "undelete.sh", "diff.sh"
+CA, CLIENT = ["--cacert=ca.pem"], ["--cert=client.pem", "--key=client.key"]
+DOUBT = "A write that got no response may have succeeded"
+AWKWARD = {b"/app/bytes": bytes(range(256)), b"/app/" + bytes(range(256)): b"key", b"/app/empty": b"", b"/app/lines": b"\nEND\nPUTS\n# x\n",
+           b"/app/$(false) `false` ' \" \\": b"$HOME \\n %s", "/app/ā уй".encode(): "ā €ぁ ".encode()}
+
+
+def summary(keys, restored, skipped=0):
+    return "keys: %d, restored: %d, skipped: %d\n" % (keys, restored, skipped)
+
+
+class SecuredCase(ScriptCase):
+    def secured_cluster(self):
+        """Three members.  The test uses their `url`; the scripts use `secured.url`, which requires a client certificate."""
+        def listen_twice(member):
+            member.secured = types.SimpleNamespace(url="https://127.0.0.1:%d" % free_port())
+            return ["--listen-client-urls=%s,%s" % (member.url, member.secured.url)]
+
+        for name, issuer in ("ca", None), ("server", "ca"), ("client", "ca"):
+            certificate(self.home, name, issuer)
+        members = self.cluster(3, "--cert-file=home/server.pem", "--key-file=home/server.key", "--trusted-ca-file=home/ca.pem",
+                               "--client-cert-auth", own_flags=listen_twice)
+        self.endpoints = endpoints(member.secured for member in members)
+        return members
+
+
+class Secured(SecuredCase):
+    def assert_all_stop(self, *cases):
+        """Each case is a list of options.  The scripts wait for their timeouts together."""
+        runs = [self.start(script, *options, "--command-timeout=1s", shell=shell)
+                for options in cases for script in SCRIPTS for shell in SHELLS]
+        for process in runs:
+            status, out, err = finish(process)
+            self.assertEqual((status, out), (1, ""), process.args)
+            self.assertRegex(err, "Error: .*deadline exceeded\nNothing was written: check .*--cacert.*quorum.\n$", process.args)
+
+    def test_wrong_options_and_lost_members(self):
+        members = self.secured_cluster()
+        leader = members[0]
+        leader.lead(members)
+        self.delete(leader, AWKWARD)
+        right = [self.endpoints, *CA, *CLIENT]
+        self.assert_all_stop([self.endpoints, *CLIENT], [self.endpoints, *CA], ["--endpoints=127.0.0.1:%d" % free_port()])
+        self.assertEqual(stored(leader), {})
+
+        end_process(members[1].process)
+        for script in SCRIPTS:
+            status, _, err = self.restore(script, *right)
+            self.assertEqual((status, stored(leader)), (0, AWKWARD), err)
+            leader.ctl("del", PREFIX, "--prefix")
+
+        end_process(members[2].process)
+        self.assert_all_stop(right)
+
+
+class Secured35(Secured):
+    series = "3.5"
+
+
+class LostResponse(Relay):
+    """Holds back the response that makes the member's revision `lost`, and closes that connection when `closes` is set."""
+
+    def __init__(self, case, member, lost):
+        self.client, self.lost = member.client(), lost
+        self.holds, self.closes = threading.Event(), threading.Event()
+        case.addCleanup(self.closes.set)
+        super().__init__(case, member)
+
+    def alter(self, data):
+        if not self.holds.is_set() and self.client.call("KV/Range", {1: "any"})[1, 3] == self.lost:
+            self.holds.set()
+            self.closes.wait()
+            raise ConnectionResetError
+        return data
+
+
+class SharedTransactions(ScriptCase):
+    def test_plain_keys_share_transactions(self):
+        member, values = self.member(), {**numbered(300), **AWKWARD}
+        self.delete(member, values)
+        for shell in SHELLS:
+            before = revision(member)
+            self.assertEqual(self.restore("undelete.sh", endpoints([member]), shell=shell), (0, summary(306, 306), ""))
+            self.assertEqual((stored(member), revision(member) - before), (values, 3))
+            member.ctl("del", PREFIX, "--prefix")
+
+    def test_an_existing_key_is_named_and_kept(self):
+        member = self.member()
+        self.delete(member, AWKWARD)
+        for shell in SHELLS:
+            member.ctl("put", "/app/empty", "newer")
+            self.assertEqual(self.restore("undelete.sh", endpoints([member]), shell=shell),
+                             (0, 'skipped, because it exists: "/app/empty"\n' + summary(6, 5, 1), ""))
+            self.assertEqual(stored(member), {**AWKWARD, b"/app/empty": b"newer"})
+            member.ctl("del", PREFIX, "--prefix")
+
+    def test_a_lower_limit_of_operations(self):
+        member = self.member("--max-txn-ops=16")
+        self.delete(member, numbered(40))
+        self.assertEqual(self.restore("undelete.sh", endpoints([member]))[:2], (0, summary(40, 40)))
+        self.assertEqual(stored(member), numbered(40))
+
+    def test_a_user_who_may_not_write_the_last_key(self):
+        member = self.member()
+        self.delete(member, numbered(40))
+        for command in ("user add root:pw", "user grant-role root root", "user add app:pw", "role add app", "user grant-role app app",
+                        "role grant-permission app readwrite /app/ /app/00039", "auth enable"):
+            member.ctl(*command.split())
+        status, out, err = self.restore("undelete.sh", endpoints([member]), "--user=app:pw")  # who may not `get health` either
+        self.assertEqual((status, out, stored(member, "--user=root:pw")), (1, summary(40, 39), numbered(39)))
+        self.assertRegex(err, "permission denied\nStopped early")
+
+    def test_an_option_that_get_rejects(self):
+        member = self.member()
+        self.delete(member, numbered(2))
+        for script, option in ("undelete.sh", "--write-out=table"), ("diff.sh", "--interactive=false"):
+            status, _, err = self.restore(script, endpoints([member]), option)
+            self.assertEqual((status, err, stored(member)), (0, "", numbered(2)))
+            member.ctl("del", PREFIX, "--prefix")
+
+    def test_a_lost_response(self):
+        member = self.member()
+        self.delete(member, numbered(131))
+        relay = LostResponse(self, member, revision(member) + 2)
+        relay.closes.set()
+        status, out, err = self.restore("undelete.sh", endpoints([relay]))
+        self.assertEqual((status, stored(member)), (0, numbered(131)), err)
+        self.assertTrue(out.endswith(summary(131, 128, 3)), out)
+        self.assertRegex(err, "(?s)Error: .*one by one.*" + DOUBT)
+
+    def test_ctrl_c_prints_the_summary(self):
+        member = self.member()
+        self.delete(member, numbered(131))
+        for shell in SHELLS:
+            relay = LostResponse(self, member, revision(member) + 2)
+            script = self.start("undelete.sh", endpoints([relay]), "--command-timeout=60s", shell=shell)
+            self.assertTrue(relay.holds.wait(PATIENCE))
+            os.killpg(script.pid, signal.SIGINT)
+            status, out, err = finish(script)
+            self.assertEqual((status, out, stored(member)), (130, summary(131, 128), numbered(131)))
+            self.assertRegex(err, "Stopped early.*" + DOUBT)
+            member.ctl("del", PREFIX, "--prefix")
+
+
+if __name__ == "__main__":
+    unittest.main()
