@@ -16,12 +16,21 @@ class Texts(Case):
         page = re.sub(".\b", "", subprocess.check_output(["mandoc", "-Tascii", "man/etcdscope-connect.1"], text=True))
         sessions = "".join(textwrap.dedent(block) for block in re.findall(r"(?m)^ +\$ .*\n(?:.+\n)*", page))
         commands = "".join(re.findall(r"(?m)^\$ (.*\n)", sessions))
-        member = self.member()
-        commands = re.sub(r"(?i)(endpoints[= ])\S+", r"\g<1>" + member.url, commands)
+        members = self.cluster(3)
+        members[0].lead(members)  # its snapshot then has every acknowledged write
+        commands = re.sub(r"(?i)(endpoints[= ])\S+", r"\g<1>" + members[0].url, commands)
+        commands = re.sub(r"(export ETCDCTL_ENDPOINTS=)\S+", r"\g<1>" + ",".join(member.url for member in members), commands)
         self.assertIn("etcdscope run", commands)
         self.assertIn("sh undo.sh", commands)
-        environment = dict(self.environment, PATH=os.pathsep.join([os.path.dirname(ETCDSCOPE), member.programs, os.environ["PATH"]]))
-        self.assertEqual(run("sh", "-c", commands, input="", cwd=self.home, env=environment), (0, re.sub(r"(?m)^\$ .*\n", "", sessions)))
+        environment = dict(self.environment, PATH=os.pathsep.join([os.path.dirname(ETCDSCOPE), members[0].programs, os.environ["PATH"]]))
+        status, text = run("sh", "-c", "umask 022\n" + commands, input="", cwd=self.home, env=environment)
+        without_log = re.sub(r'(?m)^{"level":"info".*\n', "", text)  # of `snapshot save`
+        self.assertEqual((status, without_log), (0, re.sub(r"(?m)^\$ .*\n", "", sessions)))
+        script = self.home / "undo.sh"
+        self.assertEqual(script.stat().st_mode & 0o777, 0o600)
+        script.unlink()
+        mistaken = re.search(r".*>undo.sh.*", commands)[0].replace("diff 3", "diff 99")
+        self.assertEqual((run("sh", "-c", mistaken, cwd=self.home, env=environment)[0], script.exists()), (2, False))
 
     def test_a_script_warns_on_standard_error(self):
         member = self.member()
@@ -35,7 +44,7 @@ class Texts(Case):
                                        ("diff 4 3 /object --script", owner, "END\n"),
                                        ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "END\n"),
                                        ("diff 4 3 / --script", "no difference.*\n", "# no difference.*\n"),
-                                       ("diff 4 3 /", "", "# no difference.*\n"),
+                                       ("diff 4 3 /", "", "# no difference.*; --prefix selects.*\n"),
                                        ("diff 3 4 --script", "", "END\n")):
             with self.subTest(line):
                 done = subprocess.run([ETCDSCOPE, "connect", endpoints([member]), "--rev=3"], input=line + "\n", env=self.environment,
