@@ -210,11 +210,11 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: recovery    undelete and exercise 27 under a real control plane [KUBERNETES=DIRECTORY]
 $(real_targets): all
 real-scripts: etcd-3.4
-	@tests/live/real/real.py $(wildcard tests/conformance/etcdctl/3.4/*.scope) $(demos) $(own_scripts)
+	@tests/live/real/real.py $(call with_etcd,3.4) $(wildcard tests/conformance/etcdctl/3.4/*.scope) $(demos) $(own_scripts)
 real-random: etcd-$(ETCD)
-	@tests/live/real/real.py --etcd=build/etcd-$(ETCD) --random=$(or $(N),1000) --seed=$(SEED)
+	@tests/live/real/real.py $(call with_etcd,$(ETCD)) --random=$(or $(N),1000) --seed=$(SEED)
 real-cluster: etcd-$(ETCD)
-	@tests/live/real/real_cluster.py --etcd=build/etcd-$(ETCD) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
+	@tests/live/real/real_cluster.py $(call with_etcd,$(ETCD)) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
 real-streams: etcd-3.5
 	@$(python) tests/live/real/client_faults.py $(call with_etcd,3.5) --runs=$(or $(N),1) $(if $(ONLY),'$(ONLY)')
 real-whatif: etcd-3.5
@@ -253,6 +253,7 @@ real-recovery: etcd-3.5
 #bench: exercises     the search for exactly-once, and grading a class [STUDENTS=30]
 #bench: whatif        the tables of a put, of two commands, and the slowest ones
 #bench: open          `open` on a 1 GiB snapshot [SNAPSHOT=FILE.db]
+#bench: undelete      the script of `undelete` on a real member [KEYS=60000 ETCD=]
 #bench: serve         `serve` under h2load [SECONDS=600]
 #bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]
 #bench: memory-serve  memory and pauses of `serve` beside real etcd [PUTS=2000000]
@@ -273,6 +274,8 @@ bench-whatif: all
 	@tests/bench/whatif.py $(B)/etcdscope
 bench-open: all etcd-3.5
 	@tests/bench/open.py $(B)/etcdscope build/etcd-3.5/etcdutl $(or $(SNAPSHOT),$(B)/large.db)
+bench-undelete: all etcd-$(ETCD)
+	@ETCD=$(ETCD) $(python) tests/bench/undelete.py
 bench-serve: all etcd-$(ETCD)
 	@$(python) tests/live/serve/load.py $(SECONDS)
 bench-connect: all etcd-$(ETCD)

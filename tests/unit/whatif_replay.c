@@ -247,7 +247,8 @@ static struct replay *replay_copy(const struct replay *from)
 	r->output = (struct buf){0};
 	for (size_t i = 0; i < REPLAY_COMMANDS; i++) {
 		r->clients[i].output = (struct buf){0};
-		buf_put_bytes(&r->clients[i].output, buf_bytes(&from->clients[i].output));
+		if (from->clients[i].output.n) /* type_line overwrites an unused client */
+			buf_put_bytes(&r->clients[i].output, buf_bytes(&from->clients[i].output));
 	}
 	return r;
 }

@@ -129,6 +129,8 @@ class OverQuota(Case):
 
     def over_quota(self, files, *lines):
         self.environment.update(QUOTA_FILES=files, QUOTA_MARK=str(self.directory / 'mark.txt'))
+        # AddressSanitizer otherwise refuses to start after a preloaded library.
+        self.environment['ASAN_OPTIONS'] = os.environ.get('ASAN_OPTIONS', '') + ':verify_asan_link_order=0'
         return self.at_terminal(*lines, preload=self.library)
 
     def journal(self):

@@ -24,6 +24,14 @@ const char *__lsan_default_suppressions(void)
 	return "leak:_nc_setupterm\nleak:libtinfo\n";
 }
 
+/* The driver takes any output of a sanitizer for a report. */
+/* NOLINTNEXTLINE(clang-diagnostic-reserved-identifier): the sanitizer asks for this name */
+const char *__lsan_default_options(void);
+const char *__lsan_default_options(void)
+{
+	return "print_suppressions=0";
+}
+
 struct typist {
 	struct line *line;
 	const wchar_t *keys;

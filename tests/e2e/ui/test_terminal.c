@@ -702,9 +702,12 @@ static void suspends_and_comes_back(void **state)
 /* Its terminfo entry has kspd=^Z, so ncurses reports Ctrl-Z as KEY_SUSPEND. */
 static void suspends_on_the_linux_console(void **state)
 {
+	/* ncurses loads libgpm here, and unloads it with memory still allocated. */
+	setenv("LSAN_OPTIONS", "detect_leaks=0", 1);
 	struct seen *s = start_as("linux", 80, 24, demo1, as_job);
 
 	(void)state;
+	unsetenv("LSAN_OPTIONS");
 	suspend_and_resume(s);
 	assert_modes_restored(s);
 	stop(s);
