@@ -180,11 +180,11 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 static void move(struct world *w, struct watch_client *c)
 {
 	const struct member *m = c->at && c->connection.open ? world_member(w, c->at) : NULL;
-	/* A leader that hands over in order to exit ends a real client's connection too. */
-	bool was_running = m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER;
 
+	/* A leader that hands over in order to exit ends a real client's connection too. */
+	if (m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER)
+		c->is_being_moved = true;
 	watch_client_reconnect(w, c);
-	c->left_running_member = was_running;
 }
 
 void watch_client_move_all(struct world *w)

@@ -158,8 +158,10 @@ void watch_client_take(struct world *w, struct watch_client *c, struct member *m
 		       const struct watch_response *r)
 {
 	watch_client_changed(w, c);
-	if (r->created)
+	if (r->created) {
+		c->is_being_moved = false;
 		told_created(w, c, m, r->revision);
+	}
 	if (r->progress)
 		got_progress(w, c, r);
 	got_events(w, c, r);
