@@ -216,6 +216,17 @@ static bool replaces_result(const struct call_progress *p, const struct trace_ap
 	return !stage_is_passed(p, STAGE_APPLY) || (apply->index > p->index && has_changed(apply));
 }
 
+/* The applied entry of a repeated write has been replicated too, so those stages stay passed. */
+static void follow_applied(const struct world *w, const struct member *m, struct call_progress *p,
+			   const struct entry *e)
+{
+	struct call_progress other = *p;
+
+	follow(w, m, p, e);
+	for (int stage = STAGE_FSYNC; stage <= STAGE_ACK; stage++)
+		p->events[stage] = other.events[stage];
+}
+
 void stages_note_apply(struct world *w, const struct member *m, struct trace_apply *apply,
 		       enum apply_result result)
 {
@@ -230,7 +241,7 @@ void stages_note_apply(struct world *w, const struct member *m, struct trace_app
 	apply->command = c ? c->command : 0;
 	if (replaces_result(p, apply)) {
 		if (!follows(p, e))
-			follow(w, m, p, e);
+			follow_applied(w, m, p, e);
 		pass(w, p, STAGE_COMMIT);
 		pass(w, p, STAGE_APPLY);
 		p->applied_ms = w->now_ms;
