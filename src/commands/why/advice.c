@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "commands/why/why.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/sides.h"
 
 /* Any voter with a leader serves these.  Other requests need a certain member, or all. */
 static bool needs_only_quorum(const struct request *r)
@@ -34,25 +35,47 @@ static unsigned promised_member(const struct shell *s, const struct call *c)
 	return info && !info->is_learner ? member : 0;
 }
 
+static bool is_removed(const struct world *w, unsigned member)
+{
+	return membership_is_removed(&most_applied_member(w)->membership,
+				     world_member(w, member)->id);
+}
+
+/* Whether the leader has been removed, or is connected to a member with a later term. */
+static bool is_about_to_step_down(const struct world *w, const struct member *leader)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+		bool is_connected = m->condition == MEMBER_UP && m->cluster == leader->cluster &&
+				    link_cut_direction(w, i, leader->number) == CUT_NEITHER;
+
+		if (is_connected && server_term(m) > server_term(leader))
+			return true;
+	}
+	return is_removed(w, leader->number);
+}
+
 bool why_can_succeed_now(const struct shell *s, const struct call *c)
 {
 	const struct world *w = s->w;
 	unsigned member = promised_member(s, c);
 
-	if (!member || !world_member(w, member)->was_ready)
+	if (!member || !world_member(w, member)->was_ready || !sim_has_leader(w))
 		return false;
-	return sim_has_leader(w) && !member_obstacle(w, member, 0).kind &&
-	       raft_lead(world_member(w, member)->raft) == world_member(w, world_leader(w))->id &&
-	       !w->cut[LINK_CLIENT][member] && !w->cut[member][LINK_CLIENT];
+	const struct member *leader = world_member(w, world_leader(w));
+
+	return !is_about_to_step_down(w, leader) && !member_obstacle(w, member, 0).kind &&
+	       raft_lead(world_member(w, member)->raft) == leader->id &&
+	       link_cut_direction(w, LINK_CLIENT, member) == CUT_NEITHER;
 }
 
-/* Whether the change of the membership was rejected for want of this voter, among others. */
+/* Whether the change of the membership was rejected because this voter, among others, was not connected. */
 static bool was_missing(const struct call *c, unsigned member)
 {
 	const struct response *r = c->response;
 
 	return (r->error == ERR_UNHEALTHY || r->error == ERR_NOT_ENOUGH_STARTED) &&
-	       r->voters.missing >> member & 1;
+	       (r->voters.missing & ~r->voters.recent) >> member & 1;
 }
 
 /* A dead voter counts towards the quorum that `member add` needs. */
@@ -60,8 +83,10 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 {
 	const struct active_faults *faults = &s->account.faults;
 
-	if (c && c->req->kind == REQ_MEMBER_ADD && c->ending == ENDED_BY_RESPONSE &&
-	    faults->n == 1 && !address_is_endpoint(faults->v->address) && sim_has_leader(s->w) &&
+	if (!c || c->command != s->account.command.start.number)
+		return; /* the voter may have connected since */
+	if (c->req->kind == REQ_MEMBER_ADD && c->ending == ENDED_BY_RESPONSE && faults->n == 1 &&
+	    !address_is_endpoint(faults->v->address) && sim_has_leader(s->w) &&
 	    (faults->v->kind == ACTIVE_CRASH || faults->v->kind == ACTIVE_UNSTARTED) &&
 	    !world_member(s->w, faults->v->address)->raft && was_missing(c, faults->v->address) &&
 	    !quorum_obstacle(s->w, world_leader(s->w)).kind)
@@ -119,19 +144,22 @@ void why_put_recovery(struct buf *out, const struct shell *s)
 		   (int)(ELECTION_TIMEOUTS * s->w->cfg.election_ms + 999) / 1000);
 }
 
+bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned member)
+{
+	if (!member || !is_removed(w, member))
+		return false;
+	buf_printf(out, "S%u has been removed from the cluster: use another endpoint. ", member);
+	return true;
+}
+
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c)
 {
-
 	if (c && c->progress.index && why_entry_is_done(s->w, c) &&
 	    c->command != s->account.command.start.number)
 		return; /* nothing is left to retry, and the faults may be later ones */
-	if (c && c->at &&
-	    membership_is_removed(&most_applied_member(s->w)->membership,
-				  world_member(s->w, c->at)->id) &&
-	    !c->follows_leader) {
-		buf_printf(out, "S%u has been removed from the cluster: use another endpoint. ",
-			   c->at);
-	} else if (why_can_succeed_now(s, c)) {
+	if (c && !c->follows_leader && why_put_removed_endpoint(out, s->w, c->at))
+		return;
+	if (why_can_succeed_now(s, c)) {
 		buf_printf(out, "S%u leads now, so a new request can succeed. ",
 			   world_leader(s->w));
 	} else if (promised_member(s, c)) {

@@ -254,6 +254,22 @@ bool why_put_meant_revision(struct buf *out, struct key_range r)
 	return true;
 }
 
+bool why_put_range_mistake(struct buf *out, struct key_range r)
+{
+	if (key_range_is_empty(r)) {
+		buf_puts(out, "A second argument is the end of a range. This range is empty: ");
+		why_put_key(out, r.end);
+		buf_puts(out, " does not sort after ");
+		why_put_key(out, r.key);
+		buf_puts(out, ". ");
+		return true;
+	}
+	if (!bytes_find(r.key, BYTES("*")))
+		return false;
+	buf_puts(out, "The * is part of the key: etcd has no wildcards, only --prefix. ");
+	return true;
+}
+
 /* ---- a read that found what is old ---- */
 
 /* A key's latest row in the range, above a revision; NULL: none was found. */
@@ -400,7 +416,8 @@ void why_nothing(struct buf *out, const struct question *q)
 	newest.m = why_newest_member(q);
 	if (put_deleted(out, &newest, r->range, rev) ||
 	    why_put_longer_keys(out, store, r->range, "reads") ||
-	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range))
+	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range) ||
+	    why_put_range_mistake(out, r->range))
 		return;
 	put_unknown_range(out, &newest.m->store, r->range);
 }

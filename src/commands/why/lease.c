@@ -280,6 +280,23 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 		put_renewal_advice(out, s, c);
 }
 
+bool why_put_former_leader(struct buf *out, const struct question *q)
+{
+	const struct member *newest = most_applied_member(q->w);
+	int64_t id = request_lease(q->c->req);
+
+	if (request_is_write(q->c->req))
+		return false; /* its result comes from the log, on which all members agree */
+	if (newest->cluster != q->m->cluster || q->c->term >= newest->applied_term ||
+	    !lessor_find(&newest->lessor, id))
+		return false;
+	buf_printf(out,
+		   "Lease %" PRIx64 " exists, but the response came from the former leader of term "
+		   "%" PRIu64 ", which did not have it. ",
+		   (uint64_t)id, q->c->term);
+	return true;
+}
+
 static void put_not_found(struct buf *out, const struct account *a, const struct lessor *lessor,
 			  int64_t id)
 {
@@ -379,11 +396,22 @@ static void put_renewer(struct buf *out, const struct shell *s, int64_t lease)
 	}
 }
 
+/* Returns a running member that counts leases down; 0 if there is none.  A leader that has stepped
+ * down does so until its fsync ends. */
+static unsigned counting_member(const struct world *w)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (world_member(w, i)->condition == MEMBER_UP &&
+		    world_member(w, i)->lessor.primary)
+			return i;
+	return 0;
+}
+
 void why_put_expiry_needs_leader(struct buf *out, const struct world *w)
 {
 	unsigned leader = world_leader(w);
 
-	if (!leader || world_member(w, leader)->condition != MEMBER_UP)
+	if (!counting_member(w) && (!leader || world_member(w, leader)->condition != MEMBER_UP))
 		buf_puts(out, "Without a running leader, no lease can expire. ");
 }
 
@@ -411,6 +439,11 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct lease *lease = lessor_find(&m->lessor, id);
 
+	if (!world_leader(s->w) && counting_member(s->w)) {
+		buf_printf(out, "S%u no longer leads, but has not yet stopped its countdowns. ",
+			   counting_member(s->w));
+		return;
+	}
 	if (!world_leader(s->w)) {
 		buf_printf(out, "The countdown of lease %" PRIx64 " is stopped. ", (uint64_t)id);
 		return;
@@ -455,12 +488,22 @@ void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)
 	}
 }
 
+/* The member that responded may lag, so the leases are those of the newest one. */
+static void put_missing_lease(struct buf *out, const struct question *q, int64_t id)
+{
+	const struct member *newest = most_applied_member(q->w);
+	const struct member *m = newest->cluster == q->m->cluster ? newest : q->m;
+
+	if (!why_put_former_leader(out, q))
+		put_not_found(out, q->account, &m->lessor, id);
+}
+
 void why_lease(struct buf *out, const struct question *q)
 {
 	int64_t id = request_lease(q->c->req);
 
 	if (q->error == ERR_LEASE_NOT_FOUND)
-		put_not_found(out, q->account, &q->m->lessor, id);
+		put_missing_lease(out, q, id);
 	else if (q->error == ERR_LEASE_EXISTS)
 		buf_printf(out,
 			   "Lease %" PRIx64 " already exists. Omit the ID to let etcd choose one.",

@@ -126,6 +126,8 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 		put_relist(out, s->w, &s->account, k);
 	if (k->cancel_reason != ERR_NO_LEADER || put_futile_resume(out, s, k, name))
 		return;
+	if ((k->nasked || k->confined_to == k->at) && why_put_removed_endpoint(out, s->w, k->at))
+		return;
 	if (!active_faults_are_simple(&s->account.faults, s->w)) {
 		why_put_undo(out, s);
 		buf_printf(
@@ -284,6 +286,8 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 	}
 	if (k->gone) {
 		buf_printf(out, "w%" PRIu32 " has been stopped. ", k->number);
+		if (key_range_is_empty(k->range))
+			why_put_range_mistake(out, k->range);
 		return;
 	}
 	if (why_watcher_is_silent(out, s, k))
@@ -298,6 +302,25 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 	else
 		buf_printf(out, " from revision %" PRId64 ", and is synced. ",
 			   k->from > 0 ? k->from : k->seen + 1);
+	if (!k->nevents && !watch_backlog(s->w, k).events)
+		why_put_range_mistake(out, k->range);
+}
+
+void why_put_mistaken_watcher(struct buf *out, const struct shell *s)
+{
+	struct buf mistake = {0};
+
+	for (size_t i = s->w->watches.n; i > 0 && !mistake.n; i--) {
+		const struct watch_client *k = &s->w->watches.v[i - 1];
+		bool was_just_rejected =
+		    k->number == s->account.command.start.watcher && key_range_is_empty(k->range);
+
+		if (k->actor || k->nevents || (k->gone && !was_just_rejected))
+			continue;
+		if (why_put_range_mistake(&mistake, k->range))
+			buf_printf(out, "w%" PRIu32 " has had no event. %s", k->number, mistake.p);
+	}
+	buf_free(&mistake);
 }
 
 void why_put_simulated_move(struct buf *out, const struct watch_client *k)

@@ -151,6 +151,8 @@ static void explain_last(const struct shell *s, struct buf *out)
 	own_faults_explain(out, s->w);
 	if (affected_watcher(s))
 		own_faults_explain_watcher(out, affected_watcher(s));
+	why_put_mistaken_watcher(&text, s);
+	put_line(out, "", &text);
 	bool is_held = why_pending(out, s);
 
 	if (!is_of_last || e->command == s->account.command.start.number)

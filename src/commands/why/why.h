@@ -66,6 +66,9 @@ void why_put_write_outcome(struct buf *out, const struct question *q);
 /* advice.c.  Each appends sentences about a finished request, or nothing. */
 /* Appends what to do after an outage.  c is NULL if the command made no request. */
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c);
+/* Advises another endpoint if the member has been removed.  Returns false, and appends nothing, if it
+ * has not, or if `member` is 0. */
+bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned member);
 /* Begins a sentence with the commands that bring a leader back: "After `heal` and `wait 3`, ".
  * Requires active_faults_are_simple. */
 void why_put_recovery(struct buf *out, const struct shell *s);
@@ -99,6 +102,9 @@ bool why_stale(struct buf *out, const struct question *q);
 /* Suggests --rev if the end of the range looks like a revision, as in `get a 2`.  Returns whether
  * it did. */
 bool why_put_meant_revision(struct buf *out, struct key_range r);
+/* For a range that matched nothing, appends that its end does not sort after its key, or that a * in
+ * the key is no wildcard.  Returns false, and appends nothing, if neither applies. */
+bool why_put_range_mistake(struct buf *out, struct key_range r);
 /* Whether a key exists in the range; only its first keys are searched. */
 bool why_range_has_keys(const struct mvcc *store, struct key_range r);
 /* For a single key that does not exist, appends how many keys have it as a prefix, and "--prefix
@@ -132,7 +138,11 @@ bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
 /* Says what a new leader does with the countdown of each lease. */
 void why_put_lease_restart(struct buf *out, const struct world *w);
-/* Says that no lease can expire, if there is no leader or it is paused.  Otherwise appends nothing. */
+/* For a response that reports a missing lease, appends that the lease exists and that a former leader
+ * responded.  Returns false, and appends nothing, if that is not so. */
+bool why_put_former_leader(struct buf *out, const struct question *q);
+/* Says that no lease can expire, if no running member leads or counts leases down.  Otherwise appends
+ * nothing. */
 void why_put_expiry_needs_leader(struct buf *out, const struct world *w);
 /* Returns the latest keep-alive that renewed a lease since its grant; NULL if there is none. */
 const struct lease_change *why_last_keep_alive(const struct account *a, int64_t lease);
@@ -146,6 +156,9 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 /* Appends the state of a watcher: what it watches and whether it is synced, or why it gets no
  * events. */
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Appends why_put_range_mistake for the newest watcher to which it applies, and which has had no event.
+ * A stopped watcher counts only if the last command started it with an empty range. */
+void why_put_mistaken_watcher(struct buf *out, const struct shell *s);
 /* Appends why a watcher gets no events.  Returns false, and appends nothing, if it finds no
  * reason. */
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);

@@ -498,11 +498,11 @@ static void tell_blocked_client(struct narrator *n)
 void tell_cluster_changes(struct narrator *n)
 {
 	if (!n->is_for_why || n->account->command.start.row->group != GROUP_FAULTS) {
-		tell_exits(n);
 		tell_starts(n);
 		tell_links(n);
 		tell_endpoints(n);
 		tell_other_fault(n);
+		tell_exits(n); /* each of the changes above can lead to an exit */
 	}
 	tell_leader(n);
 }

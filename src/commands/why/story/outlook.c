@@ -4,6 +4,7 @@
 #include "commands/faults/faults.h"
 #include "etcd/raft/conf_set.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/sides.h"
 #include "sim/cluster/sim.h"
 #include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
@@ -107,6 +108,19 @@ static void put_leader_side(const struct shell *sh, unsigned leader, bool offers
 			   reached_voters(count), count.voters);
 }
 
+/* Whether two running members on the same side of the network have a cut link. */
+static bool has_partial_cut(const struct world *w)
+{
+	struct sides sides = network_sides(w);
+
+	for (unsigned a = 1; a <= w->nmembers; a++)
+		for (unsigned b = 1; b <= w->nmembers; b++)
+			if (w->cut[a][b] && sides.of[a] == sides.of[b] && is_running(w, a) &&
+			    is_running(w, b))
+				return true;
+	return false;
+}
+
 /* The faults in force may prevent every election, so waiting promises nothing. */
 static void put_hindered_election(const struct shell *sh, bool offers_space, struct buf *out)
 {
@@ -130,7 +144,7 @@ static void put_quorum(const struct shell *sh, bool offers_space, struct buf *ou
 		buf_puts(out, "No member can reach a quorum, so no write can be committed.");
 	else if (is_running(w, world_leader(w)))
 		put_leader_side(sh, world_leader(w), offers_space, out);
-	else if (active_faults_are_simple(&sh->account.faults, w))
+	else if (active_faults_are_simple(&sh->account.faults, w) && !has_partial_cut(w))
 		buf_printf(out, "An election starts after a timeout: %s advances the clock.",
 			   offers_space ? "SPACE" : "`wait leader`");
 	else

@@ -104,7 +104,8 @@ static void tell_write(struct narrator *n, const struct call *c)
 	if (!response_changed_store(c->response)) {
 		buf_printf(n->out, ", but changed no key: the revision stays %" PRId64 ". ",
 			   revision);
-		if (c->req->kind == REQ_DELETE_RANGE)
+		if (c->req->kind == REQ_DELETE_RANGE &&
+		    !why_put_range_mistake(n->out, c->req->del.range))
 			buf_puts(n->out, "There was no such key to delete. ");
 		return;
 	}
@@ -261,8 +262,13 @@ static void tell_revoke(struct narrator *n, const struct call *c)
 	}
 }
 
-static void tell_missing_lease(struct narrator *n, int64_t lease)
+static void tell_missing_lease(struct narrator *n, const struct call *c)
 {
+	struct question q = why_question(n->sh, c);
+	int64_t lease = request_lease(c->req);
+
+	if (why_put_former_leader(n->out, &q))
+		return;
 	if (why_put_lease_end(n->out, n->account, lease, 0))
 		n->told.lease = lease;
 	else
@@ -272,7 +278,7 @@ static void tell_missing_lease(struct narrator *n, int64_t lease)
 static void tell_keep_alive(struct narrator *n, const struct call *c)
 {
 	if (c->response->keep_alive.ttl <= 0)
-		tell_missing_lease(n, c->req->keep_alive.id);
+		tell_missing_lease(n, c);
 	else
 		buf_printf(n->out,
 			   "The keep-alive renewed lease %" PRIx64 " for %" PRId64
@@ -283,7 +289,7 @@ static void tell_keep_alive(struct narrator *n, const struct call *c)
 static void tell_time_to_live(struct narrator *n, const struct call *c)
 {
 	if (!c->response->time_to_live.granted_ttl)
-		tell_missing_lease(n, c->req->time_to_live.id);
+		tell_missing_lease(n, c);
 	else
 		buf_printf(n->out,
 			   "The leader reports %" PRId64 " s for lease %" PRIx64

@@ -1,0 +1,248 @@
+/* STORY and `why` name the true cause, and give advice that works, in sessions that suggest another.
+ * Each session runs on etcd 3.4 and 3.6, typed and then replayed. */
+#include "support.h"
+
+#include "tui/panes/story/commentary.h"
+
+/* The texts are parts of what is told after the last command.  Each may be NULL. */
+struct session {
+	const char *commands;
+	const char *story;
+	const char *why;    /* of `why`, followed by `why w1` and `why lease 1` */
+	const char *untold; /* by all of them */
+};
+
+static void put_output(struct buf *out, struct rig *rig, const char *command)
+{
+	struct command_line line = {0};
+	struct buf err = {0};
+
+	assert_true(command_line_read(&line, bytes_of(command), &err));
+	assert_int_equal(player_line(rig->p, &line, out, &err), SHELL_OK);
+	command_line_free(&line);
+	buf_free(&err);
+}
+
+static bool has(const struct buf *text, const char *part)
+{
+	return strstr(buf_str(text), part) != NULL;
+}
+
+/* Prints the texts if they are wrong. */
+static bool tells(struct rig *rig, const struct session *s, const char *setting)
+{
+	struct buf story = {0}, why = {0};
+
+	rig_draw(rig, 80, 24);
+	commentary_put(&rig->s, &story);
+	put_output(&why, rig, "why");
+	put_output(&why, rig, "why w1");
+	if (player_world(rig->p)->next_lease > 1)
+		put_output(&why, rig, "why lease 1");
+	bool is_right = (!s->story || has(&story, s->story)) && (!s->why || has(&why, s->why));
+
+	if (s->untold && (has(&story, s->untold) || has(&why, s->untold)))
+		is_right = false;
+	if (!is_right)
+		print_message("%s; %s:\n%s\n%s", setting, s->commands, buf_str(&story),
+			      buf_str(&why));
+	buf_free(&story);
+	buf_free(&why);
+	return is_right;
+}
+
+static bool is_told_right(const struct session *s, const char *setting)
+{
+	struct rig rig;
+
+	rig_open_bare(&rig, 3);
+	rig_type(&rig, setting);
+	rig_type_each(&rig, s->commands);
+	bool is_right = tells(&rig, s, setting);
+	struct player_position end = player_at(rig.p);
+
+	assert_true(player_seek(rig.p, (struct player_position){0}));
+	assert_true(player_seek(rig.p, end));
+	is_right = is_right && tells(&rig, s, setting);
+	rig_close(&rig);
+	return is_right;
+}
+
+static void expect_sessions(const struct session *sessions, size_t count)
+{
+	unsigned wrong = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		wrong += !is_told_right(&sessions[i], "set etcd 3.4");
+		wrong += !is_told_right(&sessions[i], "set etcd 3.6");
+	}
+	assert_int_equal(wrong, 0);
+}
+
+#define WATCH "put b 1; watch b; "
+#define BY_MOVE "old event because the simulator moved it"
+
+static void a_move_that_takes_several_connections_is_the_simulators(void **state)
+{
+	static const struct session sessions[] = {
+	    {WATCH "kill S2 S3; wait 2; restart S2 S3; wait 3", "The simulator moved w1", BY_MOVE,
+	     "own fault"},
+	    {WATCH "cut client S2; cut client S3; partition S1; wait 5; heal; wait 3", NULL,
+	     BY_MOVE, "own fault"},
+	    {WATCH "partition S1; wait 1.2; pause S2; wait 1; heal; wait 8", NULL, BY_MOVE,
+	     "own fault"},
+	    /* The first move has ended, so the crash alone causes the second. */
+	    {"watch b; move-leader S2; kill S2; wait 3", "w1 resumed on", NULL, "simulator"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define TWO_LEADERS "partition S1; wait 1; lease grant 30; "
+#define FORMER "Lease 1 exists, but the response came from the former leader of term 1"
+
+static void a_lease_that_a_former_leader_lacks_exists(void **state)
+{
+	static const struct session sessions[] = {
+	    {TWO_LEADERS "lease keep-alive 1 --once --endpoints=S1", FORMER, FORMER, "No lease"},
+	    {TWO_LEADERS "lease keep-alive 1 --endpoints=S1 &", FORMER, NULL, "no lease"},
+	    {TWO_LEADERS "lease timetolive 1 --endpoints=S1", FORMER, NULL, "no lease"},
+	    {TWO_LEADERS "lease keep-alive 2 --once --endpoints=S1", "Existing leases: 1.",
+	     "No lease has the ID 2", "former"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define BLOCKED_LEADER "lease grant 5; disk S1 --delay=6s; kill S2; put a 1 &; wait 2.5"
+
+static void a_leader_that_steps_down_during_an_fsync_still_counts(void **state)
+{
+	static const struct session sessions[] = {
+	    {BLOCKED_LEADER, "S1 is no longer the leader", "has not yet stopped its countdowns",
+	     "no lease can expire"},
+	    {"set etcd 3.4; " BLOCKED_LEADER "; wait 3", "Lease 1 expired on S1", NULL,
+	     "no lease can expire"},
+	    {BLOCKED_LEADER "; kill S1", "no lease can expire", "lease 1 is stopped", "not yet"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void an_exit_is_told_after_what_led_to_it(void **state)
+{
+	static const struct session sessions[] = {
+	    {"pause S1; kill S1 --at=fsync; put a 1 --endpoints=S1 &; resume S1",
+	     "S1 continues. S1 went down.", NULL, NULL},
+	    {"pause S2; kill S2 --at=apply; put a 1; resume S2", "S2 continues. S2 went down.",
+	     NULL, NULL},
+	    {"pause S2; disk S2 --full; put a 1; resume S2", "S2 continues. S2 exited", NULL, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define ADD_S4 "member add S4 --peer-urls=http://127.0.0.1:42380"
+#define REMOVED_S3 "partition S3; member remove S3; wait 3; "
+
+static void advice_that_would_fail_is_not_given(void **state)
+{
+	static const struct session sessions[] = {
+	    {"pause S1; lease revoke 1; partition S2; wait 3; resume S1", NULL,
+	     "After `heal` and `wait 3`, a new request can succeed", "leads now"},
+	    {"kill S2; wait 6; " ADD_S4 "; restart S2; kill S2 --power", NULL,
+	     "Undo the faults with `restart S2`", "member remove"},
+	    {"set etcd 3.4; partition S2; wait 6; " ADD_S4 "; heal; kill S2 --power", NULL,
+	     "Undo the faults with `restart S2`", "member remove"},
+	    {"kill S2; wait 6; " ADD_S4, "run `member remove S2` first", "`member remove S2`",
+	     NULL},
+	    {REMOVED_S3 "watch a --endpoints=S3", "use another endpoint", "use another endpoint",
+	     "resume w1"},
+	    {REMOVED_S3 "set endpoint S3; watch a", "use another endpoint", "use another endpoint",
+	     "resume w1"},
+	    {"cut S2 S3; " ADD_S4 "; kill S1; start S4", "Undo the faults", NULL, "wait leader"},
+	    {"cut S2 S3 --oneway; " ADD_S4 "; kill S1; start S4", "Undo the faults", NULL,
+	     "wait leader"},
+	    {"cut S1 S2; kill S1", "`wait leader`", NULL, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void the_strip_of_a_repeated_write_keeps_its_stages(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type_each(&rig, "set etcd 3.6; kill S1 --at=apply; partition S1; wait 3; partition S2; "
+			    "wait 7; heal; lease revoke 6");
+	assert_contains(rig_draw(&rig, 100, 30), "append√  WAL fsync√  MsgApp√  ack√  commit√");
+	rig_close(&rig);
+}
+
+#define KEYS "put /app/a 1; put name bob; put age 3; put 2 x; put 5 x; "
+#define STAR "The * is part of the key: etcd has no wildcards, only --prefix."
+#define EMPTY "This range is empty: \"age\" does not sort after \"name\"."
+
+static void a_star_is_not_a_wildcard(void **state)
+{
+	static const struct session sessions[] = {
+	    {KEYS "get /app/*", STAR, STAR, "ever written"},
+	    {KEYS "get /app/*/config", STAR, STAR, "ever written"},
+	    {KEYS "get *.conf", STAR, STAR, "ever written"},
+	    {KEYS "get /app/* --prefix", STAR, STAR, "ever written"},
+	    {KEYS "del /app/*", STAR, STAR, "no such key"},
+	    {KEYS "del */config", STAR, STAR, "no such key"},
+	    {KEYS "watch /app/*", STAR, "is synced. " STAR, NULL},
+	    {"watch /app/*; watch /app/ --prefix; put /app/a 1", "w2 got the event",
+	     "w1 has had no event. " STAR, "nothing is held up"},
+	    /* A key may really have a star. */
+	    {"put a* 1; get a*", "It found version 1", NULL, "wildcards"},
+	    {"put a* 1; del a*", "deletes \"a*\"", NULL, "wildcards"},
+	    {"put a* 1; del a*; get a*", "was deleted at revision 3", NULL, "wildcards"},
+	    {"watch a*; put a* 1", "w1 got the event", NULL, "wildcards"},
+	    {"watch a*; unwatch w1", NULL, "w1 has been stopped", "wildcards"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void an_empty_range_is_not_missing_data(void **state)
+{
+	static const struct session sessions[] = {
+	    {KEYS "get name age", EMPTY, EMPTY, "ever written"},
+	    {KEYS "del name age", EMPTY, EMPTY, "no such key"},
+	    {KEYS "watch name age", EMPTY, "w1 has had no event. A second argument", "no error"},
+	    {KEYS "watch name age; put age 4", NULL, "stopped. A second argument", "no event"},
+	    {KEYS "get 2 10", "\"10\" does not sort after \"2\"", "is empty", "ever written"},
+	    {KEYS "get age age", "\"age\" does not sort after \"age\"", "is empty", "ever written"},
+	    {KEYS "get name 5", "did you mean --rev=5?", NULL, "is empty"},
+	    {KEYS "get b c", "Nothing was ever written", NULL, "is empty"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_move_that_takes_several_connections_is_the_simulators),
+	    cmocka_unit_test(a_lease_that_a_former_leader_lacks_exists),
+	    cmocka_unit_test(a_leader_that_steps_down_during_an_fsync_still_counts),
+	    cmocka_unit_test(an_exit_is_told_after_what_led_to_it),
+	    cmocka_unit_test(advice_that_would_fail_is_not_given),
+	    cmocka_unit_test(the_strip_of_a_repeated_write_keeps_its_stages),
+	    cmocka_unit_test(a_star_is_not_a_wildcard),
+	    cmocka_unit_test(an_empty_range_is_not_missing_data),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
