@@ -90,15 +90,22 @@ static bool read_part(struct reader *r, enum part part)
 	}
 }
 
-static bool read_block(struct reader *r, bool prompts)
+static void put_prompt(struct shell *s, enum part part)
 {
 	static const char *const prompt[PARTS] = {"compares:\n",
 						  "success requests (get, put, del):\n",
 						  "failure requests (get, put, del):\n"};
+	size_t from = command_out(s)->n;
 
+	buf_puts(command_out(s), prompt[part]);
+	command_mark(s, from, OUTPUT_PROMPT);
+}
+
+static bool read_block(struct reader *r, bool prompts)
+{
 	for (int part = 0; part < PARTS; part++) {
 		if (prompts)
-			buf_puts(command_out(r->s), prompt[part]);
+			put_prompt(r->s, (enum part)part);
 		if (!read_part(r, (enum part)part))
 			return false;
 	}

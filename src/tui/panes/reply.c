@@ -166,7 +166,8 @@ void reply_put_line(struct buf *out, struct output_parts *parts, struct output l
 {
 	struct output_marker marker = {parts, {.begin = out->n, .kind = output_first_kind(line)}};
 
-	output_put_line(out, &marker, line, true);
+	if (output_first_kind(line) != OUTPUT_PROMPT)
+		output_put_line(out, &marker, line, true);
 }
 
 /* The command's output without lines of watchers, which stand in their own pane. */

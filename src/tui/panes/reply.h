@@ -11,7 +11,7 @@ bool call_is_of_last_command(const struct scene *s, const struct call *c);
  * input. */
 size_t reply_command_before(const struct scene *s, size_t end);
 /* Appends a line of output and a newline, escaped for a terminal.  Adds the line's kind and fields
- * to `parts`. */
+ * to `parts`.  Leaves out a prompt of etcdctl, because the session has already asked for that input. */
 void reply_put_line(struct buf *out, struct output_parts *parts, struct output line);
 /* Returns how many bytes of a reply are worth formatting: enough for some pages beyond the pane's
  * scroll position, or all if that is SIZE_MAX. */

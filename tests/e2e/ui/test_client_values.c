@@ -246,12 +246,42 @@ static void a_long_event_has_letters_up_to_the_mark_of_its_cut(void **state)
 	}
 }
 
+static void the_prompts_of_txn_leave_room_for_its_result(void **state)
+{
+	static const struct {
+		const char *command, *result;
+	} cases[] = {
+	    {"txn -i\nversion(\"c\") = \"1\"\n\nput c 1\n\nput d 1\n\nend", "FAILURE"},
+	    {"txn -i\nversion(\"c\") = \"0\"\n\nput c 1\n\n\nend", "SUCCESS"},
+	    {"txn --interactive &\n\nput c 1\n\n\nend", "SUCCESS"},
+	    {"txn -i\n\nfetch c\n\n\nend", "Error:"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf pane = {0};
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type(&r, "set etcd 3.6");
+		rig_type(&r, cases[i].command);
+		put_client(&pane, &r, 80, 24);
+		assert_contains(pane.p, cases[i].result);
+		assert_lacks(pane.p, "compares:");
+		assert_contains(buf_str(&player_shell(r.p)->out), "compares:\nsuccess requests");
+		rig_close(&r);
+		buf_free(&pane);
+	}
+	client_has("#? q\nput a compares:\nget a\n", "getaacompares:");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_long_command_continues_before_its_reply),
 	    cmocka_unit_test(values_are_whole_or_marked),
 	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
+	    cmocka_unit_test(the_prompts_of_txn_leave_room_for_its_result),
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),
 	    cmocka_unit_test(only_the_keys_of_a_command_are_shortened),
 	    cmocka_unit_test(signals_and_timeouts_stay_among_the_earlier_commands),
