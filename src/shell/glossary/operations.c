@@ -32,7 +32,8 @@ static const struct word words[] = {
      .brief = "transfers leadership",
      .meaning = "To transfer leadership, the leader brings a follower up to date and sends it a "
 		"MsgTimeoutNow message. The follower then starts an election immediately."},
-    {.names = {"match index", "match", "next index", "probe", "replicate"},
+    {.names = {"match index", "match", "next index", "probe", "replicate", "nextIndex",
+	       "matchIndex"},
      .brief = "the last entry known to be replicated to a follower",
      .meaning = "The leader keeps two indexes for each follower. The match index identifies the "
 		"last entry known to be replicated to the follower. The next index identifies the "
@@ -50,7 +51,7 @@ static const struct word words[] = {
      .meaning = "A ConfChange is a log entry that adds, removes, updates or promotes a member. "
 		"etcd allows one pending ConfChange at a time.",
      .demo = 12},
-    {.names = {"hard state", "HardState"},
+    {.names = {"hard state", "HardState", "votedFor"},
      .brief = "a member's term, vote and commit index, stored in the WAL",
      .meaning = "The hard state is a member's term, vote and commit index. The hard state is "
 		"stored in the WAL, so that a member remembers its vote after a restart and cannot "

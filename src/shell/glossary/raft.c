@@ -32,7 +32,7 @@ static const struct word words[] = {
 		"entry, and an entry's position in the log is called its index. Committed entries "
 		"are identical on all members that have them.",
      .demo = 1},
-    {.names = {"term", "raft term", "depose"},
+    {.names = {"term", "raft term", "depose", "currentTerm"},
      .brief = "a numbered period that begins with an election",
      .meaning = "A term is a numbered period that begins with an election and has at most one "
 		"leader. Each log entry records the term in which it was created. A leader that "
@@ -55,13 +55,13 @@ static const struct word words[] = {
      .meaning = "fsync blocks until written data is durable. Until fsync returns, a power failure "
 		"can lose the data.",
      .demo = 1},
-    {.names = {"commit", "committed", "uncommitted", "commit index"},
+    {.names = {"commit", "committed", "uncommitted", "commit index", "commitIndex"},
      .brief = "to make a log entry final once a quorum has it on disk",
      .meaning = "The leader commits an entry from its current term once a quorum has stored that "
 		"entry on disk. Committing an entry also commits all earlier entries. Every later "
 		"leader is guaranteed to have the committed entries.",
      .demo = 1},
-    {.names = {"apply", "applied", "applied index", "state machine", "applies"},
+    {.names = {"apply", "applied", "applied index", "state machine", "applies", "lastApplied"},
      .brief = "to execute a committed entry on the store",
      .meaning =
 	 "A member applies a committed entry by executing the entry's request on the local store. "
@@ -79,7 +79,7 @@ static const struct word words[] = {
 		"each follower. A heartbeat resets the follower's election timer.",
      .demo = 8},
     {.names = {"election", "election timeout", "candidate", "vote", "MsgVote", "MsgVoteResp",
-	       "failover", "leader election", "elected"},
+	       "failover", "leader election", "elected", "RequestVote"},
      .brief = "the process by which members choose a leader",
      .meaning = "A follower that has not heard from a leader for 1 to 2 s (by default) becomes a "
 		"candidate: it increments the term and requests votes. The candidate wins if a "
@@ -108,7 +108,7 @@ static const struct word words[] = {
      .meaning = "A serializable read (get --consistency=s) is served from one member's store. It "
 		"needs no quorum, but may return stale data.",
      .demo = 7},
-    {.names = {"snapshot", "MsgSnap", "backup"},
+    {.names = {"snapshot", "MsgSnap", "backup", "InstallSnapshot"},
      .brief = "a copy of the whole store",
      .meaning = "A snapshot is a copy of the whole store: a backup, or what the leader sends to a "
 		"follower that needs entries which are no longer in its log. The periodic Raft "

@@ -466,6 +466,10 @@ static void explain_missing_member(const struct shell *s, const struct job *j, s
 	if (endpoint_named(s->w, name))
 		buf_printf(out, "%.*s is not a member of the cluster, so %s does not apply to it",
 			   n, name.p, j->row->name);
+	else if (bytes_starts(name, BYTES("%")))
+		buf_puts(out,
+			 "there are no job numbers: use a name that `jobs` lists, as in `kill r2` "
+			 "or `unwatch w1`");
 	else if (s->w->sole_endpoint)
 		buf_printf(out, "unknown member \"%.*s\": expected %s", n, name.p,
 			   address_name(s->w->sole_endpoint));

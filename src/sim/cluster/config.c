@@ -459,12 +459,22 @@ static bool read_retention(const char *s, int64_t *v)
 	return true;
 }
 
+/* Also accepts the values of etcd's own boolean flags, such as true and false. */
+static bool read_on_off(const char *value, int64_t *v)
+{
+	bool is_on = strcmp(value, "on") == 0;
+
+	if (!is_on && strcmp(value, "off") != 0 && !go_parse_bool(bytes_of(value), &is_on, NULL))
+		return false;
+	*v = is_on;
+	return true;
+}
+
 static bool read_value(const struct field *f, const char *value, int64_t *v)
 {
 	switch (f->type) {
 	case ON_OFF:
-		*v = strcmp(value, "on") == 0;
-		return *v || strcmp(value, "off") == 0;
+		return read_on_off(value, v);
 	case CHOICE:
 		for (int i = 0; i < 4 && f->choices[i].name; i++)
 			if (strcmp(value, f->choices[i].name) == 0)
