@@ -58,7 +58,7 @@ static void check_output_line(struct result_check *c, const char *line)
 {
 	char name[16], text[128];
 
-	if (sscanf(line, "%15[rw0-9]: %127[^\n]", name, text) != 2)
+	if (sscanf(line, "%15[rw0-9]:%*1[ ]%127[^\n]", name, text) != 2)
 		return;
 	if (name[0] == 'r' && strtoull(name + 1, NULL, 10) >= c->facts->before->next_number)
 		return; /* the command itself */

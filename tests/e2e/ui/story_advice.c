@@ -3,8 +3,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/cluster/client/obstacle.h"
+
 struct trial {
 	struct shell *sh;
+	const struct world *before; /* as the sentence found it */
 	const char *sentence, *failed;
 };
 
@@ -37,6 +40,15 @@ static bool type_quoted_commands(const struct trial *t)
 	return true;
 }
 
+/* Advice does not foresee that a change of the membership which is in doubt will be committed. */
+static bool membership_has_changed(const struct trial *t)
+{
+	const struct membership *old = &most_applied_member(t->before)->membership;
+	const struct membership *now = &most_applied_member(t->sh->w)->membership;
+
+	return old->n != now->n || old->nremoved != now->nremoved;
+}
+
 /* A write with the failed command's endpoint. */
 static bool write_succeeds(const struct trial *t)
 {
@@ -44,7 +56,7 @@ static bool write_succeeds(const struct trial *t)
 	char put[64];
 
 	snprintf(put, sizeof put, "put probe 1%.15s", endpoints ? endpoints : "");
-	return type(t->sh, bytes_of(put));
+	return type(t->sh, bytes_of(put)) || membership_has_changed(t);
 }
 
 static bool write_fails(const struct trial *t)
@@ -52,12 +64,15 @@ static bool write_fails(const struct trial *t)
 	return !type(t->sh, BYTES("put probe 1"));
 }
 
+/* Advice does not foresee a compaction that is in doubt either. */
 static bool watch_lives(const struct trial *t)
 {
 	unsigned long number =
 	    strtoul(strstr(t->sentence, "`resume w") + strlen("`resume w"), NULL, 10);
+	const struct watch_client *k = world_watch(t->sh->w, (uint32_t)number);
 
-	return world_watch(t->sh->w, (uint32_t)number)->state == WATCH_LIVE;
+	return k->state == WATCH_LIVE || membership_has_changed(t) ||
+	       k->cancel_compact > most_applied_member(t->before)->store.compact_rev;
 }
 
 static bool has_leader(const struct trial *t)
@@ -65,7 +80,12 @@ static bool has_leader(const struct trial *t)
 	return sim_has_leader(t->sh->w);
 }
 
-/* A deferred kill may strike, or a removed member stop, as the others resume. */
+static bool is_member(const struct world *w, const struct member *m)
+{
+	return membership_find(&most_applied_member(w)->membership, m->id) != NULL;
+}
+
+/* A deferred kill may strike, or the membership change, as the others resume. */
 static bool has_no_fault(const struct trial *t)
 {
 	const struct world *w = t->sh->w;
@@ -73,7 +93,7 @@ static bool has_no_fault(const struct trial *t)
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
 
-		if (!membership_find(&world_member(w, world_counters_member(w))->membership, m->id))
+		if (!is_member(t->before, m) || !is_member(w, m))
 			continue;
 		if (m->condition == MEMBER_PAUSED || m->condition == MEMBER_UNSTARTED ||
 		    m->disk.delay_most_ms || m->disk.full || m->clock.rate_ppm)
@@ -110,7 +130,7 @@ const char *story_advice_error(struct shell *sh, const char *sentence, const cha
 	for (size_t i = 0; i < sizeof promises / sizeof *promises; i++) {
 		if (!strstr(sentence, promises[i].words))
 			continue;
-		struct trial t = {copy_aside(sh), sentence, failed};
+		struct trial t = {copy_aside(sh), sh->w, sentence, failed};
 		const char *problem = NULL;
 
 		if (!type_quoted_commands(&t))

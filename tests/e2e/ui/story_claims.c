@@ -1,51 +1,19 @@
 #include "story_claims.h"
 
-#include <regex.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "claim.h"
+#include "sim/cluster/private.h"
 #include "sim/cluster/sim.h"
-
-enum { CAPTURES = 8, CAPTURE_BYTES = 160 };
-
-struct claim {
-	const struct step_facts *f;
-	const struct world *w; /* after the command */
-	char text[CAPTURES][CAPTURE_BYTES];
-	int64_t n[CAPTURES]; /* the same as decimal numbers */
-};
+#include "story_numbers.h"
 
 /* ---- the engine's state ---- */
-
-static const struct member *newest(const struct world *w)
-{
-	const struct member *best = world_member(w, 1);
-
-	for (unsigned i = 2; i <= w->nmembers; i++)
-		if (world_member(w, i)->applied > best->applied)
-			best = world_member(w, i);
-	return best;
-}
-
-static const struct member *member(const struct claim *c, int capture)
-{
-	return world_member(c->w, (unsigned)c->n[capture]);
-}
 
 static bool runs(const struct member *m)
 {
 	return m->condition == MEMBER_UP;
-}
-
-static int64_t hex(const struct claim *c, int capture)
-{
-	return strtoll(c->text[capture], NULL, 16);
-}
-
-static const struct lease *lease_in(const struct world *w, int64_t id)
-{
-	return lessor_find(&newest(w)->lessor, id);
 }
 
 static const struct request *committed_request(const struct world *w, int64_t index)
@@ -189,7 +157,8 @@ static bool holds_entry(const struct claim *c, unsigned number)
 	return server_last_index(world_member(c->w, number)) >= (uint64_t)c->n[1];
 }
 
-/* Captures: entry, members, their count, voters, revision, description. */
+/* Captures: entry, members, their count, voters, revision, description.  An earlier entry of
+ * the command may have changed the voters. */
 static bool quorum_made_revision(const struct claim *c)
 {
 	struct claim rest = *c;
@@ -197,7 +166,9 @@ static bool quorum_made_revision(const struct claim *c)
 	rest.n[2] = c->n[5];
 	memcpy(rest.text[3], c->text[6], CAPTURE_BYTES);
 	return each_named(c, c->text[2], holds_entry) && c->n[3] > c->n[4] / 2 &&
-	       c->n[4] == world_conf(c->w)->nvoters && entry_made_revision(&rest);
+	       (c->n[4] == world_conf(c->w)->nvoters ||
+		c->n[4] == world_conf(c->f->before)->nvoters) &&
+	       entry_made_revision(&rest);
 }
 
 static bool revision_has_content(const struct claim *c)
@@ -344,6 +315,12 @@ static bool read_is_stale(const struct claim *c)
 	       rows_of(c->w, c->n[4], &row);
 }
 
+static bool read_found_deleted_key(const struct claim *c)
+{
+	return mvcc_get(&member(c, 1)->store, bytes_of(c->text[3]), c->n[2]) &&
+	       !mvcc_get(&newest(c->w)->store, bytes_of(c->text[3]), 0);
+}
+
 static bool key_was_deleted(const struct claim *c)
 {
 	const struct mvcc *store = &newest(c->w)->store;
@@ -413,6 +390,18 @@ static bool output_has_request(const struct claim *c)
 	return strstr(c->f->output, label) || strcmp(c->text[2], "finished") == 0;
 }
 
+static bool is_interruption(const struct claim *c, const struct trace_record *r)
+{
+	const struct call *old = world_call(c->f->before, r->reply.call);
+
+	return r->reply.ending == ENDED_BY_INTERRUPT && old && old->state == CALL_OPEN;
+}
+
+static bool was_interrupted(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_interruption);
+}
+
 static bool request_is_open(const struct claim *c)
 {
 	for (size_t i = 0; i < c->w->calls.n; i++)
@@ -423,25 +412,21 @@ static bool request_is_open(const struct claim *c)
 
 static bool has_no_leader(const struct claim *c)
 {
-	return !raft_lead(member(c, 1)->raft) || strcmp(c->text[2], "had") == 0;
-}
-
-static bool is_starting(const struct world *w, int64_t number)
-{
-	return number <= w->nmembers && !world_member(w, (unsigned)number)->was_ready;
+	return member(c, 1)->raft && !raft_lead(member(c, 1)->raft);
 }
 
 /* A member is not ready from its crash until it has caught up. */
-static bool was_starting(const struct claim *c)
+static bool is_starting(const struct claim *c)
 {
-	return is_starting(c->f->before, c->n[1]) || is_starting(c->w, c->n[1]);
+	return c->n[1] <= c->w->nmembers && !member(c, 1)->was_ready;
 }
 
-static bool entered_new_term(const struct claim *c)
+static bool has_unapplied_entries(const struct claim *c)
 {
-	return server_term(member(c, 1)) >
-		   server_term(world_member(c->f->before, (unsigned)c->n[1])) ||
-	       strstr(c->f->output, ": Error: ") || strstr(c->f->output, " expired or revoked.");
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (server_committed(world_member(c->w, i)) > member(c, 1)->applied)
+			return true;
+	return false;
 }
 
 static bool has_open_request(const struct world *w, int64_t at)
@@ -452,22 +437,21 @@ static bool has_open_request(const struct world *w, int64_t at)
 	return false;
 }
 
-static bool holds_request_after_election(const struct claim *c)
+static bool holds_request_of_older_term(const struct claim *c)
 {
-	return has_open_request(c->w, c->n[1]) && server_term(member(c, 1)) > 1;
-}
+	for (size_t i = 0; i < c->w->calls.n; i++) {
+		const struct call *call = &c->w->calls.v[i];
 
-static bool lists_leases(const struct claim *c)
-{
-	if (!c->text[1][0] && !newest(c->f->before)->lessor.leases.n)
-		return true;
-	for (unsigned i = 1; i <= c->w->nmembers; i++) {
-		const struct lessor *lessor = &world_member(c->w, i)->lessor;
-
-		if (c->text[1][0] ? lessor_find(lessor, hex(c, 1)) != NULL : !lessor->leases.n)
+		if (call->state == CALL_OPEN && call->at == c->n[1] &&
+		    call->term < server_term(member(c, 1)))
 			return true;
 	}
 	return false;
+}
+
+static bool has_no_lease(const struct claim *c)
+{
+	return !newest(c->w)->lessor.leases.n;
 }
 
 static bool took_then(const struct claim *c)
@@ -484,12 +468,18 @@ static bool took_else(const struct claim *c)
 
 static bool went_down(const struct claim *c, unsigned number)
 {
-	return world_member(c->f->before, number)->raft && !world_member(c->w, number)->raft;
+	const struct member *old = world_member(c->f->before, number);
+	const struct member *now = world_member(c->w, number);
+
+	return !now->raft && (old->raft || old->life != now->life);
 }
 
 static bool came_up(const struct claim *c, unsigned number)
 {
-	return !world_member(c->f->before, number)->raft && world_member(c->w, number)->raft;
+	const struct member *old = world_member(c->f->before, number);
+	const struct member *now = world_member(c->w, number);
+
+	return !old->raft && (now->raft || old->life != now->life);
 }
 
 static bool lost_an_entry(const struct claim *c, unsigned number)
@@ -533,44 +523,70 @@ static bool sides_are_cut(const struct claim *c)
 	return each_named(c, c->text[1], is_cut_from_all);
 }
 
-/* Each member is in a group, and two members are cut off in both directions exactly if they share none. */
+/* Returns the members that links join with `first`, directly or not, with bit i for S(i). */
+static unsigned component_of(const struct world *w, unsigned first)
+{
+	unsigned joined = 1U << first;
+
+	for (unsigned round = 1; round < w->nmembers; round++)
+		for (unsigned a = 1; a <= w->nmembers; a++)
+			for (unsigned b = 1; b <= w->nmembers; b++)
+				if (joined >> a & 1 && !(w->cut[a][b] && w->cut[b][a]))
+					joined |= 1U << b;
+	return joined;
+}
+
+/* The groups are the connected components of the network. */
 static bool groups_are_cut(const struct claim *c)
 {
-	unsigned group_of[MEMBERS_MAX + 1] = {0}, group = 1;
+	unsigned group_of[MEMBERS_MAX + 1] = {0}, members_of[MEMBERS_MAX + 1] = {0}, group = 1;
 
-	for (const char *p = c->text[2]; *p; p++)
-		if (*p == '|')
-			group++;
-		else if (*p == 'S')
+	for (const char *p = c->text[2]; *p; p++) {
+		group += *p == '|';
+		if (*p == 'S') {
 			group_of[p[1] - '0'] = group;
-	for (unsigned a = 1; a <= c->w->nmembers; a++)
-		for (unsigned b = 1; b <= c->w->nmembers; b++)
-			if (!group_of[a] ||
-			    (c->w->cut[a][b] && c->w->cut[b][a]) != (group_of[a] != group_of[b]))
-				return false;
+			members_of[group] |= 1U << (p[1] - '0');
+		}
+	}
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (members_of[group_of[i]] != component_of(c->w, i))
+			return false;
 	return group == c->n[1];
 }
 
-/* The receiver's state or its link is as the sentence says, or was so before this step. */
-static bool forward_was_held(const struct claim *c)
+/* Captures: from, to, state.  0 stands for the client. */
+static bool link_is_as_told(const struct claim *c)
 {
-	const struct world *worlds[] = {c->f->before, c->w};
+	const struct link *l = &c->w->link[c->n[1]][c->n[2]];
 
-	for (size_t i = 0; i < 2; i++) {
-		enum member_condition state = world_member(worlds[i], (unsigned)c->n[2])->condition;
-
-		if (strcmp(c->text[5], "down") == 0	? state == MEMBER_DOWN
-		    : strcmp(c->text[5], "paused") == 0 ? state == MEMBER_PAUSED
-							: worlds[i]->cut[c->n[1]][c->n[2]])
-			return true;
-	}
-	/* The facts do not reach back to a request of an earlier step. */
-	return strcmp(c->text[4], "was") == 0 && has_open_request(c->f->before, c->n[1]);
+	if (strcmp(c->text[3], "cut") == 0)
+		return c->w->cut[c->n[1]][c->n[2]];
+	return strcmp(c->text[3], "slow") == 0 ? l->delay_max_ms > 0 : l->loss > 0;
 }
 
-static bool did_not_lead(const struct claim *c)
+/* The same, for either direction. */
+static bool forward_link_is_as_told(const struct claim *c)
 {
-	return world_leader(c->f->before) != c->n[1] || world_leader(c->w) != c->n[1];
+	struct claim back = *c;
+
+	back.n[1] = c->n[2];
+	back.n[2] = c->n[1];
+	return link_is_as_told(c) || link_is_as_told(&back);
+}
+
+static bool is_cut_one_way(const struct claim *c)
+{
+	return c->w->cut[c->n[1]][c->n[2]] && !c->w->cut[c->n[2]][c->n[1]];
+}
+
+static bool client_is_cut_off(const struct claim *c)
+{
+	return c->w->cut[LINK_CLIENT][c->n[1]] && c->w->cut[c->n[1]][LINK_CLIENT];
+}
+
+static bool does_not_lead(const struct claim *c)
+{
+	return member(c, 1)->raft && raft_role(member(c, 1)->raft) != STATE_LEADER;
 }
 
 static bool nothing_is_cut(const struct claim *c)
@@ -606,9 +622,13 @@ static bool is_paused(const struct claim *c)
 	return member(c, 1)->condition == MEMBER_PAUSED;
 }
 
-static bool is_up(const struct claim *c)
+/* A paused member that has got SIGTERM exits as soon as it continues. */
+static bool continues(const struct claim *c)
 {
-	return member(c, 1)->condition == MEMBER_UP;
+	const struct member *old = world_member(c->f->before, (unsigned)c->n[1]);
+
+	return old->condition == MEMBER_PAUSED &&
+	       (runs(member(c, 1)) || (old->kill_at == KILL_WHEN_RESUMED && !is_paused(c)));
 }
 
 static bool is_down(const struct claim *c)
@@ -616,22 +636,15 @@ static bool is_down(const struct claim *c)
 	return member(c, 1)->condition == MEMBER_DOWN;
 }
 
-/* The step may have started the member again. */
-static bool is_or_was_down(const struct claim *c)
+static bool is_election(const struct claim *c, const struct trace_record *r)
 {
-	return is_down(c) ||
-	       world_member(c->f->before, (unsigned)c->n[1])->condition == MEMBER_DOWN;
+	return r->member == c->n[1] && r->role.state == STATE_LEADER &&
+	       r->role.term == (uint64_t)c->n[2];
 }
 
 static bool was_elected(const struct claim *c)
 {
-	const struct member *m = member(c, 1);
-
-	return server_term(m) >= (uint64_t)c->n[2] &&
-	       server_term(world_member(c->f->before, m->number)) <= (uint64_t)c->n[2] &&
-	       (server_term(m) > (uint64_t)c->n[2] || !m->raft ||
-		raft_role(m->raft) == STATE_LEADER ||
-		reachable_voters(c->w, m->number) < world_quorum(c->w));
+	return claim_find_record(c, IN_COMMAND, TRACE_ROLE, is_election);
 }
 
 /* The successful request of a command of this step; NULL if there is none. */
@@ -695,13 +708,50 @@ static bool stepped_down(const struct claim *c)
 	       world_leader(c->w) != c->n[1];
 }
 
+static bool has_faulty_link(const struct world *w, unsigned end)
+{
+	for (unsigned i = 0; i <= w->nmembers; i++)
+		if (w->cut[end][i] || w->cut[i][end] || link_is_set(&w->link[end][i]) ||
+		    link_is_set(&w->link[i][end]))
+			return true;
+	return false;
+}
+
+/* `state` points behind a voter's name in a list such as "S2 down, link to S3 cut". */
+static bool voter_is_missing(const struct claim *c, const struct member *m, struct bytes state)
+{
+	if (bytes_starts(state, BYTES(" down")))
+		return !m->raft;
+	if (bytes_starts(state, BYTES(" not started")))
+		return m->condition == MEMBER_UNSTARTED;
+	if (bytes_starts(state, BYTES(" paused")))
+		return m->condition == MEMBER_PAUSED;
+	if (bytes_starts(state, BYTES(" cut")))
+		return c->w->cut[c->n[1]][m->number] || c->w->cut[m->number][c->n[1]];
+	return awaits_fsync(m) || has_faulty_link(c->w, m->number);
+}
+
+static bool voters_are_missing(const struct claim *c, const char *list)
+{
+	for (const char *p = strchr(list, 'S'); p; p = strchr(p + 1, 'S'))
+		if (!voter_is_missing(c, world_member(c->w, (unsigned)(p[1] - '0')),
+				      bytes_of(p + 2)))
+			return false;
+	return true;
+}
+
+/* Captures: member, verb, in 4 the other voters that respond, those that do not, quorum, voters. */
 static bool reaches_too_few(const struct claim *c)
 {
 	const struct member *m = member(c, 1);
+
+	if (!runs(m))
+		return false;
 	unsigned others = reached_in(c->w, m, m->number) - is_voter_for(m, m);
 
 	return (strstr(c->text[2], "response") ? others >= c->n[4] : others == c->n[4]) &&
-	       c->n[6] == server_conf(m)->nvoters && c->n[5] == c->n[6] / 2 + 1;
+	       voters_are_missing(c, c->text[5]) && c->n[7] == server_conf(m)->nvoters &&
+	       c->n[6] == c->n[7] / 2 + 1;
 }
 
 static bool leader_has_quorum(const struct claim *c)
@@ -763,19 +813,9 @@ static bool has_deferred_kill(const struct claim *c)
 	return strcmp(kill_point_name((enum kill_point)member(c, 2)->kill_at), c->text[3]) == 0;
 }
 
-static bool has_faulty_link(const struct world *w, unsigned end)
-{
-	for (unsigned i = 0; i <= w->nmembers; i++)
-		if (w->cut[end][i] || w->cut[i][end] || link_is_set(&w->link[end][i]) ||
-		    link_is_set(&w->link[i][end]))
-			return true;
-	return false;
-}
-
 static bool member_has_faulty_link(const struct claim *c)
 {
-	return has_faulty_link(c->w, (unsigned)c->n[2]) ||
-	       has_faulty_link(c->f->before, (unsigned)c->n[2]);
+	return has_faulty_link(c->w, (unsigned)c->n[2]);
 }
 
 static bool is_disconnected(const struct claim *c)
@@ -783,9 +823,31 @@ static bool is_disconnected(const struct claim *c)
 	return member(c, 2)->condition != MEMBER_UP || member_has_faulty_link(c);
 }
 
-static bool has_slow_disk(const struct claim *c)
+/* An fsync that has begun outlasts `disk --reset`. */
+static bool awaits_slow_fsync(const struct claim *c)
 {
-	return member(c, 1)->disk.delay_most_ms;
+	return awaits_fsync(member(c, 1)) && member(c, 1)->cycle.fsync_ms;
+}
+
+static bool has_skewed_clock(const struct claim *c)
+{
+	return member(c, 1)->clock.rate_ppm;
+}
+
+static bool id_was_removed(const struct claim *c)
+{
+	return membership_is_removed(&newest(c->w)->membership, strtoull(c->text[1], NULL, 16));
+}
+
+static bool is_rejected_for_recent_voter(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.response->error == ERR_UNHEALTHY &&
+	       r->reply.response->voters.recent >> c->n[1] & 1;
+}
+
+static bool connected_recently(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_rejected_for_recent_voter);
 }
 
 /* `kill S2 S3` is in force until both have restarted.  A backquote ends the command. */
@@ -937,7 +999,12 @@ static bool time_passed(const struct claim *c)
 		    call->start_ms < start_ms)
 			start_ms = call->start_ms;
 	}
-	return (int64_t)(strtod(c->text[1], NULL) * 1000 + 0.5) <= c->w->now_ms - start_ms;
+	return milliseconds(c, 1) <= c->w->now_ms - start_ms;
+}
+
+static bool was_interrupted_after(const struct claim *c)
+{
+	return output_has_error(c) && time_passed(c);
 }
 
 /* ---- watchers, leases and locks ---- */
@@ -1059,15 +1126,6 @@ static bool lease_ended(const struct claim *c)
 	return false;
 }
 
-static bool lease_has_left(const struct claim *c)
-{
-	const struct member *leader = world_member(c->w, world_leader(c->w));
-	const struct lease *lease = lessor_find(&leader->lessor, hex(c, 1));
-
-	return lease &&
-	       (lease->expiry_ms - server_clock_ms(leader, c->w->now_ms) + 999) / 1000 == c->n[2];
-}
-
 static bool lease_exists(const struct claim *c)
 {
 	return lease_in(c->w, hex(c, 1)) || lease_in(c->f->before, hex(c, 1));
@@ -1117,6 +1175,8 @@ static bool left_working_member(const struct claim *c)
 
 	if (!old || !old->at || old->state != WATCH_LIVE || old->at == watcher(c)->at)
 		return false;
+	if (world_member(c->w, old->at)->kill_at == KILL_WHEN_FOLLOWER)
+		return false; /* a leader that hands over closes its streams */
 	return runs(world_member(c->w, old->at)) && runs(world_member(c->f->before, old->at)) &&
 	       !has_faulty_link(c->w, LINK_CLIENT);
 }
@@ -1158,21 +1218,52 @@ static bool missed_compacted_delete(const struct claim *c)
 	return false;
 }
 
-/* The leader's deadline for the lease has moved, and has not passed. */
-static bool lease_was_kept_alive(const struct claim *c)
+static bool is_renewal_by_leader(const struct claim *c, const struct trace_record *r)
 {
-	unsigned leader = world_leader(c->w);
+	return r->lease.news == LEASE_RENEWED && r->lease.id == c->n[0] &&
+	       r->member == world_leader(c->w);
+}
 
-	if (!leader)
-		return false;
-	const struct member *m = world_member(c->w, leader);
-	const struct lease *now = lessor_find(&m->lessor, hex(c, 1));
-	const struct lease *old =
-	    lessor_find(&world_member(c->f->before, leader)->lessor, hex(c, 1));
+/* The leader has renewed the lease, and its deadline has not passed. */
+static bool was_kept_alive(const struct claim *c, int64_t id)
+{
+	struct claim renewal = *c;
 
-	if (!now || (old && old->expiry_ms == now->expiry_ms))
+	renewal.n[0] = id;
+	if (!claim_find_record(&renewal, IN_COMMAND, TRACE_LEASE, is_renewal_by_leader))
 		return false;
-	return now->expiry_ms > server_clock_ms(m, c->w->now_ms);
+	const struct member *leader = world_member(c->w, world_leader(c->w));
+	const struct lease *lease = lessor_find(&leader->lessor, id);
+
+	return lease && lease->expiry_ms > server_clock_ms(leader, c->w->now_ms);
+}
+
+static bool all_were_kept_alive(const struct claim *c)
+{
+	return claim_each_lease(c, 1, was_kept_alive);
+}
+
+static bool is_failed_keep_alive_at(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.req->kind == REQ_LEASE_KEEP_ALIVE && r->reply.response->error &&
+	       r->member == c->n[1];
+}
+
+static bool keep_alive_failed_at(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_failed_keep_alive_at);
+}
+
+static bool is_lease_response_of_term(const struct claim *c, const struct trace_record *r)
+{
+	return request_lease(r->reply.req) == hex(c, 1) &&
+	       r->reply.response->header.raft_term == (uint64_t)c->n[2];
+}
+
+static bool former_leader_responded(const struct claim *c)
+{
+	return lease_in(c->w, hex(c, 1)) && newest(c->w)->applied_term > (uint64_t)c->n[2] &&
+	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_lease_response_of_term);
 }
 
 static bool nobody_counts_lease(const struct claim *c)
@@ -1228,23 +1319,20 @@ static bool leases_existed(const struct claim *c)
 
 /* ---- the table ---- */
 
-#define N "([0-9]+)"
-#define ID "([0-9a-f]+)"
-#define KEY "\"([^\"]*)\""
-#define SECONDS "([0-9.]+) s"
+#define END "[Sa-z ]+([0-9]?)" /* of a link: "S2", or "the client", which has the number 0 */
 
-static const struct {
-	const char *pattern; /* matches from the start of a sentence, without its period */
-	bool (*holds)(const struct claim *c); /* NULL: advice, or a statement about the client */
-} claims[] = {
+/* The first row that matches the sentence, without its period, applies.  A row without a function is
+ * advice, a rule of etcd, or has its checks elsewhere. */
+static const struct claim_row claims[] = {
     {"Entry " N " was committed and became revision " N "(.*)", entry_made_revision},
     {"Entry " N " was committed once (.*) had it on disk ." N " of " N "., and became revision " N
      "(.*)",
      quorum_made_revision},
-    {"S" N " forwarded the write to S" N ", (which|but the link) (is|was) (down|paused|cut)",
-     forward_was_held},
-    {"S. forwarded the write to S" N ", which no longer led", did_not_lead},
-    {"S. forwarded the write to S" N ", which (then went down|ha. no power)", is_down},
+    {"S" N " forwarded the write to S" N ", but the link [a-z]+s (cut|slow|losing)",
+     forward_link_is_as_told},
+    {"S. forwarded the write to S" N ", which no longer led", does_not_lead},
+    {"S. forwarded the write to S" N ", which (is|was) paused", is_paused},
+    {"S. forwarded the write to S" N ", which ((is|was|then went) down|ha. no power)", is_down},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now, so a new request can succeed", leads},
@@ -1278,9 +1366,11 @@ static const struct {
     {"(S. counts the voters|After the change)[^:]*: " N " (connected|started), " N " needed",
      too_few_present},
     {"(Pending kill:|Also) S" N " just before its next ([a-z]+)", has_deferred_kill},
-    {"The link (from the client to|between the client and|from) S" N, member_has_faulty_link},
+    {"The link from " END " to " END " is cut, in that direction only", is_cut_one_way},
+    {"The link from " END " to " END " [a-z]+s (cut|slow|losing)", link_is_as_told},
+    {"The link between the client and S" N " is cut", client_is_cut_off},
     {"()S" N " is not connected", is_disconnected},
-    {"S" N " (is|was) waiting for an fsync", has_slow_disk},
+    {"S" N " (is|was) waiting for an fsync", awaits_slow_fsync},
     {"Messages or disk writes are in flight", is_in_flight},
     {"The failed `[^`]*` was committed after all, as entry " N " and revision " N "(.*)",
      entry_made_revision},
@@ -1311,7 +1401,7 @@ static const struct {
     {"The simulator moved w" N "( and [0-9]+ other watchers?)? to S" N, followed_leader},
     {"w" N " got an old event, of revision " N, got_old_event_by_move},
     {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
-    {"Keep-alives restarted the TTL of leases? " ID, lease_was_kept_alive},
+    {"Keep-alives restarted the TTL of leases? " LIST, all_were_kept_alive},
     {"The client reports an expiry, but lease " ID " still exists", lease_remains},
     {"Without a running leader, no lease can expire", nobody_counts_lease},
     {"The command keeps renewing it in the background, as r" N ", until `interrupt r" N,
@@ -1328,6 +1418,9 @@ static const struct {
     {"S" N " served a stale read from its own store, at revision " N ": " KEY
      " was [a-z ]+ revision " N,
      read_is_stale},
+    {"S" N " served a stale read from its own store, at revision " N ": " KEY
+     " was deleted at a later revision",
+     read_found_deleted_key},
     {"It found version " N ", from revision " N, found_version},
     {KEY " was deleted( with its lease)? at revision " N, key_was_deleted},
     {"(The compare|All compares) held", took_then},
@@ -1337,12 +1430,12 @@ static const struct {
     {"(.*) (is|are) cut off from (S.*)", sides_are_cut},
     {"No link is cut any more", nothing_is_cut},
     {"S" N " (is|was) paused", is_paused},
-    {"S" N " continues", is_up},
+    {"S" N " continues", continues},
     {"S" N " ((is|was) down|ha. no power|exited by itself)", is_down},
     {"S" N " became the leader in term " N, was_elected},
     {"S" N " is no longer the leader", stepped_down},
     {"S" N " (can reach|could reach|ha. a response from|[a-z]+ cut off from) (no|every|only " N
-     ") other voter.* and a quorum is " N " of " N,
+     ") other voter(.*) and a quorum is " N " of " N,
      reaches_too_few},
     {"The leader reaches " N, leader_has_quorum},
     {"The leader, S" N ", is cut off from a quorum", leader_lacks_quorum},
@@ -1371,9 +1464,11 @@ static const struct {
     {"w" N " resumed on S", resumed_by_itself},
     {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
     {"Lease " ID " (expired|was revoked)", lease_ended},
-    {"Lease " ID " has " N " s left", lease_has_left},
+    {"Lease " ID " has " N " s left", lease_remains},
+    {"Lease " ID " exists, but the response came from the former leader of term " N,
+     former_leader_responded},
     {"The keep-alive renewed lease " ID, lease_exists},
-    {"The leader reports [0-9]+ s for lease " ID, lease_exists},
+    {"The leader reports -?[0-9]+ s for lease " ID, lease_exists},
     {"The leader has no lease " ID, lease_is_missing},
     {"No lease has the ID " ID, lease_is_missing},
     {"r[0-9]+ holds the lock " KEY ": its key " KEY ", from revision " N, holds_lock},
@@ -1385,47 +1480,49 @@ static const struct {
     {"Nothing was ever written to [a-z ]*" KEY "(, or it was deleted)?", never_written},
     {KEY " was created at revision " N ", after " N, created_later},
     {"The write (has not been committed|is lost)", write_is_uncommitted},
+    {"The command was interrupted after " SECONDS, was_interrupted_after},
     {"(The command was|The server's request timeout|The request was never delivered|Its session "
      "has ended|The client gave up lease)",
      output_has_error},
-    {"S" N " exited during the request", is_or_was_down},
+    {"S" N " exited during the request", is_down},
     {"r" N "[r0-9, and]* (failed|finished|stopped renewing|got the|became holders)",
      output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"S" N " (has|had) no leader", has_no_leader},
-    {"After a start, S" N " serves no client until it has caught up", was_starting},
-    {"S" N " ha. yet to apply its publish entry", was_starting},
-    {"S" N " entered a new term", entered_new_term},
-    {"S" N " has entered a new term since", holds_request_after_election},
+    {"After a start, S" N " serves no client until it has caught up", is_starting},
+    {"S" N " ha. yet to apply its publish entry", is_starting},
+    {"S" N " ha. yet to apply committed entries", has_unapplied_entries},
+    {"S" N " (has )?entered a new term", holds_request_of_older_term},
+    {"S" N " counted the TTL on its own clock", has_skewed_clock},
+    {"S" N " has been connected for five seconds or less", connected_recently},
+    {ID " was removed, and member IDs are never reused", id_was_removed},
+    {"A later keep-alive, sent to S" N ", failed", keep_alive_failed_at},
+    {"r[0-9]+ was interrupted before its response", was_interrupted},
     {KEY " did not exist at revision " N ": it had been deleted, and was created again later",
      was_absent},
     {"It keeps lease " ID, lease_exists},
-    {"Existing leases: " ID, lists_leases},
-    {"There are no leases()", lists_leases},
+    {"There are no leases", has_no_lease},
     {N " (watchers were canceled|commands failed|commands stopped)", output_has_lines},
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
     /* This is a rule of etcd, not a claim about the session. */
     {"Old versions stay readable", NULL},
-    /* These repeat the command. */
+    /* story_numbers.c checks these. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
+    {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
+     "Its client waits|[0-9] other watchers? also|Existing leases|--rev=|A put without --lease|"
+     "The leader, S., was paused for)",
+     NULL},
     /* These add to the sentence before them. */
-    {"(It (was never renewed|was not renewed|got its last)|An expiry is a write|Until its first "
-     "event|Its client waits|[0-9] other watchers? also|The watch stays canceled)",
+    {"(An expiry is a write|Until its first event|The watch stays canceled|That key has no lease|"
+     "No log has the write|Raft dropped the proposal|Nothing is in flight|Type a command)",
      NULL},
-    {"(S. counted the TTL|That key has no lease|No log has the write|Raft dropped the "
-     "proposal|S. has been connected for five|Nothing is in flight|Type a command)",
+    {"(It had no keys|Its keys were deleted|The lease.* remains? until a leader|"
+     "Once there is a leader|A write to .* has not been committed|No leader can be elected|"
+     "It is waiting for a member|It missed no event|Progress notif|Only a put with --lease)",
      NULL},
-    {"(It found [0-9]+ key|It had no keys|Its keys were deleted|The lease.* "
-     "remains? until a leader|Once there is a leader|A write to .* has not been committed|No "
-     "leader can be "
-     "elected|It is "
-     "waiting for "
-     "a member|It missed no event|It awaits an fsync|A later keep-alive, sent|Progress notif|A "
-     "put without --lease|Only a put with --lease)",
-     NULL},
-    {"(The background command has ended|r[0-9]+ was interrupted|`|--rev=|"
+    {"(The background command has ended|`|"
      "Read the keys again|A linearizable read|--consistency|Without --consistency|"
      "Earlier revisions can|By default a Go client|Only the leader counts|Every key under|A new "
      "leader "
@@ -1433,33 +1530,41 @@ static const struct {
      NULL},
 };
 
-static bool matches(struct claim *c, size_t row, const char *sentence)
-{
-	static regex_t compiled[sizeof claims / sizeof *claims];
-	static bool is_compiled[sizeof claims / sizeof *claims];
-	regmatch_t found[CAPTURES];
-
-	if (!is_compiled[row] && regcomp(&compiled[row], claims[row].pattern, REG_EXTENDED) != 0)
-		abort();
-	is_compiled[row] = true;
-	if (regexec(&compiled[row], sentence, CAPTURES, found, 0) != 0 || found[0].rm_so != 0)
-		return false;
-	for (size_t i = 0; i < CAPTURES; i++) {
-		int length = found[i].rm_so < 0 ? 0 : (int)(found[i].rm_eo - found[i].rm_so);
-
-		snprintf(c->text[i], CAPTURE_BYTES, "%.*s", length,
-			 length ? sentence + found[i].rm_so : "");
-		c->n[i] = strtoll(c->text[i], NULL, 10);
-	}
-	return true;
-}
-
 const char *story_claim_error(const struct step_facts *f, const char *sentence)
 {
-	struct claim c = {.f = f, .w = f->after};
+	static struct compiled_pattern compiled[sizeof claims / sizeof *claims];
+	struct claim c = {.f = f, .w = f->after, .sentence = sentence};
 
-	for (size_t i = 0; i < sizeof claims / sizeof *claims; i++)
-		if (matches(&c, i, sentence))
-			return !claims[i].holds || claims[i].holds(&c) ? NULL : "is false";
+	for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
+		if (!claim_match(&c, claims[i].pattern, &compiled[i], sentence))
+			continue;
+		if (claims[i].holds && !claims[i].holds(&c))
+			return "is false";
+		return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";
+	}
 	return "has no check";
+}
+
+enum claim_time story_claim_time(const struct step_facts *f, const char *sentence,
+				 const char *previous)
+{
+	static const char obstacle[] =
+	    "(S. (was|had|could|entered|exited|continues)|"
+	    "S. forwarded .* (was|had|led|went) |The link .* was |After a start)";
+	static const char keep_alive[] = "(A later keep-alive|The client gave up lease)";
+	static struct compiled_pattern compiled[3];
+	struct claim c;
+
+	if (claim_match(&c, "S. counted the TTL", &compiled[0], sentence))
+		return CLAIM_DURING_SESSION;
+	if (strstr(sentence, " continues") && strstr(previous, " went down"))
+		return CLAIM_PRESENT; /* the order of the sentences says so */
+	if (!claim_match(&c, obstacle, &compiled[1], sentence))
+		return CLAIM_PRESENT;
+	if (claim_match(&c, keep_alive, &compiled[2], previous))
+		return CLAIM_DURING_SESSION;
+	bool is_earlier_forward =
+	    strstr(sentence, " forwarded ") && has_open_request(f->before, sentence[1] - '0');
+
+	return is_earlier_forward ? CLAIM_DURING_SESSION : CLAIM_DURING_COMMAND;
 }

@@ -13,6 +13,15 @@ struct step_facts {
 
 /* Returns NULL if the sentence is true, else why not.  A sentence of an unknown form is not true. */
 const char *story_claim_error(const struct step_facts *f, const char *sentence);
+
+enum claim_time {
+	CLAIM_PRESENT,	      /* it describes the state after the command */
+	CLAIM_DURING_COMMAND, /* it may describe the state after any event of the command */
+	CLAIM_DURING_SESSION /* the same for any event so far, because it is about an earlier request */
+};
+/* Returns the time that a sentence is about.  `previous` is the one that introduces it, or "". */
+enum claim_time story_claim_time(const struct step_facts *f, const char *sentence,
+				 const char *previous);
 /* The key with the lowest create revision under NAME/ at the leader; NULL if there is none. */
 const struct row *oldest_key_under(const struct world *w, const char *name);
 

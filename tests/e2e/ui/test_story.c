@@ -20,12 +20,18 @@ enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30 };
 
 static unsigned long sessions = 100;
 
+/* A sentence in the past tense that is not true of the state after its command. */
+struct past_claim {
+	char sentence[256];
+	enum claim_time time;
+};
+
 struct session_check {
 	struct rig rig;
 	struct prng prng;
 	bool has_all_faults, is_about_clients;
 	struct buf typed;	     /* the session so far, for a failure's message */
-	VEC(struct shell *) earlier; /* a copy from before each command */
+	VEC(struct past_claim) past; /* of the last command */
 };
 
 static struct {
@@ -172,23 +178,56 @@ static void report(const struct session_check *s, const char *what, const char *
 	totals.wrong++;
 }
 
-/* The obstacle of a past keep-alive may have been removed several commands ago. */
-static bool was_true(const struct session_check *s, const char *sentence)
+/* Replays the events up to the present, and returns whether the sentence holds after one of them. */
+static bool was_true(struct player *p, struct step_facts facts, const struct past_claim *claim)
 {
-	for (size_t i = 0; i < s->earlier.n; i++) {
-		const struct world *w = s->earlier.v[i]->w;
+	struct player_position end = player_at(p);
+	bool holds = false;
 
-		if (!story_claim_error(&(struct step_facts){w, w, "", 0}, sentence))
-			return true;
-	}
-	return false;
+	assert_true(player_seek(
+	    p,
+	    (struct player_position){claim->time == CLAIM_DURING_COMMAND ? end.input - 1 : 0, 0}));
+	do {
+		if (player_at(p).event == 0)
+			player_begin_command(p);
+		facts.after = player_world(p);
+		holds = !story_claim_error(&facts, claim->sentence);
+	} while (!holds && player_step_event(p) && player_at(p).input < end.input);
+	player_seek(p, end);
+	return holds;
+}
+
+/* This moves the player, which makes the scene and facts->after invalid. */
+static void check_past_claims(struct session_check *s, const struct step_facts *facts)
+{
+	for (size_t i = 0; i < s->past.n; i++)
+		if (!was_true(s->rig.p, *facts, &s->past.v[i]))
+			report(s, s->past.v[i].sentence, "was never true");
+	s->past.n = 0;
+}
+
+static void check_claim(struct session_check *s, const struct step_facts *facts,
+			const char *sentence, const char *previous)
+{
+	const char *problem = story_claim_error(facts, sentence);
+
+	totals.sentences++;
+	if (!problem)
+		return;
+	struct past_claim claim = {.time = story_claim_time(facts, sentence, previous)};
+
+	snprintf(claim.sentence, sizeof claim.sentence, "%s", sentence);
+	if (claim.time == CLAIM_PRESENT)
+		report(s, sentence, problem);
+	else
+		vec_push(&s->past, claim);
 }
 
 /* facts NULL: only the advice is checked. */
 static void check_sentences(struct session_check *s, struct buf *text,
 			    const struct step_facts *facts, const char *failed)
 {
-	bool is_about_past = false;
+	const char *previous = "";
 
 	buf_putc(text, ' ');
 	for (char *newline; (newline = strchr(text->p, '\n'));)
@@ -199,17 +238,15 @@ static void check_sentences(struct session_check *s, struct buf *text,
 		if (sentence[0] == 'r' && sentence[1 + strspn(sentence + 1, "0123456789")] == ':')
 			sentence = strchr(sentence, ' ') +
 				   1; /* "r4: " names the command that it is about */
-		const char *problem = facts ? story_claim_error(facts, sentence) : NULL;
+		if (facts)
+			check_claim(s, facts, sentence, previous);
+		const char *problem = story_advice_error(player_mutable_shell(s->rig.p), sentence,
+							 failed, &totals.advice);
 
-		if (problem && is_about_past && was_true(s, sentence))
-			problem = NULL;
-		is_about_past = bytes_starts(bytes_of(sentence), BYTES("A later keep-alive"));
-		if (!problem)
-			problem = story_advice_error(player_mutable_shell(s->rig.p), sentence,
-						     failed, &totals.advice);
 		if (problem)
 			report(s, sentence, problem);
-		totals.sentences += facts != NULL;
+		if (!bytes_starts(bytes_of(sentence), BYTES("After a start")))
+			previous = sentence; /* that one is the first half of an obstacle */
 	}
 }
 
@@ -288,8 +325,22 @@ static void check_stages(struct session_check *s)
 		report(s, "the strip", problem);
 }
 
+static bool has_lease_changed(const struct step_facts *facts, uint64_t lease)
+{
+	const struct trace *trace = facts->after->trace;
+
+	for (uint64_t i = facts->before->ntrace; i < trace->end; i++) {
+		const struct trace_record *r = trace_get(trace, i);
+
+		if (r->kind == TRACE_LEASE && (uint64_t)r->lease.id == lease)
+			return true;
+	}
+	return false;
+}
+
 /* A request's strip is its own, and it fails exactly if the command does. */
-static void check_strip(struct session_check *s, const char *command, const char *output)
+static void check_strip(struct session_check *s, const char *command,
+			const struct step_facts *facts)
 {
 	const struct strip *strip = &s->rig.s.strip;
 	bool failed =
@@ -302,11 +353,13 @@ static void check_strip(struct session_check *s, const char *command, const char
 
 	if (!expected || (strip->kind == STRIP_LEASE && strstr(command, "--lease")))
 		return;
+	if (strip->kind == STRIP_LEASE && has_lease_changed(facts, strip->id))
+		return; /* a lease that changes during the command takes the strip */
 	if (s->rig.s.touch.late_call && strip->id == s->rig.s.touch.late_call->id)
 		return; /* a write that had timed out took effect during this command */
 	if (!strstr(strip->title, expected))
 		report(s, strip->title, "is the strip of something else");
-	else if (!strchr(command, '&') && failed != !strncmp(output, "Error: ", 7))
+	else if (!strchr(command, '&') && failed != !strncmp(facts->output, "Error: ", 7))
 		report(s, strip->title, "has the wrong outcome");
 }
 
@@ -358,13 +411,6 @@ static void check_results(struct session_check *s, const struct step_facts *fact
 	buf_free(&problems);
 }
 
-static void forget_earlier(struct session_check *s)
-{
-	for (size_t i = 0; i < s->earlier.n; i++)
-		shell_free(s->earlier.v[i]);
-	vec_free(&s->earlier);
-}
-
 static void type_and_check(struct session_check *s, const char *command)
 {
 	struct shell *before = shell_copy(player_mutable_shell(s->rig.p));
@@ -372,7 +418,6 @@ static void type_and_check(struct session_check *s, const char *command)
 	struct command_line line = {0};
 	struct buf out = {0}, err = {0};
 
-	vec_push(&s->earlier, before);
 	assert_true(command_line_read(&line, bytes_of(command), &err));
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
 	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out),
@@ -383,7 +428,7 @@ static void type_and_check(struct session_check *s, const char *command)
 		rig_draw(&s->rig, COLUMNS, ROWS);
 		check_texts(s, command, is_inside ? NULL : &facts);
 
-		check_strip(s, command, facts.output);
+		check_strip(s, command, &facts);
 		check_stages(s);
 		check_lock_rows(s, "m");
 		check_lock_rows(s, "n");
@@ -391,7 +436,9 @@ static void type_and_check(struct session_check *s, const char *command)
 		totals.screens++;
 		if (!is_inside)
 			check_results(s, &facts);
+		check_past_claims(s, &facts);
 	}
+	shell_free(before);
 	command_line_free(&line);
 	buf_free(&out);
 	buf_free(&err);
@@ -427,7 +474,7 @@ static void run_session(unsigned long seed, bool is_about_clients)
 		put_random_command(&s, &command);
 		type_and_check(&s, buf_str(&command));
 	}
-	forget_earlier(&s);
+	vec_free(&s.past);
 	rig_close(&s.rig);
 	buf_free(&command);
 	buf_free(&s.typed);

@@ -1,0 +1,72 @@
+#include "claim.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static void compile_anchored(struct compiled_pattern *compiled, const char *pattern)
+{
+	struct buf anchored = {0};
+
+	buf_printf(&anchored, "^%s", pattern);
+	if (regcomp(&compiled->regex, anchored.p, REG_EXTENDED) != 0)
+		abort();
+	compiled->is_ready = true;
+	buf_free(&anchored);
+}
+
+/* Compares the literal start of the pattern, which is much faster than regexec. */
+static bool may_match(const char *pattern, const char *text)
+{
+	for (; *pattern == *text && *text; pattern++)
+		text++;
+	return strchr("([.?$", *pattern) || pattern[1] == '?';
+}
+
+bool claim_match(struct claim *c, const char *pattern, struct compiled_pattern *compiled,
+		 const char *text)
+{
+	regmatch_t found[CAPTURES];
+
+	if (!may_match(pattern, text))
+		return false;
+	if (!compiled->is_ready)
+		compile_anchored(compiled, pattern);
+	if (regexec(&compiled->regex, text, CAPTURES, found, 0) != 0)
+		return false;
+	for (size_t i = 0; i < CAPTURES; i++) {
+		int length = found[i].rm_so < 0 ? 0 : (int)(found[i].rm_eo - found[i].rm_so);
+
+		snprintf(c->text[i], CAPTURE_BYTES, "%.*s", length,
+			 length ? text + found[i].rm_so : "");
+		c->n[i] = strtoll(c->text[i], NULL, 10);
+	}
+	return true;
+}
+
+const struct trace_record *claim_find_record(const struct claim *c, enum trace_span span,
+					     enum trace_kind kind, record_test *test)
+{
+	const struct trace *trace = c->w->trace;
+	uint64_t first = span == IN_COMMAND ? c->f->before->ntrace : 0;
+
+	for (uint64_t i = trace->end; i > first && i > trace->first; i--) {
+		const struct trace_record *r = trace_get(trace, i - 1);
+
+		if (r->kind == kind && test(c, r))
+			return r;
+	}
+	return NULL;
+}
+
+bool claim_each_lease(const struct claim *c, int capture,
+		      bool (*holds)(const struct claim *c, int64_t lease))
+{
+	for (const char *p = c->text[capture]; *p;) {
+		char *end;
+
+		if (!holds(c, strtoll(p, &end, 16)))
+			return false;
+		p = end + (*end == ',' ? strlen(", ") : *end ? strlen(" and ") : 0);
+	}
+	return true;
+}

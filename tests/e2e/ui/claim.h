@@ -1,0 +1,88 @@
+/* What the checks of STORY's sentences share: a text that has matched a pattern, and the members' state. */
+#ifndef TESTS_UI_CLAIM_H
+#define TESTS_UI_CLAIM_H
+
+#include <regex.h>
+#include <stdlib.h>
+
+#include "story_claims.h"
+
+enum { CAPTURES = 8, CAPTURE_BYTES = 160 };
+
+struct claim {
+	const struct step_facts *f;
+	const struct world *w; /* after the command */
+	const char *sentence;
+	char text[CAPTURES][CAPTURE_BYTES];
+	int64_t n[CAPTURES]; /* the same as decimal numbers */
+};
+
+/* Parts of patterns. */
+#define N "([0-9]+)"
+#define ID "([0-9a-f]+)"
+#define KEY "\"([^\"]*)\""
+#define SECONDS "([0-9.]+) s"
+#define LIST "([0-9a-f]+(, [0-9a-f]+)*( and [0-9a-f]+)?)" /* of lease IDs; three captures */
+
+struct claim_row {
+	const char *pattern; /* a regular expression, which must match from the start of a text */
+	bool (*holds)(const struct claim *c);
+};
+
+/* Starts zeroed, and is never freed. */
+struct compiled_pattern {
+	regex_t regex;
+	bool is_ready;
+};
+
+/* Returns whether the text begins with the pattern, and if so stores its captures in c.  Each pattern
+ * needs its own `compiled`. */
+bool claim_match(struct claim *c, const char *pattern, struct compiled_pattern *compiled,
+		 const char *text);
+
+enum trace_span { IN_COMMAND, IN_SESSION };
+typedef bool record_test(const struct claim *c, const struct trace_record *r);
+/* Returns the newest trace record of that kind which passes the test; NULL if none does. */
+const struct trace_record *claim_find_record(const struct claim *c, enum trace_span span,
+					     enum trace_kind kind, record_test *test);
+/* Returns whether `holds` is true of each lease in a capture of LIST. */
+bool claim_each_lease(const struct claim *c, int capture,
+		      bool (*holds)(const struct claim *c, int64_t lease));
+
+/* Returns the member that has applied the most entries. */
+static inline const struct member *newest(const struct world *w)
+{
+	const struct member *best = world_member(w, 1);
+
+	for (unsigned i = 2; i <= w->nmembers; i++)
+		if (world_member(w, i)->applied > best->applied)
+			best = world_member(w, i);
+	return best;
+}
+
+static inline const struct member *member(const struct claim *c, int capture)
+{
+	return world_member(c->w, (unsigned)c->n[capture]);
+}
+
+static inline int64_t hex(const struct claim *c, int capture)
+{
+	return strtoll(c->text[capture], NULL, 16);
+}
+
+static inline int64_t milliseconds(const struct claim *c, int capture)
+{
+	return (int64_t)(strtod(c->text[capture], NULL) * 1000 + 0.5);
+}
+
+static inline const struct lease *lease_in(const struct world *w, int64_t id)
+{
+	return lessor_find(&newest(w)->lessor, id);
+}
+
+static inline bool awaits_fsync(const struct member *m)
+{
+	return m->raft && m->cycle.busy && !m->cycle.synced;
+}
+
+#endif
