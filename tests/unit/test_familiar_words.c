@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "../suite/assert_text.h"
+#include "session/player/player.h"
 #include "shell/interpreter/command.h"
 #include "shell_help.h"
 
@@ -47,6 +48,23 @@ static void every_switch_accepts_the_values_of_etcds_flags(void **state)
 		switches++;
 	}
 	assert_true(switches >= 6);
+	buf_free(&err);
+}
+
+static void new_and_set_accept_true_and_false(void **state)
+{
+	struct buf err = {0};
+	struct config cfg;
+
+	(void)state;
+	config_init(&cfg);
+	struct player *p = player_new(&cfg);
+
+	assert_int_equal(player_type(p, BYTES("new --pre-vote=false"), &err), SHELL_OK);
+	assert_int_equal(player_type(p, BYTES("set lease-checkpoint true"), &err), SHELL_OK);
+	assert_false(player_world(p)->cfg.pre_vote);
+	assert_true(player_world(p)->cfg.lease_checkpoint);
+	player_free(p);
 	buf_free(&err);
 }
 
@@ -95,6 +113,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_switch_accepts_the_values_of_etcds_flags),
+	    cmocka_unit_test(new_and_set_accept_true_and_false),
 	    cmocka_unit_test(help_knows_the_names_of_the_raft_paper),
 	    cmocka_unit_test(a_job_number_leads_to_the_names_of_jobs),
 	};

@@ -584,6 +584,11 @@ static bool client_is_cut_off(const struct claim *c)
 	return c->w->cut[LINK_CLIENT][c->n[1]] && c->w->cut[c->n[1]][LINK_CLIENT];
 }
 
+static bool transfers_leadership(const struct claim *c)
+{
+	return member(c, 1)->raft && raft_transferee(member(c, 1)->raft);
+}
+
 static bool does_not_lead(const struct claim *c)
 {
 	return member(c, 1)->raft && raft_role(member(c, 1)->raft) != STATE_LEADER;
@@ -1331,6 +1336,8 @@ static const struct claim_row claims[] = {
     {"S" N " forwarded the write to S" N ", but the link [a-z]+s (cut|slow|losing)",
      forward_link_is_as_told},
     {"S. forwarded the write to S" N ", which no longer led", does_not_lead},
+    {"S. forwarded the write to S" N ", which dropped it during a leadership transfer",
+     transfers_leadership},
     {"S. forwarded the write to S" N ", which (is|was) paused", is_paused},
     {"S. forwarded the write to S" N ", which ((is|was|then went) down|ha. no power)", is_down},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
@@ -1550,7 +1557,7 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 {
 	static const char obstacle[] =
 	    "(S. (was|had|could|entered|exited|continues)|"
-	    "S. forwarded .* (was|had|led|went) |The link .* was |After a start)";
+	    "S. forwarded .* (was|had|led|went|dropped) |The link .* was |After a start)";
 	static const char keep_alive[] = "(A later keep-alive|The client gave up lease)";
 	static struct compiled_pattern compiled[3];
 	struct claim c;
