@@ -98,7 +98,7 @@ static bool has_no_fault(const struct trial *t)
 		if (m->condition == MEMBER_PAUSED || m->condition == MEMBER_UNSTARTED ||
 		    m->disk.delay_most_ms || m->disk.full || m->clock.rate_ppm)
 			return false;
-		for (unsigned k = 0; k <= w->nmembers; k++)
+		for (unsigned k = 0; k <= t->before->nmembers; k++)
 			if (w->cut[i][k] || w->cut[k][i] || link_is_set(&w->link[i][k]) ||
 			    link_is_set(&w->link[k][i]))
 				return false;

@@ -136,6 +136,18 @@ static bool several_writes_were_applied(const struct claim *c)
 	return writes > 1;
 }
 
+/* Whether the entry had made the revision before this step, while its client still waited. */
+static bool awaited_response(const struct claim *c, int64_t revision)
+{
+	for (size_t i = 0; i < c->f->before->calls.n; i++) {
+		const struct call *call = &c->f->before->calls.v[i];
+
+		if (call->state == CALL_OPEN && call->progress.index == (uint64_t)c->n[1])
+			return created_revision(&call->progress) == revision;
+	}
+	return false;
+}
+
 static bool entry_wrote_revision(const struct claim *c, int64_t revision)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
@@ -143,7 +155,8 @@ static bool entry_wrote_revision(const struct claim *c, int64_t revision)
 
 	rows_of(c->w, revision, &row);
 	return req && request_changes_store(req) &&
-	       revision > newest(c->f->before)->store.current_rev &&
+	       (revision > newest(c->f->before)->store.current_rev ||
+		awaited_response(c, revision)) &&
 	       (req->kind != REQ_PUT || !row || bytes_eq(req->put.key, row_key(row)));
 }
 
@@ -587,6 +600,15 @@ static bool client_is_cut_off(const struct claim *c)
 static bool transfers_leadership(const struct claim *c)
 {
 	return member(c, 1)->raft && raft_transferee(member(c, 1)->raft);
+}
+
+/* A member accepts no proposal once it knows that it, or the sender, has been removed. */
+static bool drops_proposals(const struct claim *c)
+{
+	const struct membership *known = &member(c, 2)->membership;
+
+	return membership_is_removed(known, member(c, 1)->id) ||
+	       membership_is_removed(known, member(c, 2)->id);
 }
 
 static bool does_not_lead(const struct claim *c)
@@ -1338,6 +1360,7 @@ static const struct claim_row claims[] = {
     {"S. forwarded the write to S" N ", which no longer led", does_not_lead},
     {"S. forwarded the write to S" N ", which dropped it during a leadership transfer",
      transfers_leadership},
+    {"S" N " forwarded the write to S" N ", which dropped it", drops_proposals},
     {"S. forwarded the write to S" N ", which (is|was) paused", is_paused},
     {"S. forwarded the write to S" N ", which ((is|was|then went) down|ha. no power)", is_down},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
@@ -1559,11 +1582,13 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 	    "(S. (was|had|could|entered|exited|continues)|"
 	    "S. forwarded .* (was|had|led|went|dropped) |The link .* was |After a start)";
 	static const char keep_alive[] = "(A later keep-alive|The client gave up lease)";
-	static struct compiled_pattern compiled[3];
+	static struct compiled_pattern compiled[4];
 	struct claim c;
 
 	if (claim_match(&c, "S. counted the TTL", &compiled[0], sentence))
 		return CLAIM_DURING_SESSION;
+	if (claim_match(&c, "(There are no|Existing) leases", &compiled[3], sentence))
+		return CLAIM_DURING_COMMAND; /* a cause is put into words when its request fails */
 	if (strstr(sentence, " continues") && strstr(previous, " went down"))
 		return CLAIM_PRESENT; /* the order of the sentences says so */
 	if (!claim_match(&c, obstacle, &compiled[1], sentence))

@@ -202,7 +202,7 @@ static void check_past_claims(struct session_check *s, const struct step_facts *
 {
 	for (size_t i = 0; i < s->past.n; i++)
 		if (!was_true(s->rig.p, *facts, &s->past.v[i]))
-			report(s, s->past.v[i].sentence, "was never true");
+			report(s, s->past.v[i].sentence, "was never true, or has no check");
 	s->past.n = 0;
 }
 
