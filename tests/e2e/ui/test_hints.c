@@ -53,13 +53,13 @@ static const struct sitting {
      {EXPECT("as A get /n\ras A put /n 6\r==", FRESH_START),
       KEYS("rewind\ras A get /n\ras B get /n\ras A put /n 6\ras B put /n 6\r")}},
     {"e4",
-     {QUOTED(1, 1, ""), QUOTED(1, 2, ""), EXPECT("submit\r", "`edit N` changes a line"),
+     {KEYS("put /n 6\r"), QUOTED(1, 1, ""), EXPECT("", "`edit N` changes a line"),
       QUOTED(2, 1, "put /n $((VALUE+1))"), QUOTED(3, 1, ""), KEYS("submit\r")}},
     {"e6",
      {EXPECT("watch /jobs/ --prefix --rev=4\r=", FRESH_START),
       KEYS("rewind\rwatch /jobs/ --prefix --rev=5\r")}},
     {"e8",
-     {QUOTED(1, 1, ""), QUOTED(1, 2, ""), EXPECT("submit\r", "`edit N` changes a line"),
+     {KEYS("watch /jobs/\r"), QUOTED(1, 1, ""), EXPECT("", "`edit N` changes a line"),
       QUOTED(2, 1, ""), KEYS("submit\r")}},
     {"e26",
      {EXPECT("lease grant 500\rput /services/web up\r==", FRESH_START), KEYS("rewind\r"),
@@ -156,6 +156,36 @@ static void slow_the_hints_solve_the_course_after_a_wrong_start(void **state)
 	catalog_free(&all);
 }
 
+/* The first action of these sittings is their wrong start. */
+static void slow_the_hints_solve_a_program_after_other_wrong_starts(void **state)
+{
+	static const char *const starts[][2] = {
+	    {"e4", ""},
+	    {"e4", "get /other\rput /other 1\rget /n\r"},
+	    {"e4", "put /n 6\rsubmit\r"},
+	    {"e4", UNSAFE_COUNTER "get /n\redit\r"},
+	    {"e4", "get /n\rput /n 6\r" LEFT},
+	    {"e8", ""},
+	    {"e8", "put /jobs/x 1\r"},
+	    {"e8", "watch /jobs/ --prefix\rget /jobs/ --prefix\rsubmit\r"},
+	    {"e8", "get /jobs/\rsubmit\rwatch /jobs/\redit\r"},
+	};
+	struct catalog all = {.fill = exercises_add_builtin};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
+		const struct sitting *usual = sittings;
+
+		while (strcmp(usual->exercise, starts[i][0]) != 0)
+			usual++;
+		struct sitting sitting = *usual;
+
+		sitting.actions[0].keys = starts[i][1];
+		solve(&sitting, catalog_named(&all, bytes_of(sitting.exercise)));
+	}
+	catalog_free(&all);
+}
+
 /* --- single faults */
 
 static void expect(const char *exercise, const char *keys, const char *shown)
@@ -242,6 +272,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(slow_the_hints_solve_the_course_after_a_wrong_start),
+	    cmocka_unit_test(slow_the_hints_solve_a_program_after_other_wrong_starts),
 	    cmocka_unit_test(a_command_after_the_last_goal_arrives_whole),
 	    cmocka_unit_test(edit_returns_from_outside_the_program),
 	    cmocka_unit_test(only_a_lost_attempt_is_told_to_go_back),
