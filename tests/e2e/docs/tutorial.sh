@@ -27,6 +27,14 @@ grep -v '^> ' session | diff -u - printed
 sh -e commands >printed
 grep -v '^\$ ' shell | diff -u - printed
 
+# After a correction of the demo, the same commands replace the exported files.
+sed 's/\/a 2/\/corrected 2/' losing-quorum.scope >corrected
+mv corrected losing-quorum.scope
+sh -e commands >printed
+grep -v '^\$ ' shell | diff -u - printed
+grep -q corrected quorum.svg
+grep -q corrected sheet.html
+
 # In the directory of demos, the reader's demo is listed with its title, and opens by its file name.
 export XDG_DATA_HOME="$dir/data"
 mkdir -p data/etcdscope/demos
