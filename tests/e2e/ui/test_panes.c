@@ -93,6 +93,33 @@ static void expect_key_count(struct rig *r, const struct mvcc *store)
 		expect(r, PANE_STORE, " %" PRIu64 " more", mvcc_index_count(store) - shown);
 }
 
+static void members_says_how_far_one_is_behind(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "partition S3; put a 1; put a 2; put a 3");
+	rig_draw(&r, 120, 40);
+	expect(&r, PANE_MEMBERS, "rev 1, 3 behind");
+	rig_close(&r);
+}
+
+static void a_cache_counts_stale_and_missing_keys_separately(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	for (int i = 1; i <= 6; i++)
+		run(&r, "put /a/%d old", i);
+	rig_type_each(&r, "informer /a/; drop w1; put /a/1 new; put /a/7 new; put /a/8 new");
+	r.v.subject = SUBJECT_WATCH;
+	rig_draw(&r, 80, 24);
+	expect(&r, PANE_WATCH, "1 stale, 2 missing");
+	rig_close(&r);
+}
+
 static void four_titles_at_every_size(void **state)
 {
 	static const int sizes[][2] = {{80, 24},  {100, 30}, {120, 35},
@@ -570,6 +597,8 @@ int main(void)
 	    cmocka_unit_test(what_the_story_names_is_in_a_pane),
 	    cmocka_unit_test(random_sessions_match_the_store),
 	    cmocka_unit_test(random_lease_lines_match_the_lessor),
+	    cmocka_unit_test(members_says_how_far_one_is_behind),
+	    cmocka_unit_test(a_cache_counts_stale_and_missing_keys_separately),
 	    cmocka_unit_test(a_restore_clears_the_revision_ruler),
 	    cmocka_unit_test(a_timeout_is_not_a_message_from_a_dead_member),
 	    cmocka_unit_test(a_failed_revoke_draws_no_lease),
