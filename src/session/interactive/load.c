@@ -142,7 +142,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 			warn_of_rejection(s, name, text);
 	}
 	player_loader_free(&loader);
-	if (ok && (tells_of_kept || s->commands_at_risk))
+	if (ok && (tells_of_kept || s->work_at_risk))
 		buf_put_bytes(err, buf_bytes(&kept));
 	buf_free(&kept);
 	if (!ok)
@@ -151,7 +151,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	scope_next_line(&text, &heading);
 	demos_describe(&d, heading);
 	s->loads++;
-	s->commands_at_risk = 0;
+	s->work_at_risk = 0;
 	s->has_annotations = false;
 	set_title(s, d.number, d.title[0] ? d.title : base_name(name));
 	if (!d.title[0]) {

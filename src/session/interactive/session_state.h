@@ -27,8 +27,8 @@ struct session {
 	struct journal *journal;
 	bool keeps_work;    /* a journal was asked for, whether or not it can be written */
 	bool journal_stays; /* it has what could not be written elsewhere */
-	/* The number of typed commands that a load could not keep; a second load discards them. */
-	size_t commands_at_risk;
+	/* If a load could not keep the work, 1 plus its number of commands; a second load discards it. */
+	size_t work_at_risk;
 	struct settings settings;
 	struct demo_list demos;
 	bool looked_for_demos;
@@ -94,7 +94,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l);
  * notice says so. */
 bool session_take_settings(struct session_options *o, const struct left_journal *l,
 			   struct buf *notice);
-/* Writes the typed commands to files, before another script replaces them.  `told` says how to return
+/* Writes the typed commands and text to files, before another script replaces them.  `told` says how to return
  * to them.  If no file can be written, it either says that they are discarded, or the result is false with
  * a message in `err`; the script must then not be loaded. */
 bool session_keep_typed(struct session *s, struct buf *told, struct buf *err);

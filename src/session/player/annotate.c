@@ -34,6 +34,16 @@ void player_annotate(struct player *p, struct bytes line)
 	p->rewrites += is_first_question || to == &p->opening || p->at.input < p->b->inputs.n;
 }
 
+bool player_branch_is_annotated(const struct player *p, size_t i)
+{
+	const struct branch *b = p->branches.v[i];
+
+	for (size_t k = b->from_input; k < b->inputs.n; k++)
+		if (b->inputs.v[k]->annotations)
+			return true;
+	return i == 0 && p->opening.n;
+}
+
 /* --- in stored lessons */
 
 size_t player_own_inputs(const struct player *p, size_t branch)

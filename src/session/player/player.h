@@ -174,8 +174,12 @@ size_t player_commands(const struct player *p);
 size_t player_branch_typed(const struct player *p, size_t i);
 /* The same of all branches. */
 size_t player_typed(const struct player *p);
+/* Returns true if player_annotate has added a line to branch i since it left its parent. */
+bool player_branch_is_annotated(const struct player *p, size_t i);
 /* The typed commands of the present branch, including those that it shares with its parent. */
 size_t player_typed_with_shared(const struct player *p);
+/* Returns the number of typed or played commands after the position.  Steps of time do not count. */
+size_t player_undone_commands(const struct player *p);
 /* Returns true if a typed command precedes the position.  Undone ones do not count. */
 bool player_is_after_typed(const struct player *p);
 /* Returns true if branch i has a typed command or narration that it does not share with the present one. */

@@ -75,6 +75,52 @@ class Branches(Case):
         self.assertEqual(puts(self.state / 'work-1-main.scope'), ['put a 1', 'put a 2'])
 
 
+class Text(Case):
+    def setUp(self):
+        super().setUp()
+        (self.directory / 'talk.scope').write_text('set etcd 3.6\nput a 1\nput b 1\n')
+
+    def assert_text_kept(self, printed, line):
+        [path] = re.findall(r'Your text is kept: .*?`(?:source|etcdscope) ([^`]+)`', printed)
+        self.assertIn(line, pathlib.Path(path).read_text().splitlines())
+
+    def test_each_kind_is_kept_without_a_command(self):
+        for typed, line in ('# Why.', '# Why.'), ('#? Why?', '#? Why?'), ('#= So.', '#= So.'), ('say So.', '# So.'), ('ask Why?', '#? Why?'):
+            with self.subTest(typed=typed):
+                self.assert_text_kept(self.at_terminal('demo talk.scope', 'goto 2', typed), line)
+
+    def test_it_is_kept_in_each_place(self):
+        for start in [], ['demo talk.scope'], ['demo 3', 'goto 2'], ['exercise swap']:
+            for ending in [], ['demo 2']:
+                with self.subTest(start=start, ending=ending):
+                    self.assert_text_kept(self.at_terminal(*start, '# Mine.', *ending), '# Mine.')
+
+    def test_only_commands_are_counted(self):
+        self.assert_kept(self.at_terminal('# One.', '# Two.', 'put a 1', '# Three.'), self.state, 'put a 1')
+
+    def test_text_in_another_branch_gets_its_own_file(self):
+        printed = self.at_terminal('demo talk.scope', 'goto end', '# Mine.', 'goto 2', 'put c 1')
+        self.assertRegex(printed, 'Your 1 command is kept: .* 1 other branch is in work-1-main.scope')
+        self.assertIn('# Mine.', (self.state / 'work-1-main.scope').read_text())
+
+    def test_a_comment_in_a_counterexample_does_not_displace_the_program(self):
+        printed = self.at_terminal('get /n', 'put /n 6', 'submit', 'next', '# Why?', arguments=('--plain', 'demo', 'e4'))
+        self.assertRegex(printed, 'Your 2 commands are kept: .*work-1.scope.* 1 other branch is in work-1-b.scope')
+        self.assertEqual(puts(self.state / 'work-1.scope'), ['put /n 6'])
+        self.assertIn('# Why?', (self.state / 'work-1-b.scope').read_text())
+
+    def test_saved_or_recorded_text_needs_no_file(self):
+        self.at_terminal('demo talk.scope', '# Mine.', 'save talk.scope')
+        self.at_terminal('record new.scope', '# Mine.')
+        self.assertEqual(list(self.state.glob('work-*')), [])
+        self.assert_text_kept(self.at_terminal('demo talk.scope', 'save talk.scope', '# Later.'), '# Later.')
+
+    def test_a_pipe_keeps_no_comment(self):
+        done = subprocess.run([os.environ['ETCDSCOPE'], 'repl'], input='# One.\ndemo talk.scope\n# Two.\ndemo 1\n', cwd=self.directory,
+                              env=self.environment, capture_output=True, encoding='utf-8', check=True)
+        self.assertEqual((done.stderr, list(self.state.glob('work-*'))), ('', []))
+
+
 class TeachersExercise(Case):
     def write_exercise(self, file, name):
         (self.directory / file).write_text(f'# Two keys\n#! exercise {name} make\nset etcd 3.6\n#? Put a and b.\n#! allow put\n'
@@ -200,6 +246,10 @@ class OverQuota(Case):
                                   'put c 1', 'put d 1', 'demo 2', 'demo 2')
         self.assertEqual(re.findall(r'would discard your \d|\d commands are discarded', printed),
                          ['would discard your 1', *['would discard your 2', '2 commands are discarded'] * 2])
+
+    def test_text_alone_is_discarded_only_by_a_second_load(self):
+        printed = self.over_quota('*/work-*', '# Mine.', self.REACH_QUOTA, 'demo 2', 'demo 2')
+        self.assertRegex(printed, '(?s)would discard your text: .*again to discard it.*Your text is discarded')
 
     def test_wrong_answers_are_not_discarded_silently(self):
         printed = self.over_quota('*/work-*', 'exercise revisions', 'submit 99', self.REACH_QUOTA, 'demo 2', 'demo 2')

@@ -35,10 +35,18 @@ static void kept_free(struct kept *k)
 	buf_free(&k->path);
 }
 
-/* The present branch, or its nearest ancestor in which something was typed, or else the newest such
- * branch.  There must be one. */
-static size_t latest_branch(const struct player *p)
+/* Comments alone count only at a terminal: a piped script would otherwise leave a file at each load. */
+static bool needs_file(const struct session *s, size_t i)
 {
+	return player_branch_typed(s->player, i) ||
+	       (s->remembers_version && player_branch_is_annotated(s->player, i));
+}
+
+/* The present branch, or its nearest ancestor with a typed command, or else the newest branch that
+ * needs a file.  There must be one. */
+static size_t latest_branch(const struct session *s)
+{
+	const struct player *p = s->player;
 	size_t i = 0;
 
 	while (strcmp(player_branch_at(p, i), player_branch_name(p)) != 0)
@@ -46,29 +54,29 @@ static size_t latest_branch(const struct player *p)
 	for (; i != SIZE_MAX; i = player_branch_line(p, i).parent)
 		if (player_branch_typed(p, i))
 			return i;
-	for (i = player_branches(p) - 1; !player_branch_typed(p, i);)
+	for (i = player_branches(p) - 1; !needs_file(s, i);)
 		i--;
 	return i;
 }
 
 /* If branch i needs a file beside that of the latest work, sets its path and returns true. */
-static bool other_path(struct buf *path, const struct kept *k, const struct player *p, size_t i)
+static bool other_path(struct buf *path, const struct kept *k, const struct session *s, size_t i)
 {
-	if (i == k->latest || !player_branch_typed(p, i))
+	if (i == k->latest || !needs_file(s, i))
 		return false;
 	buf_clear(path);
-	buf_printf(path, "%s-%s.scope", k->stem.p, player_branch_at(p, i));
+	buf_printf(path, "%s-%s.scope", k->stem.p, player_branch_at(s->player, i));
 	return true;
 }
 
 /* The other branches of an earlier session stay if the user moves its work-N.scope away. */
-static bool is_other_path_taken(const struct kept *k, const struct player *p)
+static bool is_other_path_taken(const struct kept *k, const struct session *s)
 {
 	struct buf path = {0};
 	bool is_taken = false;
 
-	for (size_t i = 0; !is_taken && i < player_branches(p); i++)
-		is_taken = other_path(&path, k, p, i) && access(path.p, F_OK) == 0;
+	for (size_t i = 0; !is_taken && i < player_branches(s->player); i++)
+		is_taken = other_path(&path, k, s, i) && access(path.p, F_OK) == 0;
 	buf_free(&path);
 	return is_taken;
 }
@@ -84,14 +92,14 @@ static bool is_taken(const char *path)
 	return false;
 }
 
-static void choose_names(struct kept *k, const struct player *p, const char *directory)
+static void choose_names(struct kept *k, const struct session *s, const char *directory)
 {
 	for (unsigned number = 1;; number++) {
 		buf_clear(&k->stem);
 		buf_printf(&k->stem, "%s/work-%u", directory, number);
 		buf_clear(&k->path);
 		buf_printf(&k->path, "%s.scope", k->stem.p);
-		if (!is_other_path_taken(k, p) && !is_taken(k->path.p))
+		if (!is_other_path_taken(k, s) && !is_taken(k->path.p))
 			return;
 	}
 }
@@ -108,13 +116,13 @@ static bool write_in(struct session *s, const char *directory, struct kept *k, s
 
 	if (err->n) /* another directory has failed */
 		buf_puts(err, "; ");
-	choose_names(k, s->player, directory);
+	choose_names(k, s, directory);
 	bool ok = write_branch(s, k->latest, k->path.p, err);
 	if (files_stamp(k->path.p).size == 0) /* only its name was reserved */
 		unlink(k->path.p);
 	k->commands = player_typed_with_shared(s->player);
 	for (size_t i = 0; ok && i < player_branches(s->player); i++)
-		if (other_path(&path, k, s->player, i))
+		if (other_path(&path, k, s, i))
 			ok = write_branch(s, i, path.p, err);
 	buf_free(&path);
 	return ok;
@@ -155,7 +163,7 @@ static bool keep(struct session *s, struct kept *k, struct buf *err)
 	mode_t mask = umask(077); /* there may be passwords among them */
 
 	buf_puts(&here, player_branch_name(s->player));
-	k->latest = latest_branch(s->player);
+	k->latest = latest_branch(s);
 	bool ok =
 	    write_in_state(s, k, err) || write_in_temporary(s, k, err) || write_in(s, ".", k, err);
 	player_switch(s->player, here.p);
@@ -166,23 +174,34 @@ static bool keep(struct session *s, struct kept *k, struct buf *err)
 
 /* --- the messages */
 
+/* Work without a command consists of narration and questions. */
+static void put_work(struct buf *out, size_t commands)
+{
+	if (commands)
+		buf_printf(out, "%zu command%s", commands, commands == 1 ? "" : "s");
+	else
+		buf_puts(out, "text");
+}
+
 static void put_subject(struct buf *out, size_t commands)
 {
-	buf_printf(out, "Your %zu %s ", commands, commands == 1 ? "command is" : "commands are");
+	buf_puts(out, "Your ");
+	put_work(out, commands);
+	buf_puts(out, commands > 1 ? " are " : " is ");
 }
 
 static const char *pronoun(size_t commands)
 {
-	return commands == 1 ? "it" : "them";
+	return commands > 1 ? "them" : "it";
 }
 
-static void put_other_branches(struct buf *out, const struct kept *k, const struct player *p)
+static void put_other_branches(struct buf *out, const struct kept *k, const struct session *s)
 {
 	struct buf path = {0};
 	size_t n = 0;
 
-	for (size_t i = 0; i < player_branches(p); i++)
-		n += other_path(&path, k, p, i);
+	for (size_t i = 0; i < player_branches(s->player); i++)
+		n += other_path(&path, k, s, i);
 	if (n == 1)
 		buf_printf(out, "; 1 other branch is in %s in the same directory",
 			   base_name(path.p));
@@ -194,10 +213,13 @@ static void put_other_branches(struct buf *out, const struct kept *k, const stru
 
 static bool has_work(const struct session *s)
 {
-	return s->keeps_work && !s->restoring && player_typed(s->player);
+	for (size_t i = 0; i < player_branches(s->player); i++)
+		if (needs_file(s, i))
+			return s->keeps_work && !s->restoring;
+	return false;
 }
 
-/* Returns true if each branch with typed commands is in a file, as `save` would write it now. */
+/* Returns true if each branch that needs a file is in one, as `save` would write it now. */
 static bool is_all_saved(struct session *s)
 {
 	struct buf here = {0}, script = {0};
@@ -205,7 +227,7 @@ static bool is_all_saved(struct session *s)
 
 	buf_puts(&here, player_branch_name(s->player));
 	for (size_t i = 0; is_saved && i < player_branches(s->player); i++) {
-		if (!player_branch_typed(s->player, i))
+		if (!needs_file(s, i))
 			continue;
 		player_switch(s->player, player_branch_at(s->player, i));
 		buf_clear(&script);
@@ -229,15 +251,16 @@ static bool is_all_recorded(const struct session *s)
 static bool may_discard(struct session *s, const char *reasons, struct buf *told, struct buf *err)
 {
 	size_t n = player_typed(s->player);
-	bool is_warned = s->commands_at_risk == n;
+	bool is_warned = s->work_at_risk == n + 1;
 
-	s->commands_at_risk = n;
+	s->work_at_risk = n + 1;
 	if (s->remembers_version && !s->sourcing && !is_warned) {
+		buf_puts(err, "loading would discard your ");
+		put_work(err, n);
 		buf_printf(err,
-			   "loading would discard your %zu command%s: type `save FILE%s` with a "
-			   "file on another disk, or load again to discard %s; %s",
-			   n, n == 1 ? "" : "s", player_branches(s->player) > 1 ? " --all" : "",
-			   pronoun(n), reasons);
+			   ": type `save FILE%s` with a file on another disk, or load again to "
+			   "discard %s; %s",
+			   player_branches(s->player) > 1 ? " --all" : "", pronoun(n), reasons);
 		return false;
 	}
 	put_subject(told, n);
@@ -259,7 +282,7 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 			   pronoun(k.commands));
 		spelling_put_word(told, buf_bytes(&k.path));
 		buf_putc(told, '`');
-		put_other_branches(told, &k, s->player);
+		put_other_branches(told, &k, s);
 	} else if (!is_all_recorded(s) && !is_all_saved(s)) {
 		ok = may_discard(s, reasons.p, told, err);
 	}
@@ -301,7 +324,7 @@ void session_tell_kept(struct session *s)
 		put_subject(&told, k.commands);
 		buf_puts(&told, "kept: ");
 		put_how_to_reopen(&told, &k, s->player);
-		put_other_branches(&told, &k, s->player);
+		put_other_branches(&told, &k, s);
 	} else {
 		put_subject(&told, player_typed(s->player));
 		buf_printf(&told, "not written: %s", reasons.p);
