@@ -254,6 +254,15 @@ class Source(Case):
             self.assertEqual(lines_of(self.read('running.scope')), lines_of(self.read('done.scope')))
         self.assertEqual(self.read('running.scope').count('#? First?'), 2)
 
+    def test_a_recording_is_copied_before_a_file_with_comments_replaces_commands(self):
+        for text, run in itertools.product(['# Note.\nput b 1\n', '#? Why?\n# So.\nput b 1\n'], [self.pipe, self.printed_at_terminal]):
+            self.setUp()
+            (self.home / 'notes.scope').write_text(text)
+            printed = run('record r.scope', 'put a 1', 'put a 2', 'back', 'source notes.scope')
+            self.assertIn('the recording so far is in r-1.scope', str(printed))
+            self.assertEqual(commands(self.read('r-1.scope'))[-2:], ['put a 1', 'put a 2'])
+            self.assertEqual(commands(self.read('r.scope'))[-2:], ['put a 1', 'put b 1'])
+
     def test_later_questions_are_appended_to_a_recording(self):
         """A rewrite replaces the file, so an open descriptor would miss the later commands."""
         with subprocess.Popen([PROGRAM, 'repl'], cwd=self.home, env=self.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as program:

@@ -217,7 +217,7 @@ void session_record_annotation(struct session *s, struct bytes line)
 	buf_putc(&text, '\n');
 	if (!s->keeps_work || s->restoring || r->failed || session_unsaved(s) ||
 	    !files_unchanged(r->path.p, r->stamp) || !append_text(s, buf_bytes(&text), &ignored))
-		r->branch[0] = 0; /* the next update rewrites the file, or reports why it cannot */
+		r->rewrites = UINT64_MAX; /* the next update rewrites the file, or says why not */
 	buf_free(&text);
 	buf_free(&ignored);
 }
