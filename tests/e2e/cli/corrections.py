@@ -175,6 +175,12 @@ class UndoInsideScript(Case):
     def test_source_keeps_the_unplayed_steps(self):
         self.assertEqual(self.session('repl', *self.UNDONE, 'source lesson.scope'), self.session('repl', *self.UNDONE[:2], 'source lesson.scope'))
 
+    def test_no_checkpoint_keeps_an_undone_command(self):
+        (self.home / 'four.scope').write_text('put a 1\nput b 1\nput c 1\nput d 1\n')
+        printed = self.printed_at_terminal('demo four.scope', 'next', 'put x undone; wait 600; put y undone', 'back 3', 'put z kept',
+                                           'goto end', 'back command', 'get x --from-key')
+        self.assertEqual(re.findall(r'(\w)\n(undone|kept)\n', printed), [('z', 'kept')])
+
     def test_a_setting_in_a_lesson_can_be_corrected(self):
         start = 'demo 3', 'goto 3'
         self.assertEqual(self.session('screen', *start, 'set endpoint S3', 'undo', 'set endpoint S2'), self.session('screen', *start, 'set endpoint S2'))
