@@ -92,6 +92,13 @@ size_t player_steps(const struct player *p)
 	return p->b->script ? count_steps(p, p->b) : 0;
 }
 
+size_t player_missing_steps(const struct player *p)
+{
+	size_t steps = player_steps(p);
+
+	return steps > p->b->starts.n ? steps - p->b->starts.n : 0;
+}
+
 size_t player_first_traced(const struct player *p)
 {
 	return player_traced_from(p, p->at);

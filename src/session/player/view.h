@@ -58,6 +58,8 @@ struct player_position player_at(const struct player *p);
 struct player_position player_end(const struct player *p);
 size_t player_step_number(const struct player *p); /* 0: before the first step */
 size_t player_steps(const struct player *p);	   /* 0: free play */
+/* Returns how many of those steps only main has, because a command after a step back began this branch. */
+size_t player_missing_steps(const struct player *p);
 enum { STEPS_TRACED_MAX = 256 };
 /* The trace holds the records of the current step and of some before it: back to every 32nd step, or to
  * the command that this step continues, or to the start of the cluster.  Returns the first of these steps. */

@@ -260,10 +260,17 @@ static void do_rewind(struct app *a, const char *arg)
 	}
 }
 
+static bool return_to_lesson(struct player *p)
+{
+	if (player_leave_counterexample(p) || player_back_to_script(p))
+		return true;
+	return player_missing_steps(p) && player_switch(p, player_branch_at(p, 0));
+}
+
 static void do_lesson(struct app *a, const char *arg)
 {
 	(void)arg;
-	if (player_leave_counterexample(a->p) || player_back_to_script(a->p)) {
+	if (return_to_lesson(a->p)) {
 		app_moved(a);
 		app_leave_line(a);
 	} else {

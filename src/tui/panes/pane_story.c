@@ -87,6 +87,16 @@ static bool follows_rejected_line(const struct scene *s)
 	return s->v->rejected[0] && !player_is_lesson(s->p);
 }
 
+/* Step 0 of a script has none, unless it must name the way back to the script's later steps. */
+static bool has_commentary(const struct scene *s, const char *question)
+{
+	if (s->v->asks)
+		return false;
+	if (!player_steps(s->p))
+		return !question[0];
+	return player_step_number(s->p) > 0 || (s->v->live && player_missing_steps(s->p));
+}
+
 static struct story story_at_rest(const struct scene *s)
 {
 	bool answered = s->v->quiz && !s->v->asks; /* of a step of a quiz that has run */
@@ -114,7 +124,7 @@ static struct story story_at_rest(const struct scene *s)
 		put_first(s, &t.told);
 	else if (follows_rejected_line(s))
 		buf_puts(&t.told, "This line was not run, so the cluster is unchanged.");
-	else if (!s->v->asks && (player_steps(s->p) ? player_step_number(s->p) > 0 : !question[0]))
+	else if (has_commentary(s, question))
 		commentary_put(s, &t.told);
 	else
 		commentary_put_failure(s, &t.told);

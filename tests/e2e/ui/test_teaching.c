@@ -100,6 +100,39 @@ static void a_foreground_keep_alive_names_the_background(void **state)
 	quit(s);
 }
 
+/* Plays so many steps of a script without questions, steps back once, and types a command. */
+static void expect_way_back(int played, const char *way_back)
+{
+	char path[256], step[32];
+
+	snprintf(path, sizeof path, "%s/lecture.scope", state_dir);
+	create_file(path, "put k1 1\nput k2 2\nput k3 3\nput k4 4\n");
+	struct seen *s = start_demo(path);
+
+	for (int i = 0; i < played; i++)
+		press(s, " ");
+	press(s, "\033OD:get k1\r");
+	assert_shows(s, "You left the demo; `lesson` returns to it.");
+	press(s, way_back);
+	assert_false(shows(s, "You left"));
+	assert_false(shows(s, "(b)"));
+	press(s, " ");
+	snprintf(step, sizeof step, "step %d of 4", played);
+	assert_shows(s, step);
+	press(s, "Gend\r");
+	assert_shows(s, "put k4 4");
+	quit(s);
+}
+
+static void a_recording_continues_after_a_step_back_and_a_command(void **state)
+{
+	(void)state;
+	for (int played = 1; played <= 4; played++)
+		expect_way_back(played, "lesson\r");
+	expect_way_back(3, "\033OR"); /* F3 */
+	expect_way_back(3, "put a 1\rput b 1\rundo\rput c 1\rlesson\r");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -107,6 +140,7 @@ int main(void)
 	    cmocka_unit_test(a_lesson_takes_its_title_from_its_first_line),
 	    cmocka_unit_test(the_menu_opens_on_the_current_incident),
 	    cmocka_unit_test(typed_commands_run_to_their_end_and_are_restored),
+	    cmocka_unit_test(a_recording_continues_after_a_step_back_and_a_command),
 	    cmocka_unit_test(a_foreground_keep_alive_names_the_background),
 	};
 

@@ -199,7 +199,7 @@ void commentary_put(const struct scene *s, struct buf *out)
 {
 	if (player_left_lesson(s->p) && player_program_branch(s->p))
 		buf_puts(out, "You are outside your program; `edit` returns to it. ");
-	else if (player_left_lesson(s->p))
+	else if (player_left_lesson(s->p) || (s->v->live && player_missing_steps(s->p)))
 		buf_puts(out, scene_is_phone(s) ? "You left the demo. "
 						: "You left the demo; `lesson` returns to it. ");
 	if (player_is_inside_step(s->p))
