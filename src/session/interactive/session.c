@@ -150,7 +150,7 @@ static void end(struct session *s, bool keep_journal)
 		journal_put_recovery(s->journal, &err);
 		message_printf("%s", buf_str(&err));
 	}
-	if (s->warning.n) /* it names a copy of the recording */
+	if (s->warning.n) /* about the recording */
 		message_put(buf_bytes(&s->warning));
 	journal_close(s->journal, keep_journal || s->journal_stays);
 	player_free(s->player);

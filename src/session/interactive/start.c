@@ -79,14 +79,14 @@ static bool is_new_without_version(const struct command_line *l)
 	return l->row == &cmd_new;
 }
 
-static bool is_typed_at_terminal(const struct session *s)
+bool session_is_typed_at_terminal(const struct session *s)
 {
 	return s->remembers_version && !s->restoring && !s->sourcing;
 }
 
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err)
 {
-	return is_typed_at_terminal(s) && version_set_by(l) &&
+	return session_is_typed_at_terminal(s) && version_set_by(l) &&
 	       session_choose_version(s, version_set_by(l), err);
 }
 
@@ -106,7 +106,7 @@ bool session_make_explicit(const struct session *s, const struct command_line *l
 {
 	struct bytes arguments = l->command;
 
-	if (!is_typed_at_terminal(s))
+	if (!session_is_typed_at_terminal(s))
 		return false;
 	if (s->chosen_version && is_new_without_version(l))
 		buf_printf(text, "new --etcd=%s", etcd_release(s->chosen_version)->name);

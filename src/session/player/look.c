@@ -322,6 +322,18 @@ size_t player_typed_with_shared(const struct player *p)
 	return n;
 }
 
+size_t player_undone_commands(const struct player *p)
+{
+	size_t n = 0;
+
+	for (size_t i = player_inputs_begun(p); i < p->b->inputs.n; i++) {
+		const struct input *in = p->b->inputs.v[i];
+
+		n += in->kind == ITEM_COMMAND && in->begun && (in->typed || in->line);
+	}
+	return n;
+}
+
 bool player_is_after_typed(const struct player *p)
 {
 	for (size_t i = player_inputs_begun(p); i > 0; i--)

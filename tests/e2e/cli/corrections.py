@@ -227,6 +227,47 @@ class UndoInsideScript(Case):
             self.assertEqual(commands(self.read(name)), [*self.BEGINNING, 'put z 1'], name)
 
 
+class FileDiffers(Case):
+    UNDONE = 'put a 1', 'del a', 'undo'
+    BRANCHED = 'demo script.scope', 'goto end', 'goto 1', 'get a'
+    INCLUDES = 'f.scope includes 1 command that you have stepped back over'
+
+    def warnings(self, *lines, mode='repl'):
+        self.setUp()
+        printed = ' '.join(self.printed_at_terminal(*lines, arguments=[mode]).split())
+        return re.findall(r'\w\.scope (?:includes \d.*? over|lacks \d.*? main)', printed)
+
+    def test_save_names_an_undone_command_and_still_writes_it(self):
+        for mode, save in itertools.product(['repl', '--plain'], ['save f.scope', 'save f.scope --all']):
+            self.assertEqual(self.warnings(*self.UNDONE, save, mode=mode), [self.INCLUDES])
+            self.assertEqual(commands(self.read('f.scope'))[-1], 'del a')
+
+    def test_each_end_of_a_recording_names_it(self):
+        for ending in ['record off'], ['record other.scope', 'goto end'], []:
+            self.assertEqual(self.warnings('record f.scope', *self.UNDONE, *ending), [self.INCLUDES])
+
+    def test_played_commands_of_a_script_count(self):
+        self.assertEqual(self.warnings('demo script.scope', 'goto end', 'undo', 'save f.scope'), [self.INCLUDES])
+
+    def test_missing_steps_are_named(self):
+        lacks = 'f.scope lacks 2 later steps of the branch main'
+        self.assertEqual(self.warnings(*self.BRANCHED, 'save f.scope'), [lacks])
+        self.assertEqual(self.warnings('record f.scope', *self.BRANCHED, 'put c 1', 'undo'), [self.INCLUDES, lacks])
+
+    def test_no_warning_if_the_file_is_as_expected(self):
+        for lines in ([*self.UNDONE, 'put b 1'], [*self.UNDONE, 'goto end'], ['put a 1', 'next', 'undo'], ['demo script.scope'],
+                      ['demo script.scope', 'goto 2', 'put c 1'], ['put a 1', 'whatif --open=1,1']):
+            self.assertEqual(self.warnings(*lines, 'save f.scope'), [], lines)
+
+    def test_a_pipe_and_a_sourced_file_get_no_warning(self):
+        lines = 'record r.scope', *self.BRANCHED, *self.UNDONE, 'save f.scope', 'record off'
+        self.assertNotRegex(self.pipe(*lines).stderr, 'includes|lacks')
+        self.setUp()
+        (self.home / 'lines.scope').write_text('\n'.join(lines))
+        self.assertNotRegex(self.printed_at_terminal('source lines.scope'), 'includes|lacks')
+        self.assertEqual(commands(self.read('f.scope'))[-1], 'del a')
+
+
 class Source(Case):
     def test_the_text_is_kept(self):
         for front_end in FRONT_ENDS:

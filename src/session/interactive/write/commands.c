@@ -161,6 +161,14 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 	return ok;
 }
 
+static bool save_script(struct session *s, const struct typed *t, const struct to_write *w)
+{
+	if (!write_branch(s, w->path, t->err))
+		return false;
+	session_warn_of_difference(s, w->path);
+	return !w->all || save_others(s, t, w);
+}
+
 static bool save_solutions(struct session *s, const char *path, struct buf *err)
 {
 	if (!session_hand_in(s, path, err))
@@ -180,7 +188,7 @@ static bool run_save(struct session *s, const struct typed *t)
 	if (ok && w.solutions)
 		ok = save_solutions(s, w.path, t->err);
 	else if (ok)
-		ok = write_branch(s, w.path, t->err) && (!w.all || save_others(s, t, &w));
+		ok = save_script(s, t, &w);
 	free(w.path);
 	return ok;
 }
@@ -374,6 +382,16 @@ static bool export_worksheet(struct session *s, const struct to_write *w, struct
 	return ok;
 }
 
+/* An attempt that has been undone is not on the screen, but SPACE replays it in the page. */
+static void warn_of_attempt(struct session *s, const char *path)
+{
+	bool has_attempt = player_first_exercise(s->player) && player_commands(s->player) > 1;
+
+	if (has_attempt && session_is_typed_at_terminal(s))
+		buf_printf(session_warning(s),
+			   "%s contains your attempt: --no-answers leaves it out", path);
+}
+
 static bool export_page(struct session *s, const char *path, enum lesson_content content,
 			struct buf *err)
 {
@@ -387,6 +405,8 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 		session_wrote_file(s, path);
 		if (any_branch_has_password(s->player))
 			session_warn_of_password(s, path, "contains");
+		if (content == LESSON_CURRENT)
+			warn_of_attempt(s, path);
 		buf_printf(&s->notice,
 			   "exported a page to %s: a browser opens it, and needs no network", path);
 	}

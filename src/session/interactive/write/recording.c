@@ -254,6 +254,22 @@ void session_update_recording(struct session *s)
 	buf_free(&err);
 }
 
+void session_warn_of_difference(struct session *s, const char *path)
+{
+	size_t undone = player_undone_commands(s->player);
+	size_t missing = player_missing_steps(s->player);
+
+	if (!session_is_typed_at_terminal(s))
+		return;
+	if (undone)
+		buf_printf(session_warning(s),
+			   "%s includes %zu command%s that you have stepped back over", path,
+			   undone, undone == 1 ? "" : "s");
+	if (missing)
+		buf_printf(session_warning(s), "%s lacks %zu later step%s of the branch main", path,
+			   missing, missing == 1 ? "" : "s");
+}
+
 bool session_end_recording(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
@@ -263,6 +279,8 @@ bool session_end_recording(struct session *s, struct buf *err)
 		put_kept(s, err);
 		return false;
 	}
+	if (r->path.n)
+		session_warn_of_difference(s, r->path.p);
 	buf_clear(&r->path);
 	return true;
 }

@@ -37,6 +37,9 @@ void recording_free(struct session_recording *r);
 /* Ends any current recording, and starts one in `path`.  On failure returns false, with a message
  * in `err`.  The earlier recording has then ended, unless it could not be completed. */
 bool session_begin_recording(struct session *s, const char *path, struct buf *err);
+/* At a terminal, warns if the present branch, which was written to `path`, has commands that are undone
+ * or lacks steps of its script. */
+void session_warn_of_difference(struct session *s, const char *path);
 /* Completes the file and ends the recording, if there is one.  On failure returns false, with a
  * message in `err`, and the recording continues. */
 bool session_end_recording(struct session *s, struct buf *err);
