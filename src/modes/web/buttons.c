@@ -17,7 +17,8 @@ static bool can_close(const struct app *a)
 
 static bool has_left_lesson(const struct app *a)
 {
-	return player_left_script(a->p) || player_submission(a->p).is_counterexample;
+	return player_left_script(a->p) || player_missing_steps(a->p) ||
+	       player_submission(a->p).is_counterexample;
 }
 
 static bool has_next_lesson(const struct app *a)

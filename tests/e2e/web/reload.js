@@ -285,6 +285,22 @@ async function scriptStaysAScript() {
   await shows("of 2");
 }
 
+async function recordingContinuesAfterAQuestion() {
+  exportPage(["demo", write("lecture.scope", "set etcd 3.6\nput a 1\nput b 1\nput c 1\n")], ["goto 3"]);
+  await open(homework);
+  await key("ArrowLeft");
+  await run("get a");
+  await shows("You left the demo");
+  await reload();
+  await shows("You left the demo");
+  await saved();
+  await shows("lacks 2 later steps");
+  await click("To demo");
+  await lacks("You left the demo");
+  await click("Next");
+  await shows("step 3 of 4");
+}
+
 // Its commands would pass the link's limit of 10 seconds.
 async function linkRunsOnlyToItsPosition() {
   await open(page + fragmentOf({ title: "free play", branches: [branch("set etcd 3.6\nkube on\nwait 1000h\n")], left: 3 }));
@@ -375,5 +391,5 @@ check(correctedExercise, passingAttemptIsStored, passingAttemptReplacesFailingSo
   rejectedCommandsStayInEveryBranch, solvedAttemptWithForbiddenCommandIsNotStored,
   oldFileReplacesNoSolution, anotherPageReplacesNoSolution, olderPageReplacesNoSolution, visitOfOlderPageReplacesNoSolution,
   anotherVersionReplacesNoSolution, versionsOfAFileStayApart, correctedDemo,
-  backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, linkRunsOnlyToItsPosition,
+  backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, recordingContinuesAfterAQuestion, linkRunsOnlyToItsPosition,
   textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);

@@ -310,6 +310,17 @@ async function links() {
 }
 
 // A download would fail the check at its end.
+async function linkNamesItsAttempt() {
+  const sessions = [["e14", [], false], ["e14", ["partition S3", "rewind"], true], ["e4", ["put /n 6", "submit"], true], ["3", ["put a 1"], false]];
+  for (const [lesson, lines, hasAttempt] of sessions) {
+    await open(`${page}#demo=${lesson}`);
+    await run(...lines);
+    await click("Copy link");
+    await shows("The link is copied.");
+    await (hasAttempt ? shows : lacks)("It contains your attempt.");
+  }
+}
+
 async function linksChangeNothing() {
   await open(page);
   await run("exercise swap", "get /primary", solution("03-swap")[1]);
@@ -356,4 +367,5 @@ async function releasedStorage() {
 
 check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, teachersLessonLeftAtOnce,
   fullStorage, anotherComputer,
-  uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links, linksChangeNothing, releasedStorage);
+  uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links,
+  linkNamesItsAttempt, linksChangeNothing, releasedStorage);
