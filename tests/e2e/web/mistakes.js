@@ -22,6 +22,21 @@ async function editAfterLeavingTheCounterexample() {
   await shows("GOALS solved");
 }
 
+async function hintsAfterAWrongLine() {
+  const sittings = [
+    ["e4", "put /n 6", "remove all; get /n; put /n $((VALUE+1)); submit", `edit 2 txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "retry if $TXN = FAILURE"],
+    ["e8", "watch /jobs/", "remove all; get /jobs/ --prefix; watch /jobs/ --prefix; submit", "edit 2 watch /jobs/ --prefix --rev=$((REV+1))"],
+  ];
+  for (const [exercise, wrong, firstHint, ...otherHints] of sittings) {
+    await open(`${page}#demo=${exercise}`);
+    await run(wrong);
+    await click("Hint");
+    await shows("Start with `remove all;");
+    await run(firstHint, ...otherHints, "submit");
+    await shows("GOALS solved");
+  }
+}
+
 async function lostAttempt() {
   await open(page + "#demo=e14");
   await run("put /color blue");
@@ -60,4 +75,5 @@ async function correctedSettingKeepsTheDemo() {
   await shows("step 5 of");
 }
 
-check(correctedSettingKeepsTheDemo, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, lostAttempt, startPageStays, steppingStaysOutsideTheDemoAfterAReload);
+check(correctedSettingKeepsTheDemo, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, hintsAfterAWrongLine, lostAttempt,
+  startPageStays, steppingStaysOutsideTheDemoAfterAReload);
