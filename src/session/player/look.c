@@ -99,6 +99,24 @@ size_t player_missing_steps(const struct player *p)
 	return steps > p->b->starts.n ? steps - p->b->starts.n : 0;
 }
 
+size_t player_omitted_steps(const struct player *p)
+{
+	const struct branch *lesson = player_script_ancestor(p);
+	size_t shared = p->nsteps;
+
+	if (!lesson)
+		return player_missing_steps(p);
+	if (lesson->submission || lesson->is_whatif_run)
+		return 0;
+	for (const struct branch *b = p->b; b != lesson; b = player_parent_of(p, b)) {
+		if (!b->from_input)
+			return 0; /* it shares nothing with the lesson, as after `new` */
+		if (b->from_step < shared)
+			shared = b->from_step;
+	}
+	return p->nsteps - shared;
+}
+
 size_t player_first_traced(const struct player *p)
 {
 	return player_traced_from(p, p->at);

@@ -178,6 +178,9 @@ size_t player_typed(const struct player *p);
 bool player_branch_is_annotated(const struct player *p, size_t i);
 /* The typed commands of the present branch, including those that it shares with its parent. */
 size_t player_typed_with_shared(const struct player *p);
+/* Returns the number of later steps of the loaded script that the present branch lacks.  Unlike
+ * player_missing_steps, it also counts them in free play that has left a lesson. */
+size_t player_omitted_steps(const struct player *p);
 /* Returns the number of typed or played commands after the position.  Steps of time do not count. */
 size_t player_undone_commands(const struct player *p);
 /* Returns true if a typed command precedes the position.  Undone ones do not count. */

@@ -66,17 +66,20 @@ class Case(unittest.TestCase):
         return self.run_program([pathlib.Path(__file__).resolve().with_name('on-terminal'), PROGRAM, *arguments], [*lines, 'quit']).stdout
 
     def type_and_kill(self, front_end, lines):
+        self.type_and_signal(front_end, [*lines, 'save done.scope'], (self.home / 'done.scope').exists, signal.SIGKILL)
+
+    def type_and_signal(self, front_end, lines, is_done, number):
         keys = ':' if front_end == 'screen' else ''
-        keys += ''.join(line if line == LEFT else line + '\r' for line in [*lines, 'save done.scope'])
+        keys += ''.join(line if line == LEFT else line + '\r' for line in lines)
         pid, terminal = pty.fork()
         if pid == 0:
             os.chdir(self.home)
             os.execve(PROGRAM, [PROGRAM, *FRONT_ENDS[front_end]], self.environment)
         try:
             os.write(terminal, keys.encode())
-            read_until(terminal, (self.home / 'done.scope').exists)
+            read_until(terminal, is_done)
         finally:
-            os.kill(pid, signal.SIGKILL)
+            os.kill(pid, number)
             os.close(terminal)
             os.waitpid(pid, 0)
 
@@ -227,6 +230,20 @@ class UndoInsideScript(Case):
             self.assertEqual(commands(self.read(name)), [*self.BEGINNING, 'put z 1'], name)
 
 
+class TextWithoutCommand(Case):
+    def is_in_journal(self):
+        return any('# Mine.\n' in path.read_text() for path in self.home.glob('etcdscope/journal-*'))
+
+    def test_it_is_offered_and_restored_after_a_signal(self):
+        for front_end, number in itertools.product(FRONT_ENDS, [signal.SIGKILL, signal.SIGHUP]):
+            with self.subTest(front_end=front_end, signal=number):
+                self.setUp()
+                self.type_and_signal(front_end, ['# Mine.'], self.is_in_journal, number)
+                self.assertIn('A session was interrupted: `etcdscope --restore` recovers it', self.printed_at_terminal())
+                self.assertIn('restored the session', self.pipe('save restored.scope', arguments=['--restore', 'repl']).stderr)
+                self.assertEqual(comments(self.read('restored.scope')), ['# Mine.'])
+
+
 class FileDiffers(Case):
     UNDONE = 'put a 1', 'del a', 'undo'
     BRANCHED = 'demo script.scope', 'goto end', 'goto 1', 'get a'
@@ -238,7 +255,7 @@ class FileDiffers(Case):
         return re.findall(r'\w\.scope (?:includes \d.*? over|lacks \d.*? main)', printed)
 
     def test_save_names_an_undone_command_and_still_writes_it(self):
-        for mode, save in itertools.product(['repl', '--plain'], ['save f.scope', 'save f.scope --all']):
+        for mode, save in itertools.product(['repl', '--plain'], ['save f.scope', 'save f.scope --all', 'export f.scope']):
             self.assertEqual(self.warnings(*self.UNDONE, save, mode=mode), [self.INCLUDES])
             self.assertEqual(commands(self.read('f.scope'))[-1], 'del a')
 
@@ -253,6 +270,14 @@ class FileDiffers(Case):
         lacks = 'f.scope lacks 2 later steps of the branch main'
         self.assertEqual(self.warnings(*self.BRANCHED, 'save f.scope'), [lacks])
         self.assertEqual(self.warnings('record f.scope', *self.BRANCHED, 'put c 1', 'undo'), [self.INCLUDES, lacks])
+
+    def test_missing_steps_of_a_script_with_questions_are_named(self):
+        for mode in 'repl', '--plain':
+            self.assertEqual(self.warnings('demo lesson.scope', 'goto end', 'goto 1', 'get a', 'save f.scope', mode=mode),
+                             ['f.scope lacks 1 later step of the branch main'])
+            self.assertNotIn('put b 1', commands(self.read('f.scope')))
+            for lines in ['goto end', 'get a'], ['goto 1', 'new', 'put c 1']:
+                self.assertEqual(self.warnings('demo lesson.scope', *lines, 'save f.scope', mode=mode), [], lines)
 
     def test_no_warning_if_the_file_is_as_expected(self):
         for lines in ([*self.UNDONE, 'put b 1'], [*self.UNDONE, 'goto end'], ['put a 1', 'next', 'undo'], ['demo script.scope'],

@@ -134,6 +134,7 @@ void journal_annotation(struct journal *j, struct bytes line, struct buf *err)
 {
 	if (!j)
 		return;
+	j->used = true;
 	buf_put_bytes(fresh_line(j), line);
 	buf_putc(&j->line, '\n');
 	put(j, err);

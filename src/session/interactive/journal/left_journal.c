@@ -181,6 +181,14 @@ static size_t cluster_commands(const struct left_journal *l)
 	return n;
 }
 
+static bool has_text(const struct left_journal *l)
+{
+	for (size_t i = 0; i < l->records.n; i++)
+		if (l->records.v[i].kind == RECORD_ANNOTATION)
+			return true;
+	return false;
+}
+
 /* Undoes an editor's conversion to CR LF or UTF-16.  In an unconverted journal a CR is data. */
 static void undo_conversion(struct buf *text)
 {
@@ -215,7 +223,7 @@ static const char *read_journal(struct left_journal *l)
 	struct record *last = l->records.n ? &l->records.v[l->records.n - 1] : NULL;
 	if (last && last->kind == RECORD_LOAD && !last->ended)
 		buf_clear(&last->script); /* a power cut may have taken the rest of it */
-	return held(l) ? NULL : "it contains no commands";
+	return held(l) || has_text(l) ? NULL : "it contains no commands";
 }
 
 /* --- files */
@@ -339,7 +347,7 @@ static bool find(struct left_journal *best, const char *name, bool only_typed, s
 		    (name && strcmp(e->d_name, name) != 0))
 			continue;
 		const char *problem = open_left(&l, buf_str(&folder), e->d_name);
-		if (!problem && (!only_typed || cluster_commands(&l))) {
+		if (!problem && (!only_typed || cluster_commands(&l) || has_text(&l))) {
 			choose(best, &l, &found);
 		} else if (problem && !rejected.n) {
 			unreadable = l.fd < 0;
@@ -429,12 +437,11 @@ void journal_offer(struct buf *out)
 		size_t n = held(&l);
 		if (out->n)
 			buf_putc(out, '\n');
-		buf_printf(
-		    out,
-		    "A session was interrupted after %zu command%s: `etcdscope --restore%s%s` "
-		    "recovers it",
-		    n, n == 1 ? "" : "s", is_newest(&l) ? "" : "=",
-		    is_newest(&l) ? "" : journal_name(&l));
+		buf_puts(out, "A session was interrupted");
+		if (n)
+			buf_printf(out, " after %zu command%s", n, n == 1 ? "" : "s");
+		buf_printf(out, ": `etcdscope --restore%s%s` recovers it", is_newest(&l) ? "" : "=",
+			   is_newest(&l) ? "" : journal_name(&l));
 		if (l.others.n)
 			buf_printf(out, "\nOther sessions, for `etcdscope --restore=NAME`: %s",
 				   buf_str(&l.others));

@@ -40,7 +40,7 @@ struct left_journal {
 	struct buf stamps; /* a line for each of them and for this one: name and time of change */
 };
 
-/* Locks and reads the journal `name`, or with NULL the newest one that has commands and whose
+/* Locks and reads the journal `name`, or with NULL the newest one that has commands or text and whose
  * session has ended.  Returns false, with a message in `err`, if there is none.  It overwrites *l;
  * release that with journal_forget. */
 bool journal_find(struct left_journal *l, const char *name, struct buf *err);
@@ -49,7 +49,7 @@ const char *journal_name(const struct left_journal *l);
 /* Frees the journal's memory and releases its lock.  The file stays. */
 void journal_forget(struct left_journal *l);
 
-/* Appends a line about the newest session with typed commands, if there is one, and one about others.
+/* Appends a line about the newest session with typed commands or text, if there is one, and one about others.
  * It appends nothing if an earlier call has reported them all. */
 void journal_offer(struct buf *out);
 

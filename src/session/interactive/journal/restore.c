@@ -330,8 +330,10 @@ static void tell(const struct restoring *g)
 	struct buf *b = &g->s->notice;
 
 	buf_clear(b);
-	buf_printf(b, "restored %zu command%s of the session %s", g->commands,
-		   g->commands == 1 ? "" : "s", journal_name(l));
+	buf_puts(b, "restored ");
+	if (g->commands || g->stopped)
+		buf_printf(b, "%zu command%s of ", g->commands, g->commands == 1 ? "" : "s");
+	buf_printf(b, "the session %s", journal_name(l));
 	if (g->stopped && g->why.n) {
 		buf_puts(b, ", whose journal is kept; stopped");
 		if (g->stopped->text.n)

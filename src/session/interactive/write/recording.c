@@ -257,7 +257,7 @@ void session_update_recording(struct session *s)
 void session_warn_of_difference(struct session *s, const char *path)
 {
 	size_t undone = player_undone_commands(s->player);
-	size_t missing = player_missing_steps(s->player);
+	size_t missing = player_omitted_steps(s->player);
 
 	if (!session_is_typed_at_terminal(s))
 		return;
