@@ -230,6 +230,11 @@ int web_has_typed(void)
 	return has_work(page.app.session);
 }
 
+int web_has_attempt(void)
+{
+	return player_has_attempt(page.app.p);
+}
+
 int web_has_password(void)
 {
 	return any_branch_has_password(page.app.p);

@@ -69,8 +69,7 @@ async function followAddress() {
 
 async function copyLink() {
   if (calls.web_is_busy()) return;
-  const work = openWork(false), text = JSON.stringify(work);
-  const hasAttempt = work.exercise && !calls.web_lesson_is_untouched();
+  const text = JSON.stringify(openWork(false)), hasAttempt = calls.web_has_attempt();
   const packed = await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream("gzip"))).arrayBuffer();
   const data = btoa(Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   if (data.length > LINK_CHARACTERS_MAX || text.length > LINK_BYTES_MAX) return act(() => notice("The session is too large for a link: `save FILE` downloads it."));

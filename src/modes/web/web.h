@@ -59,6 +59,8 @@ const char *web_lesson_identity(void);
 int web_lesson_is_untouched(void);
 /* Has the user typed a command, a question or narration? */
 int web_has_typed(void);
+/* Would a link contain an attempt at the open exercise? */
+int web_has_attempt(void);
 int web_has_password(void);
 int web_has_unsaved_recording(void);
 int web_follows_course(void);

@@ -25,6 +25,22 @@ const struct exercise *player_first_exercise(const struct player *p)
 	return e;
 }
 
+static bool is_of_attempt(const struct input *in)
+{
+	return in->row && in->row != &cmd_open_exercise && !in->row->sets;
+}
+
+bool player_has_attempt(const struct player *p)
+{
+	if (!player_first_exercise(p))
+		return false;
+	for (const struct branch *b = p->b; b; b = player_parent_of(p, b))
+		for (size_t i = 0; i < b->inputs.n; i++)
+			if (is_of_attempt(b->inputs.v[i]))
+				return true;
+	return false;
+}
+
 /* --- counterexamples */
 
 /* The branch has a start of its own, since an exercise ignores the session's settings. */

@@ -11,6 +11,9 @@ void player_set_catalog(struct player *p, struct catalog *c);
 /* Returns the exercise that the session's first command opens, or NULL if that is another
  * command. */
 const struct exercise *player_first_exercise(const struct player *p);
+/* Returns true if there is such an exercise, and the present branch or one that leads to it has a
+ * further command, undone or not.  Settings do not count. */
+bool player_has_attempt(const struct player *p);
 
 /* Searches the schedules of the program that has been typed; player_submission has the result.  A
  * counterexample becomes a branch, which a player that keeps lessons also switches to.  The search

@@ -38,6 +38,8 @@ expect_warnings 1 'demo mine.scope' 'export hw.html --force' # the unfinished pr
 expect_warnings 0 'demo mine.scope' 'export hw.html --force --no-answers'
 expect_warnings 1 'demo e4' 'put /n 6' submit 'export hw.html --force'
 expect_warnings 1 'demo e1' 'submit 9' 'export hw.html --force'
+expect_warnings 0 'demo e14' 'set view S2' 'export hw.html --force'
+expect_warnings 1 'demo e14' 'kill S3' 'goto start' 'set view S2' 'export hw.html --force'
 expect_warnings 0 'demo 3' 'put a 1' 'export hw.html --force'
 printf '%s\n' 'demo e14' 'kill S3' 'export hw.html --force' | "$ETCDSCOPE" repl >printed 2>&1
 [ "$(grep -c attempt printed)" = 0 ] # a pipe gets no warning

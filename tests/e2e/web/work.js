@@ -311,7 +311,8 @@ async function links() {
 
 // A download would fail the check at its end.
 async function linkNamesItsAttempt() {
-  const sessions = [["e14", [], false], ["e14", ["partition S3", "rewind"], true], ["e4", ["put /n 6", "submit"], true], ["3", ["put a 1"], false]];
+  const sessions = [["e14", [], false], ["e14", ["partition S3", "rewind"], true], ["e4", ["put /n 6", "submit"], true], ["3", ["put a 1"], false],
+    ["e15", ["set view S2"], false]];
   for (const [lesson, lines, hasAttempt] of sessions) {
     await open(`${page}#demo=${lesson}`);
     await run(...lines);

@@ -385,9 +385,7 @@ static bool export_worksheet(struct session *s, const struct to_write *w, struct
 /* An attempt that has been undone is not on the screen, but SPACE replays it in the page. */
 static void warn_of_attempt(struct session *s, const char *path)
 {
-	bool has_attempt = player_first_exercise(s->player) && player_commands(s->player) > 1;
-
-	if (has_attempt && session_is_typed_at_terminal(s))
+	if (player_has_attempt(s->player) && session_is_typed_at_terminal(s))
 		buf_printf(session_warning(s),
 			   "%s contains your attempt: --no-answers leaves it out", path);
 }
@@ -432,7 +430,7 @@ static bool run_export(struct session *s, const struct typed *t)
 	     (!w.handout || can_hand_out(s->player, &w, form, t->err)) &&
 	     may_write(s, t, &w, w.path);
 	if (ok && strcmp(form, "scope") == 0)
-		ok = write_branch(s, w.path, t->err);
+		ok = save_script(s, t, &w);
 	else if (ok && (w.handout == HANDOUT_WORKSHEET || w.handout == HANDOUT_KEY))
 		ok = export_worksheet(s, &w, t->err);
 	else if (ok && strcmp(form, "html") == 0)
