@@ -87,6 +87,12 @@ static bool follows_rejected_line(const struct scene *s)
 	return s->v->rejected[0] && !player_is_lesson(s->p);
 }
 
+static bool awaits_first_step(const struct scene *s)
+{
+	return s->v->live && player_steps(s->p) && player_step_number(s->p) == 0 &&
+	       player_next_text(s->p)[0] && !player_missing_steps(s->p);
+}
+
 /* Step 0 of a script has none, unless it must name the way back to the script's later steps. */
 static bool has_commentary(const struct scene *s, const char *question)
 {
@@ -119,8 +125,7 @@ static struct story story_at_rest(const struct scene *s)
 		put_welcome(&t.told, s->v);
 	else if (told[0])
 		buf_puts(&t.told, told);
-	else if (s->v->live && player_steps(s->p) && player_step_number(s->p) == 0 &&
-		 player_next_text(s->p)[0])
+	else if (awaits_first_step(s))
 		put_first(s, &t.told);
 	else if (follows_rejected_line(s))
 		buf_puts(&t.told, "This line was not run, so the cluster is unchanged.");

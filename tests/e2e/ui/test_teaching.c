@@ -113,6 +113,10 @@ static void expect_way_back(int played, const char *way_back)
 		press(s, " ");
 	press(s, "\033OD:get k1\r");
 	assert_shows(s, "You left the demo; `lesson` returns to it.");
+	press(s, "goto 0\r");
+	assert_shows(s, "step 0 of 4");
+	assert_shows(s, "You left the demo; `lesson` returns to it.");
+	press(s, ":goto end\r");
 	press(s, way_back);
 	assert_false(shows(s, "You left"));
 	assert_false(shows(s, "(b)"));
