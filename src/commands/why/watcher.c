@@ -278,6 +278,12 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 	return false;
 }
 
+/* A range with a * is no mistake if a key matches it. */
+static bool has_matched_nothing(const struct world *w, const struct watch_client *k)
+{
+	return !k->nevents && !why_range_has_keys(&most_applied_member(w)->store, k->range);
+}
+
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
 	if (watch_is_relay(k) && (!waiter_of(s, k) || k->state == WATCH_IS_CANCELED)) {
@@ -302,7 +308,7 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 	else
 		buf_printf(out, " from revision %" PRId64 ", and is synced. ",
 			   k->from > 0 ? k->from : k->seen + 1);
-	if (!k->nevents && !watch_backlog(s->w, k).events)
+	if (has_matched_nothing(s->w, k) && !watch_backlog(s->w, k).events)
 		why_put_range_mistake(out, k->range);
 }
 
@@ -315,7 +321,7 @@ void why_put_mistaken_watcher(struct buf *out, const struct shell *s)
 		bool was_just_rejected =
 		    k->number == s->account.command.start.watcher && key_range_is_empty(k->range);
 
-		if (k->actor || k->nevents || (k->gone && !was_just_rejected))
+		if (k->actor || (k->gone && !was_just_rejected) || !has_matched_nothing(s->w, k))
 			continue;
 		if (why_put_range_mistake(&mistake, k->range))
 			buf_printf(out, "w%" PRIu32 " has had no event. %s", k->number, mistake.p);

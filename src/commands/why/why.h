@@ -156,8 +156,8 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 /* Appends the state of a watcher: what it watches and whether it is synced, or why it gets no
  * events. */
 void why_watcher(struct buf *out, const struct shell *s, const struct watch_client *k);
-/* Appends why_put_range_mistake for the newest watcher to which it applies, and which has had no event.
- * A stopped watcher counts only if the last command started it with an empty range. */
+/* Appends why_put_range_mistake for the newest watcher to which it applies, and which has had no event
+ * and matches no key.  A stopped watcher counts only if the last command started it with an empty range. */
 void why_put_mistaken_watcher(struct buf *out, const struct shell *s);
 /* Appends why a watcher gets no events.  Returns false, and appends nothing, if it finds no
  * reason. */

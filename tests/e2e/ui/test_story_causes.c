@@ -207,6 +207,8 @@ static void a_star_is_not_a_wildcard(void **state)
 	    {"put a* 1; del a*", "deletes \"a*\"", NULL, "wildcards"},
 	    {"put a* 1; del a*; get a*", "was deleted at revision 3", NULL, "wildcards"},
 	    {"watch a*; put a* 1", "w1 got the event", NULL, "wildcards"},
+	    {"put a* 1; watch a*", NULL, "is synced", "wildcards"},
+	    {"put a* 1; watch a*; put b 1", NULL, "nothing is held up", "wildcards"},
 	    {"watch a*; unwatch w1", NULL, "w1 has been stopped", "wildcards"},
 	};
 
