@@ -183,7 +183,7 @@ void restore_plan_check(struct restore_plan *plan, const struct store *target)
 	}
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct key_path p = key_path_of(plan->items.v[i].last.key);
-		if (!plan->items.v[i].identity && !plan->items.v[i].encrypted)
+		if (restore_is_plain(&plan->items.v[i]))
 			continue;
 		if (p.ns.n) {
 			restore_put_namespace_key(&key, plan->items.v[i].last.key);
