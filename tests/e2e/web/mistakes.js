@@ -24,7 +24,8 @@ async function editAfterLeavingTheCounterexample() {
 
 async function hintsAfterAWrongLine() {
   const sittings = [
-    ["e4", "put /n 6", "remove all; get /n; put /n $((VALUE+1)); submit", `edit 2 txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "retry if $TXN = FAILURE"],
+    ["e4", "put /n 6", "remove all; get /n; put /n $((VALUE+1)); submit", `edit 2 txn if 'mod("/n") = "$MOD"' then 'put /n $((VALUE+1))'`, "submit",
+      "insert 3 retry if $TXN = FAILURE"],
     ["e8", "watch /jobs/", "remove all; get /jobs/ --prefix; watch /jobs/ --prefix; submit", "edit 2 watch /jobs/ --prefix --rev=$((REV+1))"],
   ];
   for (const [exercise, wrong, firstHint, ...otherHints] of sittings) {
