@@ -13,6 +13,11 @@
  * in the new branch. */
 enum { LATE_EVENT = 1001 };
 
+/* The commands that were typed at LATE_EVENT. */
+struct late_commands {
+	size_t in_earlier_step, in_last_step;
+};
+
 static void type_put(struct player *p)
 {
 	struct command_line l = {0};
@@ -50,12 +55,10 @@ static void continue_last_step(struct player *p)
 	assert_string_equal(player_branch_name(p), "main");
 }
 
-/* It moves only forward, because a command before steps that have run begins a branch in any case.
- * Returns the number of branches that began at LATE_EVENT. */
-static size_t leave_in_every_command(const char *path)
+/* It moves only forward, because a command before steps that have run begins a branch in any case. */
+static void leave_in_every_command(const char *path, struct late_commands *late)
 {
 	struct demo_rig d;
-	size_t late = 0;
 
 	demo_open_file(&d, path);
 	struct player *p = d.player;
@@ -66,24 +69,24 @@ static size_t leave_in_every_command(const char *path)
 
 		if (event == LATE_EVENT && player_step_number(p) == player_steps(p)) {
 			continue_last_step(p);
+			late->in_last_step++;
 			break;
 		}
 		if (event <= 1 || event == LATE_EVENT)
 			leave_and_return(p);
-		late += event == LATE_EVENT;
+		late->in_earlier_step += event == LATE_EVENT;
 	} while (position_cmp(player_at(p), player_end(p)) < 0 && player_step_event(p));
 	demo_close(&d);
-	return late;
 }
 
-static size_t leave_each(const char *pattern)
+static struct late_commands leave_each(const char *pattern)
 {
-	size_t late = 0;
+	struct late_commands late = {0};
 	glob_t found;
 
 	assert_int_equal(glob(pattern, 0, NULL, &found), 0);
 	for (size_t i = 0; i < found.gl_pathc; i++)
-		late += leave_in_every_command(found.gl_pathv[i]);
+		leave_in_every_command(found.gl_pathv[i], &late);
 	globfree(&found);
 	return late;
 }
@@ -91,14 +94,16 @@ static size_t leave_each(const char *pattern)
 static void a_demo_with_a_long_step(void **state)
 {
 	(void)state;
-	assert_true(leave_each("demos/21-*.scope") > 0);
+	assert_true(leave_each("demos/21-*.scope").in_earlier_step > 0);
 }
 
 static void slow_every_demo_and_incident(void **state)
 {
+	struct late_commands late = leave_each("demos/*.scope");
+
 	(void)state;
-	assert_true(leave_each("demos/*.scope") > 0);
-	assert_true(leave_each("demos/incidents/*.scope") > 0);
+	assert_true(late.in_earlier_step > 0 && late.in_last_step > 0);
+	assert_true(leave_each("demos/incidents/*.scope").in_earlier_step > 0);
 }
 
 int main(void)
