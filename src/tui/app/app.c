@@ -380,7 +380,7 @@ static void init_view(struct app *a)
 {
 	for (int i = 0; i < PANE_COUNT; i++)
 		a->v.place[i].follow = true;
-	a->v.welcome = app_is_unused(a);
+	a->v.welcome = app_is_unused(a) && !session_was_restored(a->session);
 	if (!a->v.welcome) /* what was restored, if anything was */
 		app_say(a, session_notice(a->session));
 	a->v.prompt_text = "";

@@ -243,6 +243,14 @@ class TextWithoutCommand(Case):
                 self.assertIn('restored the session', self.pipe('save restored.scope', arguments=['--restore', 'repl']).stderr)
                 self.assertEqual(comments(self.read('restored.scope')), ['# Mine.'])
 
+    def test_a_piped_restore_keeps_it_without_a_save(self):
+        for front_end, arguments in FRONT_ENDS.items():
+            with self.subTest(front_end=front_end):
+                self.setUp()
+                self.type_and_signal('repl', ['# Mine.'], self.is_in_journal, signal.SIGHUP)
+                self.pipe(arguments=['--restore', *arguments])
+                self.assertEqual(comments(self.read('etcdscope/work-1.scope')), ['# Mine.'])
+
 
 class FileDiffers(Case):
     UNDONE = 'put a 1', 'del a', 'undo'

@@ -644,6 +644,24 @@ static void own_work_is_kept(void **state)
 	stop(s);
 }
 
+static void restored_text_replaces_the_start_page(void **state)
+{
+	struct seen *s = start(80, 24, NULL);
+
+	(void)state;
+	sync_screen(s);
+	press(s, ":# Mine.\r");
+	kill(s->pid, SIGTERM);
+	ended(s);
+	stop(s);
+	s = start(80, 24, (const char *const[]){"--restore", NULL});
+	sync_screen(s);
+	assert_shows(s, "restored the session");
+	type(s, ":quit\r");
+	assert_int_equal(ended(s), 0);
+	stop(s);
+}
+
 static int after_signal(int sig)
 {
 	struct seen *s = start(80, 24, demo1);
@@ -973,6 +991,7 @@ int main(void)
 	    cmocka_unit_test(another_store_hides_no_answer),
 	    cmocka_unit_test(demos_by_number),
 	    cmocka_unit_test(own_work_is_kept),
+	    cmocka_unit_test(restored_text_replaces_the_start_page),
 	    cmocka_unit_test(signals_leave_the_terminal_as_it_was),
 	    cmocka_unit_test(suspends_and_comes_back),
 	    cmocka_unit_test(suspends_on_the_linux_console),

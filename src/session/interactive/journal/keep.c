@@ -35,11 +35,14 @@ static void kept_free(struct kept *k)
 	buf_free(&k->path);
 }
 
-/* Comments alone count only at a terminal: a piped script would otherwise leave a file at each load. */
+/* Comments alone count only at a terminal, and after a restore, which deletes their journal.  A piped
+ * script would otherwise leave a file at each load. */
 static bool needs_file(const struct session *s, size_t i)
 {
+	bool keeps_text = s->remembers_version || s->restored;
+
 	return player_branch_typed(s->player, i) ||
-	       (s->remembers_version && player_branch_is_annotated(s->player, i));
+	       (keeps_text && player_branch_is_annotated(s->player, i));
 }
 
 /* The present branch, or its nearest ancestor with a typed command, or else the newest branch that
