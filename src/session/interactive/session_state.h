@@ -164,7 +164,10 @@ bool session_return_for_edit(struct session *s, struct bytes line);
 #define JOURNAL_RESET_STEPPING "reset-stepping"
 #define JOURNAL_KEEP_UNPLAYED "keep-unplayed"
 /* Returns true if the running line comes from a terminal, and not from a pipe, a script or a journal. */
-bool session_is_typed_at_terminal(const struct session *s);
+static inline bool session_is_typed_at_terminal(const struct session *s)
+{
+	return s->remembers_version && !s->restoring && !s->sourcing;
+}
 /* Calls player_keep_unplayed, and records that in the journal. */
 void session_keep_unplayed(struct session *s, bool on);
 /* Before a command for which it matters, turns that on at a terminal, and off in a pipe. */

@@ -79,11 +79,6 @@ static bool is_new_without_version(const struct command_line *l)
 	return l->row == &cmd_new;
 }
 
-bool session_is_typed_at_terminal(const struct session *s)
-{
-	return s->remembers_version && !s->restoring && !s->sourcing;
-}
-
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err)
 {
 	return session_is_typed_at_terminal(s) && version_set_by(l) &&
