@@ -210,11 +210,6 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 	      format == RESTORE_SCRIPT ? by_family : namespaces_first);
 }
 
-bool restore_is_plain(const struct restore_item *item)
-{
-	return !item->identity && !item->encrypted;
-}
-
 bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first)
 {
 	if (restore_is_plain(item) && restore_is_plain(first))

@@ -68,7 +68,10 @@ void restore_put_namespace_key(struct buf *out, struct bytes key);
 void restore_plan_order(struct restore_plan *plan, const struct store *target,
 			enum restore_format format);
 /* Returns true if the value is neither a Kubernetes object nor encrypted, so it has no family. */
-bool restore_is_plain(const struct restore_item *item);
+static inline bool restore_is_plain(const struct restore_item *item)
+{
+	return !item->identity && !item->encrypted;
+}
 /* May the script write this item in the transaction that begins with `first`? */
 bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first);
 
