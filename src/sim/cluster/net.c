@@ -178,6 +178,22 @@ static void note_loss(struct world *w, unsigned from, unsigned to, const struct 
 		obstacle_note_forward(w, from, to, msg, FORWARD_LOST);
 }
 
+/* A held flight may be in a paused receiver's buffer, and one on a healed link may have been sent. */
+void net_stop_retransmissions(struct world *w, const struct member *m)
+{
+	size_t kept = net_first(w);
+
+	for (size_t i = kept; i < w->net.n; i++) {
+		struct flight f = w->net.v[i];
+
+		if (f.again && f.from == m->number && link_is_cut(w, f.from, f.to))
+			note_loss(w, f.from, f.to, &f.m);
+		else
+			w->net.v[kept++] = f;
+	}
+	w->net.n = kept;
+}
+
 /* Nobody takes it: the sender notices if the connection is closed. */
 static void send_in_vain(struct world *w, struct member *m, const struct member *peer, bool full,
 			 const struct message *msg)

@@ -88,6 +88,9 @@ size_t net_next(const struct world *w);
 void net_deliver(struct world *w, size_t flight);
 /* A member goes on: of what has waited for it, forwarded proposals come last. */
 void net_take_proposals_last(struct world *w, const struct member *m);
+/* Drops the proposals that a machine without power was retransmitting over cut links.  If only the
+ * process ends, its kernel continues to retransmit them. */
+void net_stop_retransmissions(struct world *w, const struct member *m);
 /* A member that has started connects to the others. */
 void net_introduce(struct world *w, struct member *m);
 void net_send_snapshot(struct world *w, struct member *m);

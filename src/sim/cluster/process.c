@@ -28,7 +28,9 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 	if (how == KILL_FATAL)
 		observe_log(w, m, "%s", m->failure);
 	observe_fault_text(w, kinds[how], m->number, how == KILL_FATAL ? m->failure : NULL);
-	if (!m->silent) {
+	if (m->silent) {
+		net_stop_retransmissions(w, m);
+	} else {
 		for (unsigned i = 0; i < w->nmembers; i++) {
 			struct member *peer = w->members[i];
 			if (!member_up(peer) ||
