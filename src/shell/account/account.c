@@ -186,6 +186,20 @@ static bool add_late_commit(struct account *a, struct heap *heap, const struct c
 	return false;
 }
 
+/* Finds the failed writes whose forwarded proposals have just been lost or dropped. */
+static void read_lost_writes(struct account *a, const struct world *w)
+{
+	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
+		const struct call *c = world_call(w, a->failures[i]->id);
+
+		if (!c || c->progress.index || a->failures[i]->forward.forward == FORWARD_LOST)
+			continue;
+		if (c->forward.forward == FORWARD_LOST)
+			a->command.lost_write = a->failures[i] =
+			    keep_call(w, c, heap_alloc(w->heap, sizeof *c));
+	}
+}
+
 static void read_commit(struct account *a, const struct world *w, const struct trace_record *r)
 {
 	const struct proposal *p = r->apply.entry->payload;
@@ -316,6 +330,8 @@ static void read_record(struct account *a, const struct world *w, const struct t
 	case TRACE_SEND:
 	case TRACE_RECV:
 	case TRACE_LOST:
+		if (r->msg.type == MSG_PROP)
+			read_lost_writes(a, w);
 		vote_round_read(&a->command.votes, r);
 		return;
 	case TRACE_EVENT:

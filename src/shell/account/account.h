@@ -122,6 +122,8 @@ struct command_account {
 	/* The last numbered request of an earlier command that ended during this one; NULL if none
 	 * did. */
 	const struct call *background;
+	/* A failed write whose forwarded proposal was lost during this command; NULL if none was. */
+	const struct call *lost_write;
 	struct command_error error;	     /* its text is in the world's heap */
 	const struct client_result *results; /* newest first */
 	struct deliveries deliveries;

@@ -286,6 +286,18 @@ static void tell_lost_write(struct narrator *n)
 	}
 }
 
+/* `why`, and the command during which a write fails, tell its outcome beside its error. */
+static void tell_lost_forward(struct narrator *n)
+{
+	const struct call *c = n->account->command.lost_write;
+
+	if (!c || n->is_for_why || c->done_event > n->account->command.start_event)
+		return;
+	buf_puts(n->out, "The failed ");
+	put_request(n->out, c->req);
+	buf_puts(n->out, " is lost: it is neither in a log nor in flight. ");
+}
+
 static void tell_repair(struct narrator *n)
 {
 	const struct trace_record *truncation = account_effect(n->account, EFFECT_TRUNCATION);
@@ -510,12 +522,14 @@ void tell_cluster_changes(struct narrator *n)
 void tell_details(struct narrator *n)
 {
 	static void (*const details[])(struct narrator * n) = {
-	    tell_late_commit,	   tell_lost_write,	tell_client_causes, tell_abandoned_lease,
-	    tell_next_step,	   tell_expiry_causes,	tell_lock_change,   tell_watch_advice,
-	    tell_simulated_move,   tell_resume,		tell_repair,	    tell_snapshots,
-	    tell_catch_up,	   tell_events,		tell_missed_events, tell_restarted_leases,
-	    tell_compaction,	   tell_other_writes,	tell_ended_client,  tell_stopped_countdown,
-	    tell_lost_connections, tell_blocked_client, tell_renewed_leases};
+	    tell_late_commit,	   tell_lost_write,	  tell_lost_forward,
+	    tell_client_causes,	   tell_abandoned_lease,  tell_next_step,
+	    tell_expiry_causes,	   tell_lock_change,	  tell_watch_advice,
+	    tell_simulated_move,   tell_resume,		  tell_repair,
+	    tell_snapshots,	   tell_catch_up,	  tell_events,
+	    tell_missed_events,	   tell_restarted_leases, tell_compaction,
+	    tell_other_writes,	   tell_ended_client,	  tell_stopped_countdown,
+	    tell_lost_connections, tell_blocked_client,	  tell_renewed_leases};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);

@@ -8,16 +8,26 @@
 
 enum { KEEP_FINISHED = 16, MOST_CALLS = 64 };
 
-/* Forgets the oldest finished calls. */
+/* Whether a command has given up on a write whose forwarded proposal is still in flight. */
+static bool may_arrive_late(const struct call *c)
+{
+	return c->forward.forward == FORWARD_PENDING && c->state == CALL_DONE && c->command;
+}
+
+/* Forgets the oldest finished calls.  The newest that may arrive late stay, to record their outcome. */
 static void trim(struct world *w)
 {
-	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0;
+	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, late = 0;
 
 	if (w->calls.n < MOST_CALLS || finished < open)
 		return;
+	for (size_t i = 0; i < w->calls.n; i++)
+		late += may_arrive_late(&w->calls.v[i]);
 	for (size_t i = 0; i < w->calls.n; i++) {
-		bool done = w->calls.v[i].state == CALL_DONE;
-		if (done && finished-- > KEEP_FINISHED)
+		bool is_old = w->calls.v[i].state == CALL_DONE && finished-- > KEEP_FINISHED;
+		bool stays = may_arrive_late(&w->calls.v[i]) && late-- <= KEEP_FINISHED;
+
+		if (is_old && !stays)
 			stages_note_forgotten(w, &w->calls.v[i]);
 		else
 			w->calls.v[kept++] = w->calls.v[i];
