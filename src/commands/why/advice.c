@@ -247,8 +247,9 @@ static struct advice_subject subject_of(enum error error)
 void why_put_check(struct buf *out, const struct question *q)
 {
 	const struct request *r = q->c->req;
+	bool deletes_range = r->kind == REQ_DELETE_RANGE && r->del.range.end.n;
 
-	if (why_is_in_doubt(q) && writes_keys(r))
+	if (why_is_in_doubt(q) && writes_keys(r) && !deletes_range)
 		put_get(out, request_written_key(r), "` shows whether the write has taken effect.");
 	else if (r->kind == REQ_RANGE && !r->range.serializable && why_lacked_quorum(q->c) &&
 		 q->c->arrived)

@@ -68,13 +68,11 @@ static void put_advice(struct buf *out, const struct compare *k, const struct ro
 {
 	if (k->result != COMPARE_EQUAL)
 		return;
-	if (k->target == COMPARE_MOD && row && row->main > k->number && k->number > 0)
-		buf_puts(out, " Another write changed the key first. Kubernetes calls this 409 "
-			      "Conflict. Read the key, and decide whether to retry.");
-	else if (k->target == COMPARE_MOD && row && k->number > 0)
+	if (k->target == COMPARE_MOD && row && k->number > 0)
 		buf_printf(out,
 			   " The key was last changed at revision %" PRId64 ", not %" PRId64
-			   ". Read it, and decide whether to retry.",
+			   ". Kubernetes calls this 409 Conflict. "
+			   "Read the key, and decide whether to retry.",
 			   row->main, k->number);
 	else if (row && k->number == 0 && k->target != COMPARE_LEASE)
 		buf_printf(

@@ -187,6 +187,16 @@ static const struct job *find_job(const struct shell *s, uint64_t number)
 	return j;
 }
 
+/* Returns the end of a sentence: `all_clear` if a running leader reaches a quorum, or else a warning. */
+static const char *quorum_clause(const struct world *w, const char *all_clear)
+{
+	unsigned leader = world_leader(w);
+	bool has_quorum = leader && world_member(w, leader)->condition == MEMBER_UP &&
+			  !quorum_obstacle(w, leader).kind;
+
+	return has_quorum ? all_clear : "but no leader has a quorum";
+}
+
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */
 static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
 {
@@ -207,7 +217,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
-		buf_printf(out, "r%" PRIu64 " is running, and nothing holds it up.", n);
+		buf_printf(out, "r%" PRIu64 " is running, %s.", n,
+			   quorum_clause(s->w, "and nothing holds it up"));
 	}
 	why_end_line(out);
 	if (k) {
@@ -292,9 +303,8 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		put_broken_rule(out, s->w, v);
 	explain_last(s, out);
 	if (out->n == start)
-		buf_puts(
-		    out,
-		    "There is no error from the cluster to explain, and nothing is held up.\n");
+		buf_printf(out, "There is no error from the cluster to explain, %s.\n",
+			   quorum_clause(s->w, "and nothing is held up"));
 	if (kube_last_advice(s->w) &&
 	    (!s->last_error.n || s->status_before == STATUS_OK ||
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))

@@ -8,7 +8,7 @@
 struct session {
 	const char *commands;
 	const char *story;
-	const char *why;    /* of `why`, followed by `why w1` and `why lease 1` */
+	const char *why;    /* of `why`, followed by `why w1`, `why r1` and `why lease 1` */
 	const char *untold; /* by all of them */
 };
 
@@ -37,6 +37,7 @@ static bool tells(struct rig *rig, const struct session *s, const char *setting)
 	commentary_put(&rig->s, &story);
 	put_output(&why, rig, "why");
 	put_output(&why, rig, "why w1");
+	put_output(&why, rig, "why r1");
 	if (player_world(rig->p)->next_lease > 1)
 		put_output(&why, rig, "why lease 1");
 	bool is_right = (!s->story || has(&story, s->story)) && (!s->why || has(&why, s->why));
@@ -233,6 +234,126 @@ static void an_empty_range_is_not_missing_data(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define FORWARD "partition S3; put a 1 --endpoints=S3"
+#define CUT_OFF "set etcd 3.6; " FORWARD
+#define OPEN "The forwarded write is in flight, and may still be committed."
+#define LOST "The write is lost"
+#define LOST_LATER "The failed `put a` is lost"
+#define LATE "The failed `put a` was committed after all"
+
+static void a_forwarded_write_is_open_until_it_is_lost(void **state)
+{
+	static const struct session sessions[] = {
+	    {CUT_OFF, OPEN, OPEN, "has not been committed"},
+	    {"set etcd 3.5; " FORWARD, OPEN, OPEN, "has not been committed"},
+	    {"set etcd 3.4; " FORWARD, LOST, LOST, OPEN},
+	    {"set etcd 3.6; cut S3 S1 --oneway; del a --endpoints=S3", OPEN, OPEN, LOST},
+	    {"pause S1; put a 1 --endpoints=S3", OPEN, OPEN, LOST},
+	    {CUT_OFF "; heal; wait 3", LATE, "applied anyway", OPEN},
+	    {CUT_OFF "; wait 170", LOST_LATER, LOST, OPEN},
+	    {CUT_OFF "; kill S1; wait 3", LOST_LATER, LOST, OPEN},
+	    {CUT_OFF "; kill S1; wait 3; wait 1", NULL, LOST, LOST_LATER},
+	    /* Other clients make many requests meanwhile. */
+	    {CUT_OFF "; lock m --ttl=3 &; wait 170", LOST_LATER, LOST, OPEN},
+	    {"set etcd 3.6; kube on; " FORWARD "; wait 100; heal; wait 3", LATE, "applied anyway",
+	     OPEN},
+	    {"set etcd 3.6; kube on; " FORWARD "; wait 170; wait 130", NULL, LOST, OPEN},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define COMPARE(revision) "txn if 'mod(\"a\") = \"" #revision "\"' then 'put a 2'"
+
+static void a_failed_compare_invents_no_other_write(void **state)
+{
+	static const struct session sessions[] = {
+	    {"put a 1; " COMPARE(1), NULL, "last changed at revision 2, not 1", "Another write"},
+	    {"put b 1; put a 1; " COMPARE(2), NULL, "at revision 3, not 2", "Another write"},
+	    {"put a 1; del a; put a 1; " COMPARE(2), NULL, "4, not 2. Kubernetes calls this 409",
+	     NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define STATUS "endpoint status --cluster"
+
+static void a_member_that_was_asked_earlier_does_not_lag(void **state)
+{
+	static const struct session sessions[] = {
+	    {"kube on; kill S2; " STATUS, "S1 and S3 have entry", NULL, "behind entry"},
+	    {"lease grant 3; kill S2; " STATUS, "S1 and S3 have entry 3", NULL, "behind entry"},
+	    {"user add root:root; user grant-role root root; auth enable; " STATUS
+	     " --user root:root",
+	     "S1, S2 and S3 have entry", NULL, "behind entry"},
+	    {"new 5; lease grant 3; lease grant 8; kill S2 S5; " STATUS, "have entry 4", NULL,
+	     "behind entry"},
+	    {"partition S3; put a 1; " STATUS, "S3 lags behind entry 2", NULL, "have entry"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define NO_QUORUM "but no leader has a quorum."
+
+static void there_is_no_all_clear_without_a_quorum(void **state)
+{
+	static const struct session sessions[] = {
+	    {"kill S2 S3", NULL, NO_QUORUM, "nothing is held up"},
+	    {"kill S1", NULL, NO_QUORUM, "nothing is held up"},
+	    {"pause S1", NULL, NO_QUORUM, "nothing is held up"},
+	    {"partition S1", NULL, NO_QUORUM, "nothing is held up"},
+	    {"lock m &; kill S2 S3; wait 5", NULL, "r1 is running, " NO_QUORUM,
+	     "nothing holds it up"},
+	    {"lock m &; kill S2", NULL, "r1 is running, and nothing holds it up.", NO_QUORUM},
+	    {"kill S2", NULL, "to explain, and nothing is held up.", NO_QUORUM},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define DELETE "put m/1 x; partition S1; del m"
+
+static void one_key_is_no_check_of_a_range_delete(void **state)
+{
+	static const struct session sessions[] = {
+	    {DELETE " --prefix", NULL, "will never be committed", "`get m"},
+	    {DELETE " --from-key", NULL, "will never be committed", "`get m"},
+	    {DELETE " z --endpoints=S1", NULL, "cannot know the outcome", "`get m"},
+	    {DELETE "/1", NULL, "`get m/1` shows whether", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+/* The first three results are those of real members of etcd 3.5. */
+#define HEAL "; wait 20; heal; wait 3; get a"
+
+static void only_a_power_failure_ends_a_retransmission(void **state)
+{
+	static const struct session sessions[] = {
+	    {CUT_OFF "; kill S3 --power" HEAL, "Nothing was ever written", NULL, NULL},
+	    {CUT_OFF "; kill S3" HEAL, "It found version 1", NULL, NULL},
+	    {CUT_OFF "; kill S3 --term" HEAL, "It found version 1", NULL, NULL},
+	    {CUT_OFF "; kill S3 --power", LOST_LATER, LOST, OPEN},
+	    {CUT_OFF "; put a 2 --endpoints=S3; kill S3 --power; restart S3" HEAL,
+	     "Nothing was ever written", NULL, NULL},
+	    {FORWARD " &; kill S3 --power; heal; wait 3; get a", "Nothing was ever written", NULL,
+	     NULL},
+	    {CUT_OFF "; heal; kill S3 --power; wait 3", LATE, NULL, LOST},
+	    {CUT_OFF "; kill S2 --power", NULL, OPEN, LOST},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -244,6 +365,12 @@ int main(void)
 	    cmocka_unit_test(the_strip_of_a_repeated_write_keeps_its_stages),
 	    cmocka_unit_test(a_star_is_not_a_wildcard),
 	    cmocka_unit_test(an_empty_range_is_not_missing_data),
+	    cmocka_unit_test(a_forwarded_write_is_open_until_it_is_lost),
+	    cmocka_unit_test(a_failed_compare_invents_no_other_write),
+	    cmocka_unit_test(a_member_that_was_asked_earlier_does_not_lag),
+	    cmocka_unit_test(there_is_no_all_clear_without_a_quorum),
+	    cmocka_unit_test(one_key_is_no_check_of_a_range_delete),
+	    cmocka_unit_test(only_a_power_failure_ends_a_retransmission),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

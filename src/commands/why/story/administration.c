@@ -194,6 +194,7 @@ static void tell_leaders(struct narrator *n, const struct survey *s)
 	tell_members(n, leaderless, "has no leader", "have no leader");
 }
 
+/* etcdctl asks one member after another, so a lower index in an earlier response shows no lag. */
 static void tell_lag(struct narrator *n, const struct survey *s)
 {
 	uint64_t newest = 0;
@@ -203,12 +204,13 @@ static void tell_lag(struct narrator *n, const struct survey *s)
 		if (s->of[i] && s->of[i]->status->raft_index > newest)
 			newest = s->of[i]->status->raft_index;
 	for (unsigned i = 1; i <= MEMBERS_MAX; i++)
-		lagging |= s->of[i] && s->of[i]->status->raft_index < newest ? 1U << i : 0;
+		if (s->of[i] && server_committed(world_member(n->w, i)) < newest)
+			lagging |= 1U << i;
 	if (!(s->responded & (s->responded - 1)))
 		return;
 	put_member_list(n->out, lagging ? lagging : s->responded);
 	buf_printf(n->out, " %s entry %" PRIu64 ". ",
-		   !lagging		     ? "are at"
+		   !lagging		     ? "have"
 		   : lagging & (lagging - 1) ? "lag behind"
 					     : "lags behind",
 		   newest);
