@@ -110,14 +110,14 @@ static bool suggest_fault(struct reading *r)
 	static const char *const verbs[][2] = {{"stop", "kill"},     {"kill", "kill"},
 					       {"start", "restart"}, {"restart", "restart"},
 					       {"pause", "pause"},   {"unpause", "resume"}};
-	unsigned member = r->words.n ? pasted_member_number(pasted_word(r, r->words.n - 1)) : 0;
 
 	for (size_t i = 1; i + 1 < r->words.n; i++)
 		for (size_t k = 0; k < sizeof verbs / sizeof *verbs; k++)
 			if (bytes_is(pasted_word(r, i), verbs[k][0]))
-				return !pasted_refuse(
-				    r, "the simulator has members, not containers: type `%s S%u`",
-				    verbs[k][1], member ? member : 1);
+				return !pasted_refuse(r,
+						      "the simulator has members, not containers: "
+						      "name them as in `%s S2` or `%s S2 S3`",
+						      verbs[k][1], verbs[k][1]);
 	return false;
 }
 

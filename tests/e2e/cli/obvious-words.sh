@@ -48,7 +48,12 @@ grep -q 'ignored.*--endpoints=S2' err || fail 'run ignores a container silently'
 say 'ssh node3 etcdctl get a' | grep -q 'ignored.*--endpoints=S3' || fail 'the prompt ignores a host silently'
 say 'put ssh etcdctl' 'etcdctl put docker etcdctl' | grep ignored && fail 'a key is taken for a host program'
 say '[root@n ~]# sudo docker exec e3 etcdctl get a' | grep -q 'endpoints=S3' || fail 'a prompt hides the container'
-say 'docker stop etcd2' | grep -q 'kill S2' || fail 'docker stop gets no suggestion'
+for line in 'docker stop etcd2' 'docker stop etcd2 etcd3' 'podman stop etcd02' 'docker stop 3fa4c8b9e7a7'; do
+	say "$line" | grep -qF 'name them as in `kill S2` or `kill S2 S3`' || fail "$line gets no example, or a guessed member"
+done
+advice() { say "docker $1 etcd2 etcd3" | cut -s -d '`' -f 4; }
+for verb in pause unpause stop start kill restart; do advice $verb; done | "$ETCDSCOPE" run - >out 2>&1 || fail 'an example is rejected'
+[ ! -s out ] || fail "an example for docker fails: $(cat out)"
 
 # The settings that begin a recording are set-up, unless an older release numbered its steps.
 say 'set etcd 3.6' 'put a 1' 'get a' 'save new.scope' >/dev/null
