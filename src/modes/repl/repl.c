@@ -83,6 +83,8 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 
 	if (!row || row->group != GROUP_ETCDCTL || row->is_program)
 		return;
+	if (err->n)
+		buf_putc(err, '\n');
 	if (bytes_starts(error, unknown))
 		player_explain_line(session_player(r->session), err);
 	else
@@ -134,7 +136,7 @@ static bool run_line(void *arg, struct bytes line)
 	enum session_result result = work(r, line, &out, &err);
 
 	print_output(r, session_output(r->session, &out));
-	if (r->loop.interactive && !err.n)
+	if (r->loop.interactive && result != SESSION_ERROR)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
 	undone_log_end(&undone, &err);
 	if (err.n)

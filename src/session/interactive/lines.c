@@ -172,6 +172,16 @@ static void warn_of_split_txn(const struct pasted_commands *c, struct buf *err)
 	}
 }
 
+/* Whether the command that began at `start` is one of etcdctl, and has failed.  On the screen, a command
+ * that has run needs no note: CLIENT shows its flags, and the note would cover STORY. */
+static bool needs_note_on_variables(const struct session *s, struct player_position start)
+{
+	const struct command_row *row = s->reader.command.row;
+	bool is_shown = s->screen && position_cmp(player_at(s->player), start) != 0;
+
+	return row && row->group == GROUP_ETCDCTL && !session_succeeded(s) && !is_shown;
+}
+
 /* The stages of a typed line, once its block is complete. */
 static enum session_result run_block(struct session *s, struct buf *out, struct buf *err)
 {
@@ -185,12 +195,17 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	bool is_read = line_reader_read(r, buf_bytes(&text), BYTES(""),
 					attempt_takes_program(player_attempt(s->player)), err);
 	enum session_result result = is_read ? SESSION_OK : SESSION_ERROR;
+	bool names_variables = false;
+
 	journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
 	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err)) {
+		struct player_position start = player_at(s->player);
+
 		if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
 			s->is_reporting = true;
 		result = session_run_parsed(s, &r->command, out, err);
+		names_variables |= needs_note_on_variables(s, start);
 		if (!s->host)
 			unknown_lease_note(r, player_shell(s->player));
 		if (s->after_command)
@@ -206,6 +221,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		pasted_lookalikes(buf_bytes(&text), err);
 		pasted_warn_of_host(buf_bytes(&text), &s->noted_host, err);
 		warn_of_split_txn(&r->commands, err);
+		if (names_variables)
+			variables_put_note(err, &r->pasted.variables);
 	}
 	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))
 		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");

@@ -130,3 +130,20 @@ void variables_commit(struct variables *all)
 	}
 	all->replaced.n = 0;
 }
+
+void variables_put_note(struct buf *out, const struct variables *all)
+{
+	struct buf list = {0};
+
+	for (size_t i = 0; i < all->of_etcdctl.n; i++) {
+		const struct shell_variable *v = &all->by_name.v[all->of_etcdctl.v[i]];
+		struct bytes name = names_at(&all->names, v->name);
+
+		if (v->exported && v->value[0] && variables_flag(name))
+			buf_printf(&list, " %.*s", (int)name.n, name.p);
+	}
+	if (list.n)
+		buf_printf(out, "%snote: exported variables apply until `unset%s`",
+			   out->n ? ". " : "", list.p);
+	buf_free(&list);
+}

@@ -42,5 +42,7 @@ void variables_commit(struct variables *all);
 /* Returns the flag that a variable such as ETCDCTL_WRITE_OUT sets, or NULL if there is none or it
  * has no effect here. */
 const struct flag_row *variables_flag(struct bytes name);
+/* Appends a note that names the exported variables which become flags, if there are any. */
+void variables_put_note(struct buf *out, const struct variables *all);
 
 #endif
