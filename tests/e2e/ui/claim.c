@@ -43,6 +43,15 @@ bool claim_match(struct claim *c, const char *pattern, struct compiled_pattern *
 	return true;
 }
 
+const struct claim_row *claim_find_row(struct claim *c, const struct claim_row *rows,
+				       struct compiled_pattern *compiled, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (claim_match(c, rows[i].pattern, &compiled[i], c->sentence))
+			return &rows[i];
+	return NULL;
+}
+
 const struct trace_record *claim_find_record(const struct claim *c, enum trace_span span,
 					     enum trace_kind kind, record_test *test)
 {
@@ -69,4 +78,38 @@ bool claim_each_lease(const struct claim *c, int capture,
 		p = end + (*end == ',' ? strlen(", ") : *end ? strlen(" and ") : 0);
 	}
 	return true;
+}
+
+bool call_is_committed(const struct world *w, uint64_t call)
+{
+	for (uint64_t index = 2; index <= newest(w)->applied; index++) {
+		const struct entry *e = server_entry(newest(w), index);
+
+		if (e && e->payload && e->payload->call == call)
+			return true;
+	}
+	return false;
+}
+
+bool is_voter_for(const struct member *m, const struct member *peer)
+{
+	const struct member_info *info = membership_find(&m->membership, peer->id);
+
+	return info && !info->is_learner;
+}
+
+unsigned reached_in(const struct world *w, const struct member *view, unsigned from)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		n += is_voter_for(view, world_member(w, i)) &&
+		     world_member(w, i)->condition == MEMBER_UP && !w->cut[from][i] &&
+		     !w->cut[i][from];
+	return n;
+}
+
+unsigned reachable_voters(const struct world *w, unsigned from)
+{
+	return reached_in(w, newest(w), from);
 }

@@ -40,6 +40,11 @@ struct compiled_pattern {
 bool claim_match(struct claim *c, const char *pattern, struct compiled_pattern *compiled,
 		 const char *text);
 
+/* Returns the first of n rows that matches c->sentence, as claim_match does; NULL if none does.
+ * `compiled` has an element for each row. */
+const struct claim_row *claim_find_row(struct claim *c, const struct claim_row *rows,
+				       struct compiled_pattern *compiled, size_t n);
+
 enum trace_span { IN_COMMAND, IN_SESSION };
 typedef bool record_test(const struct claim *c, const struct trace_record *r);
 /* Returns the newest trace record of that kind which passes the test; NULL if none does. */
@@ -48,6 +53,15 @@ const struct trace_record *claim_find_record(const struct claim *c, enum trace_s
 /* Returns whether `holds` is true of each lease in a capture of LIST. */
 bool claim_each_lease(const struct claim *c, int capture,
 		      bool (*holds)(const struct claim *c, int64_t lease));
+
+/* Returns whether m takes the peer for a voter. */
+bool is_voter_for(const struct member *m, const struct member *peer);
+/* Counts the running voters that S(from) is connected to, itself included, among those that `view` knows. */
+unsigned reached_in(const struct world *w, const struct member *view, unsigned from);
+/* Does the same for the newest membership. */
+unsigned reachable_voters(const struct world *w, unsigned from);
+/* Returns whether a member has applied an entry of the call with that ID. */
+bool call_is_committed(const struct world *w, uint64_t call);
 
 /* Returns the member that has applied the most entries. */
 static inline const struct member *newest(const struct world *w)
@@ -70,9 +84,15 @@ static inline int64_t hex(const struct claim *c, int capture)
 	return strtoll(c->text[capture], NULL, 16);
 }
 
+/* The text begins with a number of seconds. */
+static inline int64_t milliseconds_of(const char *text)
+{
+	return (int64_t)(strtod(text, NULL) * 1000 + 0.5);
+}
+
 static inline int64_t milliseconds(const struct claim *c, int capture)
 {
-	return (int64_t)(strtod(c->text[capture], NULL) * 1000 + 0.5);
+	return milliseconds_of(c->text[capture]);
 }
 
 static inline const struct lease *lease_in(const struct world *w, int64_t id)

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "claim.h"
 #include "sim/cluster/client/obstacle.h"
 
 struct trial {
@@ -142,6 +143,61 @@ const char *story_advice_error(struct shell *sh, const char *sentence, const cha
 		return problem;
 	}
 	return NULL;
+}
+
+/* A command that finds no fault to undo fails, and changes nothing. */
+static void undo_all_faults(struct shell *sh)
+{
+	static const char *const repairs[] = {"disk --reset", "clock --reset", "resume-member",
+					      "restart", "start"};
+	char command[32];
+
+	type(sh, BYTES("heal"));
+	type(sh, BYTES("net --reset"));
+	type(sh, BYTES("net client --reset"));
+	for (size_t i = 0; i < sizeof repairs / sizeof *repairs; i++) {
+		for (unsigned number = 1; number <= sh->w->nmembers; number++) {
+			snprintf(command, sizeof command, "%s S%u", repairs[i], number);
+			type(sh, bytes_of(command));
+		}
+	}
+}
+
+static bool has_slow_disk_or_client_link(const struct world *w)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (awaits_fsync(world_member(w, i)) || w->link[LINK_CLIENT][i].delay_max_ms)
+			return true;
+	return false;
+}
+
+/* "Has not been committed" reads as final, so it may be said only of a write that is lost, or that a
+ * delay keeps from Raft. */
+static bool tells_loss(const struct world *w, struct bytes text)
+{
+	static const char *const phrases[] = {"The write is lost", "will never be committed",
+					      "was never delivered", "No log has the write"};
+
+	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+		if (bytes_find(text, bytes_of(phrases[i])))
+			return true;
+	return bytes_find(text, BYTES("The write has not been committed")) &&
+	       !has_slow_disk_or_client_link(w);
+}
+
+bool story_lost_write_returns(struct shell *sh, struct bytes text, uint64_t call, unsigned *tried)
+{
+	if (!call || !tells_loss(sh->w, text))
+		return false;
+	struct shell *copy = copy_aside(sh);
+
+	undo_all_faults(copy);
+	type(copy, BYTES("wait 5"));
+	bool is_committed = call_is_committed(copy->w, call);
+
+	shell_free(copy);
+	++*tried;
+	return is_committed;
 }
 
 void story_put_why(struct buf *out, struct shell *sh)

@@ -8,6 +8,7 @@
 #include "sim/cluster/private.h"
 #include "sim/cluster/sim.h"
 #include "story_numbers.h"
+#include "why_claims.h"
 
 /* ---- the engine's state ---- */
 
@@ -48,30 +49,6 @@ const struct row *oldest_key_under(const struct world *w, const char *name)
 			oldest = keys.rows.v[i];
 	vec_free(&keys.rows);
 	return oldest;
-}
-
-static bool is_voter_for(const struct member *m, const struct member *peer)
-{
-	const struct member_info *info = membership_find(&m->membership, peer->id);
-
-	return info && !info->is_learner;
-}
-
-/* Among the voters that `view` knows. */
-static unsigned reached_in(const struct world *w, const struct member *view, unsigned from)
-{
-	unsigned n = 0;
-
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		n += is_voter_for(view, world_member(w, i)) &&
-		     world_member(w, i)->condition == MEMBER_UP && !w->cut[from][i] &&
-		     !w->cut[i][from];
-	return n;
-}
-
-static unsigned reachable_voters(const struct world *w, unsigned from)
-{
-	return reached_in(w, newest(w), from);
 }
 
 /* Calls holds for each "S2" or "w2" in a list; returns whether all hold. */
@@ -224,7 +201,7 @@ static bool entry_awaits_apply(const struct claim *c)
 		const struct member *m = world_member(c->w, i);
 		const struct entry *e = server_entry(m, (uint64_t)c->n[1]);
 
-		if (m->condition == MEMBER_DOWN && e && e->term == server_term(m) &&
+		if (!m->was_ready && e && e->term == server_term(m) &&
 		    count_logs_with(c->w, e) >= world_quorum(c->w))
 			return true;
 	}
@@ -366,27 +343,43 @@ static bool was_absent(const struct claim *c)
 	return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), c->n[2]);
 }
 
-static bool call_is_committed(const struct world *w, const struct call *call)
+static bool is_forwarded_now(const struct world *w, uint64_t call)
 {
-	for (uint64_t index = 2; index <= newest(w)->applied; index++)
-		if (committed_request(w, (int64_t)index) &&
-		    server_entry(newest(w), index)->payload->call == call->id)
-			return true;
+	for (size_t i = w->net_head; i < w->net.n; i++) {
+		const struct message *m = &w->net.v[i].m;
+
+		for (size_t k = 0; m->type == MSG_PROP && k < m->nentries; k++)
+			if (m->entries[k]->payload && m->entries[k]->payload->call == call)
+				return true;
+	}
 	return false;
 }
 
-/* A write failed during this step, and no member has applied an entry of it. */
+/* No member has applied the failed write, and the network carries it exactly if the sentence says so. */
+static bool is_uncommitted_write(const struct claim *c, const struct trace_record *r)
+{
+	if (c->f->call && r->reply.call != c->f->call)
+		return false;
+	return request_is_write(r->reply.req) && r->reply.response->error &&
+	       !call_is_committed(c->w, r->reply.call) &&
+	       is_forwarded_now(c->w, r->reply.call) == !strcmp(c->text[1], "is in flight");
+}
+
 static bool write_is_uncommitted(const struct claim *c)
 {
-	for (size_t i = 0; i < c->w->calls.n; i++) {
-		const struct call *call = &c->w->calls.v[i];
-		const struct call *earlier = world_call(c->f->before, call->id);
+	return claim_find_record(c, c->f->call ? IN_SESSION : IN_COMMAND, TRACE_REPLY,
+				 is_uncommitted_write);
+}
 
-		if (request_is_write(call->req) && call->response && call->response->error &&
-		    !(earlier && earlier->response) && !call_is_committed(c->w, call))
-			return true;
-	}
-	return false;
+static bool has_just_lost_its_forward(const struct claim *c, const struct trace_record *r)
+{
+	return is_uncommitted_write(c, r) && (is_forwarded_now(c->f->before, r->reply.call) ||
+					      awaits_fsync(world_member(c->f->before, r->member)));
+}
+
+static bool forward_was_lost(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_REPLY, has_just_lost_its_forward);
 }
 
 static bool output_has_error(const struct claim *c)
@@ -661,6 +654,13 @@ static bool continues(const struct claim *c)
 static bool is_down(const struct claim *c)
 {
 	return member(c, 1)->condition == MEMBER_DOWN;
+}
+
+/* A client learns of a power failure only when the machine is back. */
+static bool exited_during_request(const struct claim *c)
+{
+	return is_down(c) || (world_member(c->f->before, (unsigned)c->n[1])->silent &&
+			      has_open_request(c->f->before, c->n[1]));
 }
 
 static bool is_election(const struct claim *c, const struct trace_record *r)
@@ -1406,6 +1406,7 @@ static const struct claim_row claims[] = {
      entry_made_revision},
     {"The failed `[^`]*` was committed after all, as entry " N "$", entry_is_committed},
     {"The failed `[^`]*` is lost: another entry was committed at index " N, entry_is_committed},
+    {"The failed `[^`]*` is lost: it is neither in a log nor in flight", forward_was_lost},
     {"The write was applied anyway, as entry " N, entry_is_committed},
     {"Entry " N " was applied, but it changed nothing", entry_could_change_nothing},
     {"It is not the only failed write that was committed", several_writes_were_applied},
@@ -1510,11 +1511,12 @@ static const struct claim_row claims[] = {
     {"Nothing was ever written to [a-z ]*" KEY "(, or it was deleted)?", never_written},
     {KEY " was created at revision " N ", after " N, created_later},
     {"The write (has not been committed|is lost)", write_is_uncommitted},
+    {"The forwarded write (is in flight)", write_is_uncommitted},
     {"The command was interrupted after " SECONDS, was_interrupted_after},
-    {"(The command was|The server's request timeout|The request was never delivered|Its session "
-     "has ended|The client gave up lease)",
+    {"(The command was|The server's request timeout|Its session "
+     "has ended)",
      output_has_error},
-    {"S" N " exited during the request", is_down},
+    {"S" N " exited during the request", exited_during_request},
     {"r" N "[r0-9, and]* (failed|finished|stopped renewing|got the|became holders)",
      output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
@@ -1545,11 +1547,10 @@ static const struct claim_row claims[] = {
      "The leader, S., was paused for)",
      NULL},
     /* These add to the sentence before them. */
-    {"(An expiry is a write|Until its first event|The watch stays canceled|That key has no lease|"
-     "No log has the write|Raft dropped the proposal|Nothing is in flight|Type a command)",
+    {"(An expiry is a write|Until its first event|The watch stays canceled|"
+     "Nothing is in flight|Type a command)",
      NULL},
-    {"(It had no keys|Its keys were deleted|The lease.* remains? until a leader|"
-     "Once there is a leader|A write to .* has not been committed|No leader can be elected|"
+    {"(Once there is a leader|No leader can be elected|"
      "It is waiting for a member|It missed no event|Progress notif|Only a put with --lease)",
      NULL},
     {"(The background command has ended|`|"
@@ -1564,15 +1565,15 @@ const char *story_claim_error(const struct step_facts *f, const char *sentence)
 {
 	static struct compiled_pattern compiled[sizeof claims / sizeof *claims];
 	struct claim c = {.f = f, .w = f->after, .sentence = sentence};
+	const struct claim_row *row = why_claim_find(&c);
 
-	for (size_t i = 0; i < sizeof claims / sizeof *claims; i++) {
-		if (!claim_match(&c, claims[i].pattern, &compiled[i], sentence))
-			continue;
-		if (claims[i].holds && !claims[i].holds(&c))
-			return "is false";
-		return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";
-	}
-	return "has no check";
+	if (!row)
+		row = claim_find_row(&c, claims, compiled, sizeof claims / sizeof *claims);
+	if (!row)
+		return "has no check";
+	if (row->holds && !row->holds(&c))
+		return "is false";
+	return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";
 }
 
 enum claim_time story_claim_time(const struct step_facts *f, const char *sentence,

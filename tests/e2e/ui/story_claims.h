@@ -9,6 +9,8 @@ struct step_facts {
 	const struct world *before, *after;
 	const char *output;
 	uint32_t command; /* its number in the shell, which its calls carry */
+	/* The failed request that a sentence is about; 0: any that has failed during the command. */
+	uint64_t call;
 };
 
 /* Returns NULL if the sentence is true, else why not.  A sentence of an unknown form is not true. */

@@ -1,10 +1,11 @@
-/* Random typed sessions: every sentence of STORY, the path strip and the lock rows must agree with the
- * members' state, and the advice of STORY and `why` must work.  Usage: test_story [SESSIONS] */
+/* Random typed sessions: every sentence of STORY and `why`, the path strip and the lock rows must agree
+ * with the members' state, and the advice must work.  Usage: test_story [SESSIONS] */
 #include "support.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "claim.h"
 #include "read_claims.h"
 #include "result_claims.h"
 #include "../../suite/seed.h"
@@ -15,15 +16,18 @@
 #include "strip_claims.h"
 #include "tui/panes/story/commentary.h"
 #include "tui/screen/screen.h"
+#include "why_lines.h"
 
-enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30 };
+enum { COMMANDS = 24, COLUMNS = 100, ROWS = 30, ANY_TIME = -1 };
 
 static unsigned long sessions = 100;
+static const char *const versions[] = {"set etcd 3.4", "set etcd 3.6"};
 
 /* A sentence in the past tense that is not true of the state after its command. */
 struct past_claim {
 	char sentence[256];
 	enum claim_time time;
+	int64_t ms; /* the only instant at which it may hold, or ANY_TIME */
 };
 
 struct session_check {
@@ -32,10 +36,12 @@ struct session_check {
 	bool has_all_faults, is_about_clients;
 	struct buf typed;	     /* the session so far, for a failure's message */
 	VEC(struct past_claim) past; /* of the last command */
+	struct buf causes;	     /* the headings and causes that `why` has printed so far */
+	int64_t cause_ms; /* while a cause is checked, its heading's time; otherwise ANY_TIME */
 };
 
 static struct {
-	unsigned screens, sentences, advice, failures, lock_rows, hidden, wrong;
+	unsigned screens, sentences, advice, failures, losses, lock_rows, hidden, wrong;
 	struct result_counts results;
 } totals;
 
@@ -191,7 +197,8 @@ static bool was_true(struct player *p, struct step_facts facts, const struct pas
 		if (player_at(p).event == 0)
 			player_begin_command(p);
 		facts.after = player_world(p);
-		holds = !story_claim_error(&facts, claim->sentence);
+		holds = (claim->ms == ANY_TIME || claim->ms == facts.after->now_ms) &&
+			!story_claim_error(&facts, claim->sentence);
 	} while (!holds && player_step_event(p) && player_at(p).input < end.input);
 	player_seek(p, end);
 	return holds;
@@ -214,8 +221,11 @@ static void check_claim(struct session_check *s, const struct step_facts *facts,
 	totals.sentences++;
 	if (!problem)
 		return;
-	struct past_claim claim = {.time = story_claim_time(facts, sentence, previous)};
+	struct past_claim claim = {.time = story_claim_time(facts, sentence, previous),
+				   .ms = ANY_TIME};
 
+	if (claim.time == CLAIM_PRESENT && s->cause_ms != ANY_TIME)
+		claim = (struct past_claim){.time = CLAIM_DURING_COMMAND, .ms = s->cause_ms};
 	snprintf(claim.sentence, sizeof claim.sentence, "%s", sentence);
 	if (claim.time == CLAIM_PRESENT)
 		report(s, sentence, problem);
@@ -273,22 +283,60 @@ static void check_failure_is_first(struct session_check *s, const char *command,
 	totals.failures++;
 }
 
+/* `why` repeats a heading and its cause after later commands.  They are checked when they first appear. */
+static bool is_repeated(struct session_check *s, const struct why_reader *r)
+{
+	struct buf key = {0};
+
+	if (r->kind != WHY_HEADING && r->kind != WHY_CAUSE)
+		return false;
+	buf_printf(&key, "\n%.*s\t%.*s\n", (int)r->heading.n, r->heading.p, (int)r->line.n,
+		   r->line.p);
+	bool is_known = strstr(buf_str(&s->causes), key.p);
+
+	if (!is_known)
+		buf_puts(&s->causes, key.p);
+	buf_free(&key);
+	return is_known;
+}
+
+/* facts NULL: only the advice and the losses are checked. */
+static void check_why_line(struct session_check *s, const struct why_reader *r,
+			   const struct step_facts *facts)
+{
+	struct shell *sh = player_mutable_shell(s->rig.p);
+	struct step_facts own = facts ? *facts : (struct step_facts){0};
+	struct buf line = {0};
+	bool is_new = !is_repeated(s, r);
+
+	own.call = r->kind == WHY_PRESENT || !sh->explanation.is_error ? 0 : sh->explanation.call;
+	buf_put_bytes(&line, r->line);
+	if (story_lost_write_returns(sh, r->line, own.call, &totals.losses))
+		report(s, line.p, "tells of a write that the repair commits");
+	if (line.n && line.p[line.n - 1] != '.')
+		buf_putc(&line, '.');
+	if (r->kind == WHY_CAUSE)
+		s->cause_ms = milliseconds_of(r->heading.p);
+	check_sentences(s, &line, facts && is_new ? &own : NULL, buf_str(&sh->explanation.subject));
+	s->cause_ms = ANY_TIME;
+	buf_free(&line);
+}
+
 static void check_texts(struct session_check *s, const char *command,
 			const struct step_facts *facts)
 {
 	bool has_failed = player_shell(s->rig.p)->exit_status;
-	struct buf story = {0}, why = {0}, subject = {0};
+	struct buf story = {0}, why = {0};
 
 	commentary_put(&s->rig.s, &story);
 	story_put_why(&why, player_mutable_shell(s->rig.p));
 	if (has_failed)
 		check_failure_is_first(s, command, buf_str(&story), buf_str(&why));
-	buf_put_bytes(&subject, buf_bytes(&player_shell(s->rig.p)->explanation.subject));
 	check_sentences(s, &story, facts, has_failed ? command : "");
-	check_sentences(s, &why, NULL, buf_str(&subject));
+	for (struct why_reader r = {.rest = buf_bytes(&why)}; why_read_line(&r);)
+		check_why_line(s, &r, facts);
 	buf_free(&story);
 	buf_free(&why);
-	buf_free(&subject);
 }
 
 static bool is_strip_of_write(const struct strip *strip, const struct world *w)
@@ -421,7 +469,7 @@ static void type_and_check(struct session_check *s, const char *command)
 	assert_true(command_line_read(&line, bytes_of(command), &err));
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
 	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out),
-				   player_shell(s->rig.p)->account.command.start.number};
+				   player_shell(s->rig.p)->account.command.start.number, 0};
 
 	if (player_shell(s->rig.p)->commands != before->commands) {
 		buf_printf(&s->typed, "; %s", command);
@@ -460,13 +508,16 @@ static void run_session(unsigned long seed, bool is_about_clients)
 {
 	static const unsigned sizes[] = {3, 3, 5, 3, 1};
 	unsigned members = sizes[seed % 5];
-	struct session_check s = {.has_all_faults = seed % 2, .is_about_clients = is_about_clients};
+	struct session_check s = {
+	    .has_all_faults = seed % 2, .is_about_clients = is_about_clients, .cause_ms = ANY_TIME};
+	const char *version = versions[seed / 2 % 2];
 	struct buf command = {0};
 
 	s.prng = (struct prng){test_seed(seed)};
 	rig_open_bare(&s.rig, members);
+	assert_int_equal(player_set_up(s.rig.p, bytes_of(version), &command), SHELL_OK);
 	player_reset_stepping(s.rig.p, RESET_ALWAYS);
-	buf_printf(&s.typed, "seed %lu: new --members=%u", seed, members);
+	buf_printf(&s.typed, "seed %lu: new --members=%u; %s", seed, members, version);
 	for (int i = 0; i < COMMANDS; i++) {
 		if (draw(&s, 16) == 1)
 			step_back(&s);
@@ -478,6 +529,7 @@ static void run_session(unsigned long seed, bool is_about_clients)
 	rig_close(&s.rig);
 	buf_free(&command);
 	buf_free(&s.typed);
+	buf_free(&s.causes);
 }
 
 static void every_statement_agrees_with_the_members(void **state)
@@ -493,7 +545,8 @@ static void every_statement_agrees_with_the_members(void **state)
 	if (!test_seed_is_default())
 		return;
 	assert_true(totals.sentences > totals.screens);
-	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0);
+	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0 &&
+		    totals.losses > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
 }
 
@@ -584,6 +637,41 @@ static void a_failure_names_the_only_fault(void **state)
 				failures += check_single_fault(members, fault, commands[i]);
 	print_message("%u failures name their fault\n", failures);
 	assert_true(failures > 100);
+}
+
+static void check_loss(const char *version, const char *fault, const char *put, unsigned *losses)
+{
+	struct buf why = {0};
+	struct rig rig;
+
+	rig_open_bare(&rig, 3);
+	rig_type(&rig, version);
+	rig_type(&rig, fault);
+	rig_type(&rig, put);
+	struct shell *sh = player_mutable_shell(rig.p);
+
+	story_put_why(&why, sh);
+	if (story_lost_write_returns(sh, buf_bytes(&why), sh->explanation.call, losses))
+		fail_msg("%s; %s; %s: the repair commits the write\n%s", version, fault, put,
+			 why.p);
+	rig_close(&rig);
+	buf_free(&why);
+}
+
+static void a_write_that_is_told_as_lost_stays_lost(void **state)
+{
+	unsigned losses = 0;
+
+	(void)state;
+	for (size_t v = 0; v < sizeof versions / sizeof *versions; v++) {
+		for (size_t i = 0; i < sizeof single_faults / sizeof *single_faults; i++) {
+			check_loss(versions[v], single_faults[i].command, "put a 1 --endpoints=S1",
+				   &losses);
+			check_loss(versions[v], single_faults[i].command, "put a 1 --endpoints=S2",
+				   &losses);
+		}
+	}
+	assert_true(losses > 0);
 }
 
 /* What the members have shown of one request, whether it is a write or not. */
@@ -909,6 +997,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
 	    cmocka_unit_test(every_result_of_a_client_or_lease_is_told),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
+	    cmocka_unit_test(a_write_that_is_told_as_lost_stays_lost),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
 	    cmocka_unit_test(every_stage_of_a_read_or_lease_request_agrees_with_the_members),
 	    cmocka_unit_test(a_failed_compaction_shows_what_the_store_did),

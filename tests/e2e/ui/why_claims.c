@@ -1,0 +1,253 @@
+#include "why_claims.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* ---- headings; the first capture is the time ---- */
+
+static bool is_during_command(const struct claim *c)
+{
+	return milliseconds(c, 1) >= c->f->before->now_ms && milliseconds(c, 1) <= c->w->now_ms;
+}
+
+static bool error_was_printed(const struct claim *c)
+{
+	return is_during_command(c) && strstr(c->f->output, c->text[2]);
+}
+
+static bool watcher_was_canceled(const struct claim *c)
+{
+	char line[3 * CAPTURE_BYTES];
+
+	snprintf(line, sizeof line, "w%s: canceled: %s", c->text[2], c->text[3]);
+	return is_during_command(c) && strstr(c->f->output, line);
+}
+
+static bool is_empty_result(const struct claim *c, const struct trace_record *r)
+{
+	const struct response *result = r->reply.response;
+
+	if (result->error || r->ms != milliseconds(c, 1))
+		return false;
+	if (r->reply.req->kind == REQ_DELETE_RANGE)
+		return !result->del.deleted;
+	return r->reply.req->kind == REQ_RANGE && !result->range.count;
+}
+
+static bool found_nothing(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_empty_result);
+}
+
+static bool is_stale_result(const struct claim *c, const struct trace_record *r)
+{
+	return r->ms == milliseconds(c, 1) && r->reply.req->kind == REQ_RANGE &&
+	       r->reply.response->header.revision < newest(c->w)->store.current_rev;
+}
+
+static bool read_stale_data(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_stale_result);
+}
+
+/* ---- the all-clear ---- */
+
+static bool lacks_leader_with_quorum(const struct claim *c)
+{
+	unsigned leader = world_leader(c->w);
+
+	return !leader || world_member(c->w, leader)->condition != MEMBER_UP ||
+	       reachable_voters(c->w, leader) <= server_conf(newest(c->w))->nvoters / 2U;
+}
+
+static bool has_leader_with_quorum(const struct claim *c)
+{
+	return !lacks_leader_with_quorum(c);
+}
+
+/* ---- keys ---- */
+
+/* Captures: the key's mod revision and the compared number, or none if the key does not exist. */
+static bool is_failed_compare(const struct claim *c, const struct trace_record *r)
+{
+	const struct response *result = r->reply.response;
+
+	if (r->reply.req->kind != REQ_TXN || result->error || result->txn.succeeded)
+		return false;
+	const struct compare *compare = r->reply.req->txn.compares;
+	const struct row *row =
+	    mvcc_get(&newest(c->w)->store, compare->range.key, result->header.revision);
+
+	return row ? row->main == c->n[1] && compare->number == c->n[2] : !c->n[1];
+}
+
+static bool compared_key_is_as_told(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_failed_compare);
+}
+
+static bool has_no_key_from(const struct claim *c)
+{
+	struct row_list keys = {0};
+
+	mvcc_range(&newest(c->w)->store, (struct key_range){bytes_of(c->text[1]), BYTES("\0")}, 0,
+		   1, &keys);
+	vec_free(&keys.rows);
+	return !keys.count;
+}
+
+/* In these sessions, only a lock's waiter reads a single key with a slash: its own. */
+static bool misses_own_key(const struct claim *c, const struct trace_record *r)
+{
+	const struct request *req = r->reply.req;
+
+	return req->kind == REQ_RANGE && !req->range.range.end.n &&
+	       bytes_find(req->range.range.key, BYTES("/")) &&
+	       !mvcc_get(&newest(c->w)->store, req->range.range.key, 0);
+}
+
+static bool lock_key_was_deleted(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, misses_own_key);
+}
+
+/* m/x is the only key that these sessions put under a lock's name. */
+static bool lock_has_key_without_lease(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		const struct row *row = mvcc_get(&world_member(c->w, i)->store, BYTES("m/x"), 0);
+
+		if (row && !row_lease(row))
+			return true;
+	}
+	return false;
+}
+
+/* ---- requests ---- */
+
+static bool puts_key(const struct request *req, const char *key)
+{
+	for (size_t i = 0; req->kind == REQ_TXN && i < req->txn.nsuccess; i++)
+		if (puts_key(&req->txn.success[i], key))
+			return true;
+	return req->kind == REQ_PUT && bytes_is(req->put.key, key);
+}
+
+static bool is_uncommitted_put(const struct claim *c, const struct trace_record *r)
+{
+	return puts_key(r->request.req, c->text[1]) && !call_is_committed(c->w, r->request.call);
+}
+
+static bool put_is_uncommitted(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_REQUEST, is_uncommitted_put);
+}
+
+static bool is_dropped_proposal(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.response->error == ERR_PROPOSAL_DROPPED &&
+	       !call_is_committed(c->w, r->reply.call);
+}
+
+static bool proposal_was_dropped(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_dropped_proposal);
+}
+
+static bool is_undelivered(const struct claim *c, const struct trace_record *r)
+{
+	const struct call *call = world_call(c->w, r->reply.call);
+
+	return r->reply.response->error && !(call && call->arrived) &&
+	       !call_is_committed(c->w, r->reply.call);
+}
+
+static bool request_was_undelivered(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_undelivered);
+}
+
+/* ---- leases and watchers ---- */
+
+/* The revoke makes a revision exactly if the lease has keys. */
+static bool is_revoke_as_told(const struct claim *c, const struct trace_record *r)
+{
+	const struct proposal *p = r->apply.entry ? r->apply.entry->payload : NULL;
+
+	return p && p->req->kind == REQ_LEASE_REVOKE &&
+	       (r->apply.revision_after == r->apply.revision_before) ==
+		   !strcmp(c->text[1], "It had no keys");
+}
+
+static bool revoke_was_as_told(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_APPLY, is_revoke_as_told);
+}
+
+/* Captures: " and its key", and its plural ending. */
+static bool such_a_lease_remains(const struct claim *c)
+{
+	for (int64_t id = 1; id < c->w->next_lease; id++) {
+		const struct lease *lease = lease_in(c->w, id);
+
+		if (lease && (lease->keys.n > 0) == (c->text[1][0] != 0) &&
+		    (lease->keys.n > 1) == (c->text[2][0] != 0))
+			return true;
+	}
+	return false;
+}
+
+static bool is_failed_keep_alive(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.req->kind == REQ_LEASE_KEEP_ALIVE && r->reply.response->error &&
+	       r->reply.req->keep_alive.id == hex(c, 1);
+}
+
+static bool keep_alive_failed(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_failed_keep_alive);
+}
+
+static bool is_blocked_on_disk(const struct claim *c)
+{
+	return awaits_fsync(member(c, 1));
+}
+
+static bool got_event_again(const struct claim *c)
+{
+	return world_watch(c->w, (uint32_t)c->n[1])->got_again;
+}
+
+static const struct claim_row claims[] = {
+    {SECONDS ", `[^`]*` failed: (.*)", error_was_printed},
+    {SECONDS ", w" N " was canceled: (.*)", watcher_was_canceled},
+    {SECONDS ", `[^`]*` found nothing", found_nothing},
+    {SECONDS ", `[^`]*` returned stale data", read_stale_data},
+    {"There is no error .*, and nothing is held up", has_leader_with_quorum},
+    {"There is no error .*, but no leader has a quorum", lacks_leader_with_quorum},
+    {"The key was last changed at revision " N ", not " N, compared_key_is_as_told},
+    {"The key does not exist", compared_key_is_as_told},
+    {"The store has no key from " KEY " on", has_no_key_from},
+    {"Its own key was deleted while it waited for the lock", lock_key_was_deleted},
+    {"That key has no lease", lock_has_key_without_lease},
+    {"A write to " KEY " has not been committed", put_is_uncommitted},
+    {"(Raft dropped the proposal|No log has the write)", proposal_was_dropped},
+    {"The request was never delivered", request_was_undelivered},
+    {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},
+    {"The lease( and its key)?(s)? remains? until a leader", such_a_lease_remains},
+    {"The client gave up lease " ID, keep_alive_failed},
+    {"S" N " was blocked on its disk", is_blocked_on_disk},
+    {"etcd's own fault: w" N " has got the last change from before its start", got_event_again},
+    /* These are advice, and facts about etcd that hold in every session. */
+    {"(The client cannot know the outcome|A retry is safe only|With --consistency=s|"
+     "A lost session does not resume|Kubernetes calls this|Read the key, and decide|Retry the|"
+     "A client that reconnects before its first event|Seen in 3|Ignore events at or below)",
+     NULL},
+};
+
+const struct claim_row *why_claim_find(struct claim *c)
+{
+	static struct compiled_pattern compiled[sizeof claims / sizeof *claims];
+
+	return claim_find_row(c, claims, compiled, sizeof claims / sizeof *claims);
+}
