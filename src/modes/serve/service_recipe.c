@@ -6,6 +6,7 @@
  */
 #include <inttypes.h>
 
+#include "etcd/api/version.h"
 #include "modes/serve/exchange.h"
 
 enum { SESSION_TTL_S = 60 }; /* of the lease for a client that names none */
@@ -107,13 +108,15 @@ static void got_own(struct exchange *x, const struct response *r)
 		stream_end(x->stream, RPC_UNKNOWN, "mutex: session is expired");
 }
 
-/* A lock looks whether its lease has run out during the wait; an election does not. */
+/* From etcd 3.5 on, a lock checks that its key has outlived the wait.  An election never does. */
 static void got_predecessor(struct exchange *x, const struct response *r)
 {
+	bool checks_key = etcd_has(x->stream->traffic->etcd_version, ETCDCTL_LOCK_CHECKS_SESSION);
+
 	if (r->range.n)
 		watch_from(x, (struct key_range){.key = row_key(r->range.kvs[0])},
 			   r->header.revision);
-	else if (service_of(x) == RPC_LOCK)
+	else if (service_of(x) == RPC_LOCK && checks_key)
 		call(x, get_own(x), got_own);
 	else
 		has_turn(x, r);
