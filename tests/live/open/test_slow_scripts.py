@@ -125,6 +125,12 @@ class SharedTransactions(ScriptCase):
         status, out, err = self.restore("undelete.sh", endpoints([member]), "--user=app:pw")  # who may not `get health` either
         self.assertEqual((status, out, stored(member, "--user=root:pw")), (1, summary(40, 39), numbered(39)))
         self.assertRegex(err, "permission denied\nStopped early")
+        status, out, _ = self.restore("undelete.sh", endpoints([member]), "--user=app:pw")
+        self.assertEqual((status, out.splitlines(True)[39:]), (1, [summary(40, 0, 39)]))
+        member.ctl("role", "grant-permission", "app", "readwrite", PREFIX, "--prefix", "--user=root:pw")
+        member.ctl("put", "/app/00039", "newer", "--user=root:pw")
+        status, out, err = self.restore("undelete.sh", endpoints([member]), "--user=app:pw")
+        self.assertEqual((status, out.splitlines(True)[40:], err), (0, [summary(40, 0, 40)], ""))
 
     def test_an_option_that_get_rejects(self):
         member = self.member()
@@ -156,6 +162,54 @@ class SharedTransactions(ScriptCase):
             self.assertEqual((status, out, stored(member)), (130, summary(131, 128), numbered(131)))
             self.assertRegex(err, "Stopped early.*" + DOUBT)
             member.ctl("del", PREFIX, "--prefix")
+
+
+class SecondRun(ScriptCase):
+    def wrap_etcdctl(self, lines):
+        """The scripts then start an etcdctl that first runs these lines of shell."""
+        wrapper = self.home / "bin" / "etcdctl"
+        wrapper.parent.mkdir()
+        wrapper.write_text('#!/bin/sh\n%s\nexec "%s/etcdctl" "$@"\n' % (lines, self.programs))
+        wrapper.chmod(0o755)
+
+    def test_a_restored_group_takes_two_requests(self):
+        member, values = self.member(), {**numbered(505), **AWKWARD, b"/app/\0": b"first"}
+        self.delete(member, values)
+        self.assertEqual(self.restore("undelete.sh", endpoints([member]))[0], 0)
+        self.wrap_etcdctl("echo >>starts")
+        for shell in SHELLS:
+            member.ctl("del", sorted(values)[256].decode(), "--from-key")
+            (self.home / "starts").write_text("")
+            status, out, err = self.restore("undelete.sh", endpoints([member]), shell=shell)
+            *names, last, _ = out.split("\n")
+            self.assertEqual((status, last + "\n", err, stored(member)), (0, summary(512, 256, 256), "", values))
+            self.assertEqual(len({name for name in names if name.startswith('skipped, because it exists: "/app/')}), 256)
+            # The connection test, two requests for each of two groups that exist, and one for each of the other two.
+            self.assertEqual(len((self.home / "starts").read_text()), 7)
+
+    def test_ctrl_c_after_a_skipped_group(self):
+        member = self.member()
+        self.delete(member, numbered(131))
+        self.assertEqual(self.restore("undelete.sh", endpoints([member]))[0], 0)
+        self.wrap_etcdctl('echo >>starts; [ $(wc -l <starts) != 5 ] || kill -s INT 0')
+        for shell in SHELLS:
+            (self.home / "starts").write_text("")
+            status, out, _ = self.restore("undelete.sh", endpoints([member]), shell=shell)
+            self.assertEqual((status, out.splitlines(True)[128:]), (130, [summary(131, 0, 128)]))
+
+    def test_a_stale_member_does_not_make_it_skip_a_deleted_key(self):
+        member, (stale, peer) = self.member(), self.cluster(2)
+        self.delete(member, numbered(2))
+        self.assertEqual(self.restore("undelete.sh", endpoints([stale]))[0], 0)
+        end_process(peer.process)
+        member.ctl("put", "/app/00000", "value 0")
+        self.wrap_etcdctl('echo >>starts; [ $(wc -l <starts) != 3 ] || set -- %s txn' % endpoints([stale]))
+        self.assertEqual(self.restore("undelete.sh", endpoints([member]))[0], 0)
+        self.assertEqual(stored(member), numbered(2))
+
+
+class SecondRun35(SecondRun):
+    series = "3.5"
 
 
 if __name__ == "__main__":
