@@ -52,11 +52,12 @@ warnings = -Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wformat=2 -Wst
 	-Wmissing-prototypes -Wcast-qual -Wwrite-strings -Wundef -Wvla -Wpointer-arith
 warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op
 
-# The first start should be quick, so its build is not optimised and has no warnings.
+# The first start should be quick, so its build is not optimised and has only the warnings of -Wall.
+# -fno-builtin would save a little time, but it disables the checks of printf's arguments.
 quick = $(B)/quick
 ifeq ($(notdir $(B)),quick)
-override CFLAGS = -O0 -pipe -w -fno-builtin -fno-asynchronous-unwind-tables
-warnings =
+override CFLAGS = -O0 -pipe -fno-asynchronous-unwind-tables
+warnings = -Wall
 warnings_gcc =
 endif
 

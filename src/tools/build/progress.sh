@@ -16,7 +16,7 @@ total=$("$@" -n | grep -c -e ' -c -o ')
 			n=$((n + 1))
 			[ "$n" -le "$total" ] || total=$n
 			if [ $terminal = 1 ]; then
-				printf '\rcompiling %d of %d' $n "$total"
+				printf 'compiling %d of %d\r' $n "$total" # a diagnostic then begins in the first column
 			elif [ $((n * 10 / total)) != $shown ]; then
 				echo "compiling $n of $total"
 				shown=$((n * 10 / total))

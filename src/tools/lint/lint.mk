@@ -64,7 +64,7 @@ lint:
 	$(if $(TIDY_SINCE),$(Q)$(MAKE) -k $(jobs) all-objects)
 	$(Q)$(MAKE) -k $(jobs) static
 
-# The quick build supplies the dependencies.  It has no warnings, so the selected files are compiled again with the usual flags.
+# The quick build supplies the dependencies.  It has fewer warnings, so the selected files are compiled again with the usual flags.
 since = $(or $(TIDY_SINCE),HEAD)
 lint-changed:
 	@git rev-parse -q --verify '$(since)^{commit}' >/dev/null || { echo 'invalid TIDY_SINCE "$(since)": expected a commit' >&2; exit 2; }
