@@ -74,6 +74,8 @@ $(B)/fuzz-replay: $(call obj,tests/fuzz/tools/replay.c tests/unit/register.c $(f
 	$(call link,-rdynamic)
 $(B)/fuzz-seeds: $(call obj,tests/fuzz/tools/seeds.c) $(archive)
 	$(call link)
+$(B)/heap-mistake: $(call obj,tests/fuzz/tools/heap_mistake.c) $(archive)
+	$(call link)
 
 # The programs that need neither cmocka nor libvterm.
 quick_tools = all $(rafttest) $(B)/man-tables
@@ -106,7 +108,7 @@ slow-programs: test-programs
 	$(Q)$(MAKE) $(jobs) $(slow_tools)
 	$(Q)$(MAKE) $(jobs) page-if-possible asan-programs
 asan-programs:
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds \
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/heap-mistake \
 		$(call if_installed,cmocka,build/asan/alone/test_recordings $(if $(filter Linux,$(shell uname -s)),build/asan/$(page_sessions)))
 page-if-possible:
 	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi

@@ -16,7 +16,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/asan.h"
+
 enum { HEAP_GRANULE = 8, HEAP_GROUP = 64 }; /* bytes in a granule, granules in a group */
+enum { HEAP_RED_ZONE = HAS_ASAN ? 32 : 0 }; /* poisoned bytes after each object */
 
 /* How the collector reads an object.  It sets a weak pointer to NULL when nothing but weak pointers
  * leads to the target. */
@@ -61,6 +64,12 @@ void heap_free(struct heap *h);
 /* Frees all objects of an arena, and keeps one block for the next ones. */
 void heap_clear(struct heap *h);
 
+/* Returns the bytes of a heap that an object of n bytes occupies. */
+static inline size_t heap_footprint(size_t n)
+{
+	return (n + HEAP_RED_ZONE + HEAP_GRANULE - 1) & ~(size_t)(HEAP_GRANULE - 1);
+}
+
 /* These two are parts of heap_alloc_as. */
 void *heap_alloc_slow(struct heap *h, size_t n, enum heap_layout layout);
 static inline void *heap_range_take(struct heap_range *r, size_t n, enum heap_layout layout)
@@ -84,11 +93,14 @@ static inline void *heap_range_take(struct heap_range *r, size_t n, enum heap_la
 /* Returns n bytes, 8-aligned, not zeroed; never NULL.  Only HEAP_POINTERS allows n == 0. */
 static inline void *heap_alloc_as(struct heap *h, size_t n, enum heap_layout layout)
 {
-	n = (n + HEAP_GRANULE - 1) & ~(size_t)(HEAP_GRANULE - 1);
-	h->used += n;
-	if (n >= (size_t)(h->room.end - h->room.at))
-		return heap_alloc_slow(h, n, layout);
-	return heap_range_take(&h->room, n, layout);
+	size_t size = heap_footprint(n);
+
+	h->used += size;
+	void *p = size >= (size_t)(h->room.end - h->room.at)
+		      ? heap_alloc_slow(h, size, layout)
+		      : heap_range_take(&h->room, size, layout);
+	ASAN_UNPOISON_MEMORY_REGION(p, n);
+	return p;
 }
 
 static inline void *heap_alloc(struct heap *h, size_t n)

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/asan.h"
 #include "base/die.h"
 
 #define VEC(type)                                                                                  \
@@ -17,13 +18,7 @@
 
 /* Under AddressSanitizer, a short array grows without spare capacity.  A read past its end is then
  * reported, and so is a pointer that was kept across a push. */
-#if defined(__SANITIZE_ADDRESS__)
-#define vec_grows_exactly(want) ((want) <= 64)
-#elif defined(__has_feature)
-#define vec_grows_exactly(want) (__has_feature(address_sanitizer) && (want) <= 64)
-#else
-#define vec_grows_exactly(want) 0
-#endif
+#define vec_grows_exactly(want) (HAS_ASAN && (want) <= 64)
 
 #define vec_reserve(vec, want)                                                                     \
 	do {                                                                                       \

@@ -6,7 +6,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-enum { ROOM_PER_BYTE = 64, ROOM = 4096 };
+enum { ROOM_PER_BYTE = 64 + HEAP_RED_ZONE, ROOM = 4096 };
 
 static bool read_one(const struct schema *s, enum request_kind kind, struct bytes in,
 		     struct schema_view *to, struct heap *h)

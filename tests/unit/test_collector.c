@@ -55,7 +55,7 @@ static void a_pointer_to_the_last_byte_keeps_exactly_that_object(void **state)
 		heap_alloc(f->heap, 8);
 		f->roots[0] = (char *)heap_alloc(f->heap, sizes[i]) + sizes[i] - 1;
 		heap_alloc(f->heap, 8);
-		assert_int_equal(live_bytes(f), sizes[i]);
+		assert_int_equal(live_bytes(f), heap_footprint(sizes[i]));
 	}
 }
 
@@ -68,9 +68,9 @@ static void blocks_and_arenas_are_roots_until_freed(void **state)
 	*(void **)heap_alloc(arena, sizeof(void *)) = heap_alloc(f->heap, 16);
 	for (int i = 0; i < 1000; i++)
 		vec_push(&list, heap_alloc(f->heap, 8));
-	assert_int_equal(live_bytes(f), 8016);
+	assert_int_equal(live_bytes(f), heap_footprint(16) + 1000 * heap_footprint(8));
 	vec_free(&list);
-	assert_int_equal(live_bytes(f), 16);
+	assert_int_equal(live_bytes(f), heap_footprint(16));
 	heap_free(arena);
 	assert_int_equal(live_bytes(f), 0);
 }
@@ -95,7 +95,8 @@ static void bytes_keep_nothing_alive_and_garbage_is_overwritten(void **state)
 	char *garbage = memset(heap_alloc(f->heap, 800), 'x', 800);
 
 	f->roots[0] = heap_dup_bytes(f->heap, (const char *)&garbage, sizeof garbage);
-	assert_in_range(live_bytes(f), 8, 16);
+	assert_in_range(live_bytes(f), 8, heap_footprint(16));
+	ASAN_UNPOISON_MEMORY_REGION(garbage, 800);
 	assert_int_not_equal(garbage[799], 'x');
 }
 
@@ -144,9 +145,9 @@ static void a_collection_finishes_the_sweep_of_the_one_before(void **state)
 
 	collector_stress(0);
 	*parent = heap_alloc(f->heap, 16);
-	assert_int_equal(live_bytes(f), 24);
+	assert_int_equal(live_bytes(f), heap_footprint(8) + heap_footprint(16));
 	*parent = NULL;
-	assert_int_equal(live_bytes(f), 8);
+	assert_int_equal(live_bytes(f), heap_footprint(8));
 }
 
 static void a_long_string_takes_the_place_of_a_dead_one_of_its_size(void **state)
@@ -174,7 +175,7 @@ static void a_vector_releases_its_dropped_front(void **state)
 		if (i >= WINDOW)
 			pvec_drop_front(&f->vector, i - WINDOW);
 	}
-	assert_in_range(live_bytes(f), 1, 8000);
+	assert_in_range(live_bytes(f), 1, 1000 * heap_footprint(8));
 	for (uint64_t i = f->vector.first; i < f->vector.end; i++)
 		assert_memory_equal(pvec_get(&f->vector, i), &i, sizeof i);
 }

@@ -140,7 +140,7 @@ static size_t bytes_a_row(size_t members, unsigned checkpoints, size_t value)
 		if (checkpoints && i % checkpoints == 0)
 			heap_freeze(h);
 	}
-	size_t bytes = h->used / ROWS;
+	size_t bytes = h->used / ROWS - HEAP_RED_ZONE; /* each row is one object */
 	heap_free(h);
 	return bytes;
 }

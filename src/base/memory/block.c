@@ -13,7 +13,7 @@ static bool is_mapped(size_t size)
 	(void)size;
 	return false;
 #else
-	return size >= SMALLEST_MAPPED;
+	return size >= SMALLEST_MAPPED && !HAS_ASAN; /* ASan tracks only blocks from malloc */
 #endif
 }
 

@@ -42,9 +42,9 @@ void collector_add_root(void *variable, size_t size)
 	roots_add(variable, size);
 }
 
-/* Returns a copy of the callers' frames, in a root that the caller frees.  The copy is the only read
- * that AddressSanitizer must not check; volatile keeps it from becoming a memcpy. */
-static __attribute__((noinline, no_sanitize_address)) void *copy_stack(void)
+/* Returns a copy of the callers' frames, in a root that the caller frees.  AddressSanitizer would check
+ * a memcpy; volatile keeps the loop from becoming one. */
+static __attribute__((noinline)) ASAN_UNCHECKED void *copy_stack(void)
 {
 	const volatile uintptr_t *top = __builtin_frame_address(0);
 	size_t n = (collector.stack_end - (uintptr_t)top) / sizeof *top;

@@ -100,6 +100,7 @@ void heap_clear(struct heap *h)
 	free_blocks(newest->next);
 	newest->next = NULL;
 	h->room = newest->whole;
+	ASAN_POISON_MEMORY_REGION(h->room.at, range_size(h->room));
 }
 
 /* ---- blocks ---- */
@@ -143,6 +144,7 @@ static struct heap_range add_collected_block(struct heap *h, enum pool pool, siz
 	r->bits[groups].start = 1;
 	r->at = r->base = (char *)&r->bits[groups + 1];
 	r->end = r->at + groups * GROUP_BYTES;
+	ASAN_POISON_MEMORY_REGION(r->at, range_size(*r));
 	return *r;
 }
 
@@ -158,6 +160,7 @@ static void *alloc_in_arena(struct heap *h, size_t n)
 	roots_add(b, b->size);
 	if (roots_were_listed())
 		memset(b->whole.at, 0, range_size(b->whole));
+	ASAN_POISON_MEMORY_REGION(b->whole.at, range_size(b->whole));
 	if (alone)
 		return b->whole.at;
 	h->room = b->whole;
@@ -189,7 +192,7 @@ static struct heap_range claim(struct heap *h, enum pool pool, size_t least, siz
 		holes_add(&h->holes->pools[pool], rest);
 	}
 	if (pool == POOL_OBJECTS && roots_were_listed())
-		memset(r.at, 0, range_size(r));
+		fill_unused(r.at, 0, range_size(r));
 	h->holes->pools[pool].claimed += range_size(r);
 	heap_set_allowance(allowance > range_size(r) ? allowance - range_size(r) : 0);
 	return r;
@@ -229,11 +232,12 @@ char *heap_dup(struct heap *h, const void *p, size_t n)
 
 static char *alloc_long_string(struct heap *h, size_t n)
 {
-	n = (n + HEAP_GRANULE - 1) & ~(size_t)(HEAP_GRANULE - 1);
-	struct heap_range own = claim(h, POOL_STRINGS, n, n);
+	size_t size = heap_footprint(n);
+	struct heap_range own = claim(h, POOL_STRINGS, size, size);
 
-	h->used += n;
-	return heap_range_take(&own, n, HEAP_BYTES);
+	h->used += size;
+	ASAN_UNPOISON_MEMORY_REGION(own.at, n);
+	return heap_range_take(&own, size, HEAP_BYTES);
 }
 
 char *heap_dup_bytes(struct heap *h, const char *p, size_t n)

@@ -26,7 +26,7 @@ static unsigned class_of(size_t n)
 	return floor_log2(n / SMALLEST_HOLE) * STEPS + step;
 }
 
-void holes_add(struct holes *holes, struct heap_range r)
+ASAN_UNCHECKED void holes_add(struct holes *holes, struct heap_range r)
 {
 	if (r.at == r.end)
 		return;
@@ -53,7 +53,7 @@ static void clear_layout(const struct heap_range *r)
 
 /* Returns the lowest class that can serve n bytes.  Of n's own class only the first hole is tried:
  * that finds the hole left by an object of the same size. */
-static unsigned first_fitting_class(const struct holes *holes, size_t n)
+static ASAN_UNCHECKED unsigned first_fitting_class(const struct holes *holes, size_t n)
 {
 	unsigned k = n <= SMALLEST_HOLE ? 0 : class_of(n);
 	const struct hole *first = k < HOLE_CLASSES ? holes->by_size[k] : NULL;
@@ -61,7 +61,7 @@ static unsigned first_fitting_class(const struct holes *holes, size_t n)
 	return first && range_size(first->range) >= n ? k : k + 1;
 }
 
-bool holes_take(struct holes *holes, size_t n, struct heap_range *hole)
+ASAN_UNCHECKED bool holes_take(struct holes *holes, size_t n, struct heap_range *hole)
 {
 	unsigned k = first_fitting_class(holes, n);
 

@@ -157,7 +157,7 @@ static void visit_found(struct marker *m)
 	m->nfound = 0;
 }
 
-static inline void scan(struct marker *m, const struct heap_range *r)
+static inline ASAN_UNCHECKED void scan(struct marker *m, const struct heap_range *r)
 {
 	const word *words = (const void *)r->at;
 	uintptr_t lowest = m->lowest, extent = m->extent;

@@ -3,6 +3,7 @@
 #define BASE_MEMORY_PRIVATE_H
 
 #include <stdbool.h>
+#include <string.h>
 
 #include "base/die.h"
 #include "base/heap.h"
@@ -46,6 +47,14 @@ static inline void range_list_push(struct range_list *l, struct heap_range r)
 static inline size_t range_size(struct heap_range r)
 {
 	return (size_t)(r.end - r.at);
+}
+
+/* Overwrites n bytes that belong to no object, and leaves them poisoned for AddressSanitizer. */
+static inline void fill_unused(char *p, int byte, size_t n)
+{
+	ASAN_UNPOISON_MEMORY_REGION(p, n);
+	memset(p, byte, n);
+	ASAN_POISON_MEMORY_REGION(p, n);
 }
 
 enum { SMALLEST_HOLE = 64, HOLE_CLASSES = 64 };
@@ -96,7 +105,8 @@ void mark_from(const struct range_list *roots);
 /* ---- sweep.c ---- */
 
 /* Forgets all holes, frees the blocks without a mark, and sets h->used.  The other blocks are left
- * for sweep_next.  `poison` overwrites the unmarked objects at once. */
+ * for sweep_next.  `poison` overwrites the unmarked objects at once, as AddressSanitizer's build
+ * always does. */
 void sweep_begin(struct heap *h, bool poison);
 /* Turns the unmarked objects of the pool's next block into holes and clears its marks.  Returns
  * false if no block was left. */

@@ -38,12 +38,12 @@ static void poison_unmarked(struct heap_range block)
 	for (size_t group = 0; group < groups_of(block); group++) {
 		char *first = block.base + group * GROUP_BYTES;
 		if (!block.bits[group].marked) {
-			memset(first, POISON, GROUP_BYTES);
+			fill_unused(first, POISON, GROUP_BYTES);
 			continue;
 		}
 		for (uint64_t dead = ~block.bits[group].marked; dead; dead &= dead - 1)
-			memset(first + (size_t)__builtin_ctzll(dead) * HEAP_GRANULE, POISON,
-			       HEAP_GRANULE);
+			fill_unused(first + (size_t)__builtin_ctzll(dead) * HEAP_GRANULE, POISON,
+				    HEAP_GRANULE);
 	}
 }
 
@@ -77,7 +77,7 @@ void sweep_begin(struct heap *h, bool poison)
 	for (struct heap_block **link = &h->blocks, *b; (b = *link);) {
 		size_t live = marked_bytes(b->whole);
 		h->used += live;
-		if (poison)
+		if (poison || HAS_ASAN)
 			poison_unmarked(b->whole);
 		if (live || poison) {
 			link = &b->next;
