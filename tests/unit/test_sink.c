@@ -67,6 +67,8 @@ static void signals_end_a_write(void **state)
 			put_much(&s);
 			_exit(sink_end(&s));
 		}
+		/* The first write exceeds the pipe's capacity, so the child blocks in it. */
+		assert_int_equal(read(fd[0], &(char){0}, 1), 1);
 		usleep(100000);
 		kill(child, sigs[i]);
 		waitpid(child, &status, 0);

@@ -272,6 +272,49 @@ static void an_old_cell_keeps_the_colour_of_its_term(void **state)
 	rig_close(&r);
 }
 
+/* After the last colour, the palette begins again. */
+static void a_cell_has_the_colour_of_its_term_in_every_term(void **state)
+{
+	static const enum style styles[] = {STYLE_TERM1, STYLE_TERM2, STYLE_TERM3,
+					    STYLE_TERM4, STYLE_TERM5, STYLE_TERM6,
+					    STYLE_TERM7, STYLE_TERM8, STYLE_TERM1};
+	char cell[32];
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	for (size_t term = 1; term <= sizeof styles / sizeof *styles; term++) {
+		rig_type(&r, "put a 1");
+		rig_draw(&r, 100, 30);
+		snprintf(cell, sizeof cell, "%zu put",
+			 2 * term); /* after the leader's empty entry */
+		if (!rig_shows_styled(&r, cell, styles[term - 1]))
+			fail_msg("\"%s\" lacks the colour of term %zu", cell, term);
+		rig_type(&r, term % 2 ? "move-leader S2" : "move-leader S1 --endpoints=S2");
+	}
+	rig_close(&r);
+}
+
+static void a_watched_range_is_drawn_differently_from_a_prefix(void **state)
+{
+	static const struct {
+		const char *command, *label;
+	} cases[] = {{"watch a --prefix", "w1 a*"},
+		     {"watch a c", "w1 [a, c)"},
+		     {"watch a bb", "w1 [a, bb)"},
+		     {"watch aa bb", "w1 [aa, bb)"}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type(&r, cases[i].command);
+		assert_contains(rig_draw(&r, 100, 30), cases[i].label);
+		rig_close(&r);
+	}
+}
+
 /* The put takes one round trip between the leader and a follower. */
 static void the_title_of_client_has_the_duration(void **state)
 {
@@ -545,6 +588,8 @@ int main(void)
 	    cmocka_unit_test(numbers_of_the_client),
 	    cmocka_unit_test(cells_of_the_log),
 	    cmocka_unit_test(an_old_cell_keeps_the_colour_of_its_term),
+	    cmocka_unit_test(a_cell_has_the_colour_of_its_term_in_every_term),
+	    cmocka_unit_test(a_watched_range_is_drawn_differently_from_a_prefix),
 	    cmocka_unit_test(the_title_of_client_has_the_duration),
 	    cmocka_unit_test(there_and_back),
 	    cmocka_unit_test(values_cannot_act),
