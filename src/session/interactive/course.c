@@ -7,13 +7,11 @@
 #include "session/player/exercises.h"
 #include "session/player/live.h"
 
-enum { UNIT_LESSONS_MAX = 8 };
-
 static const struct course_unit {
 	const char *name;
-	const char *lessons[UNIT_LESSONS_MAX + 1]; /* ends with NULL */
+	const char *const *lessons; /* ends with NULL */
 } units[] = {
-#define UNIT(name, ...) {name, {__VA_ARGS__}},
+#define UNIT(name, ...) {name, (const char *const[]){__VA_ARGS__, NULL}},
 #include "session/interactive/course.def"
 };
 

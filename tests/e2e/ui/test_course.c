@@ -8,6 +8,32 @@
 #include "session/interactive/builtin.h"
 #include "session/script/scope.h"
 
+static const char *const lessons[] = {
+#define UNIT(name, ...) __VA_ARGS__,
+#include "session/interactive/course.def"
+};
+
+enum { LESSONS = sizeof lessons / sizeof *lessons };
+
+/* Counts from 1. */
+static int position_of(const char *lesson)
+{
+	for (int i = 0; i < LESSONS; i++)
+		if (strcmp(lessons[i], lesson) == 0)
+			return i + 1;
+	fail_msg("course.def has no lesson %s", lesson);
+	return 0;
+}
+
+/* Returns a text such as "Lesson 6 of 9", which the next call overwrites. */
+static const char *count_text(const char *before, int n, const char *after)
+{
+	static char text[80];
+
+	snprintf(text, sizeof text, "%s%d of %d%s", before, n, LESSONS, after);
+	return text;
+}
+
 static void the_course_mixes_demos_and_exercises(void **state)
 {
 	struct seen *s = start(80, 24, (const char *const[]){NULL});
@@ -16,7 +42,7 @@ static void the_course_mixes_demos_and_exercises(void **state)
 	sync_screen(s);
 	press(s, "d");
 	assert_shows(s, "►Course◄");
-	assert_shows(s, "0 of 25 done");
+	assert_shows(s, count_text("", 0, " done"));
 	press(s, "\rGend\r");
 	assert_shows(s, "SPACE next lesson");
 	press(s, "DGend\r\r");
@@ -27,7 +53,7 @@ static void the_course_mixes_demos_and_exercises(void **state)
 	press(s, "D");
 	assert_shows(s, "Demo 3 Compaction");
 	press(s, "d");
-	assert_shows(s, "2 of 25 done");
+	assert_shows(s, count_text("", 2, " done"));
 	assert_shows(s, " 2√ Revisions");
 	assert_shows(s, ">  3  Compaction");
 	press(s, "2\rD"); /* a number does not leave the course */
@@ -37,7 +63,7 @@ static void the_course_mixes_demos_and_exercises(void **state)
 	sync_screen(s);
 	assert_shows(s, "Exercise 1");
 	press(s, "3\r3\r4\r1\r4\rd");
-	assert_shows(s, "3 of 25 done");
+	assert_shows(s, count_text("", 3, " done"));
 	stop(s);
 }
 
@@ -50,7 +76,7 @@ static void another_lesson_does_not_end_the_course(void **state)
 	press(s, " ");
 	assert_shows(s, "Writes: Demo 1 ");
 	press(s, ":demo 20\rdemo 5\r");
-	assert_shows(s, "Lesson 6 of 25  Demo 5 ");
+	assert_shows(s, count_text("Lesson ", position_of("5"), "  Demo 5 "));
 	press(s, "demos next\r");
 	assert_shows(s, "Exercise 3 ");
 	stop(s);
@@ -101,7 +127,7 @@ static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
 	sync_screen(s);
 	press(s, " :demo 8\rgoto end\r");
 	assert_shows(s, "Demo 8 Leader crash   step 11 of 11");
-	assert_shows(s, "Lesson 21 of 25");
+	assert_shows(s, count_text("Lesson ", position_of("8"), ""));
 	assert_shows(s, "a fault hits `put /registry/pods/default/web-1 v3` and lasts 6 s");
 	assert_shows(s, "whether the write took effect");
 	assert_lacks(screen_text(s), "etcd 3.4");
@@ -196,24 +222,18 @@ static void press_space_until(struct seen *s, const char *text)
 
 static void slow_space_leads_through_the_whole_course(void **state)
 {
-#define UNIT(name, ...) __VA_ARGS__,
-	static const char *const lessons[] = {
-#include "session/interactive/course.def"
-	};
 	struct seen *s = start_in_course(":demo 1\rleave\r");
-	char position[32], next[48];
 
 	(void)state;
-	for (int n = 1; n <= 25; n++) {
-		snprintf(position, sizeof position, "Lesson %d of 25", n);
-		snprintf(next, sizeof next, "SPACE starts lesson %d of 25: ", n + 1);
-		assert_shows(s, position);
+	for (int n = 1; n <= LESSONS; n++) {
+		assert_shows(s, count_text("Lesson ", n, ""));
 		if (lessons[n - 1][0] == 'e')
 			solve(s, strtol(lessons[n - 1] + 1, NULL, 10));
-		press_space_until(s, n < 25 ? next : "The course is over.");
+		press_space_until(s, n < LESSONS ? count_text("SPACE starts lesson ", n + 1, ": ")
+						 : "The course is over.");
 		press(s, " ");
 	}
-	assert_shows(s, "25 of 25 done; the course is over");
+	assert_shows(s, count_text("", LESSONS, " done; the course is over"));
 	stop(s);
 }
 
@@ -222,14 +242,14 @@ static void space_names_the_next_lesson_before_it_starts_it(void **state)
 	struct seen *s = start_in_course(":demo 3\rgoto end\rleave\r ");
 
 	(void)state;
-	assert_shows(s, "SPACE starts lesson 5 of 25");
+	assert_shows(s, count_text("SPACE starts lesson ", position_of("e2"), ""));
 	press(s, "?q "); /* another key came between */
-	assert_shows(s, "SPACE starts lesson 5 of 25");
+	assert_shows(s, count_text("SPACE starts lesson ", position_of("e2"), ""));
 	press(s, " ");
-	assert_shows(s, "Lesson 5 of 25");
+	assert_shows(s, count_text("Lesson ", position_of("e2"), ""));
 	assert_shows(s, "Exercise 2");
 	press(s, "demo 7\rgoto end\rleave\r \033OB "); /* an arrow of the closing table */
-	assert_shows(s, "SPACE starts lesson 20 of 25");
+	assert_shows(s, count_text("SPACE starts lesson ", position_of("7") + 1, ""));
 	assert_shows(s, "ENTER open this run");
 	stop(s);
 }
@@ -254,13 +274,12 @@ static void space_goes_on_only_at_the_end_of_a_lesson_of_the_course(void **state
 
 static void the_title_names_the_version_once_the_student_types(void **state)
 {
-	static const char *const lessons[] = {":demo 4\r", ":demo i1\r", ":demo e25\r",
-					      ":demo e4\r"};
+	static const char *const keys[] = {":demo 4\r", ":demo i1\r", ":demo e25\r", ":demo e4\r"};
 	struct seen *s = start_in_course("");
 
 	(void)state;
-	for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++) {
-		press(s, lessons[i]);
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		press(s, keys[i]);
 		assert_lacks(screen_text(s), "etcd 3.4  ");
 		press(s, "get /n\r");
 		assert_shows(s, "etcd 3.4  ");

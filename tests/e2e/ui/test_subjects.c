@@ -289,7 +289,10 @@ static void every_demo_has_a_topic(void **state)
 		buf_clear(&r.picture);
 		canvas_print(&r.c, &r.picture);
 		assert_true(rig_shows(&r, incidents ? "Late write" : "Raft and membership"));
-		assert_false(rig_shows(&r, "Others"));
+		if (rig_shows(&r, "Others"))
+			fail_msg(
+			    "a demo has no topic: add its number to src/tui/screen/topics.def\n%s",
+			    buf_str(&r.picture));
 	}
 	rig_close(&r);
 	vec_free(&demos.v);
