@@ -29,7 +29,7 @@ class Undelete(ScriptCase):
         if stop_after:
             client = member.client()
             while script.poll() is None and client.call("KV/Range", {1: "any"})[1, 3] < first + stop_after:
-                time.sleep(0.01)
+                time.sleep(0.05)
             os.killpg(script.pid, signal.SIGINT)
         out, err = script.communicate()
         cpu, wall = cpu_seconds_of_children() - cpu, time.monotonic() - start

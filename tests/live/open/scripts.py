@@ -55,7 +55,7 @@ class ScriptCase(SeriesCase):
             (self.home / (name + ".sh")).write_bytes(script)
 
     def start(self, script, *options, shell="sh"):
-        """Starts a script in a process group of its own.  A test can put its own etcdctl into ~/bin."""
+        """Starts a script in a process group of its own.  A test can put its own programs into ~/bin."""
         environment = dict(self.environment, PATH=os.pathsep.join([str(self.home / "bin"), self.programs, os.environ["PATH"]]))
         process = subprocess.Popen([shell, script, *options], cwd=self.home, env=environment, encoding="latin-1", start_new_session=True,
                                    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)

@@ -165,37 +165,47 @@ class SharedTransactions(ScriptCase):
 
 
 class SecondRun(ScriptCase):
-    def wrap_etcdctl(self, lines):
-        """The scripts then start an etcdctl that first runs these lines of shell."""
-        wrapper = self.home / "bin" / "etcdctl"
+    def wrap(self, program, lines):
+        """Whenever a script starts the program, these lines of shell run first."""
+        wrapper, real = self.home / "bin" / program, shutil.which(program, path=self.programs + os.pathsep + os.environ["PATH"])
         wrapper.parent.mkdir()
-        wrapper.write_text('#!/bin/sh\n%s\nexec "%s/etcdctl" "$@"\n' % (lines, self.programs))
+        wrapper.write_text('#!/bin/sh\n%s\nexec "%s" "$@"\n' % (lines, real))
         wrapper.chmod(0o755)
 
-    def test_a_restored_group_takes_two_requests(self):
+    def test_a_restored_group_takes_at_most_two_requests(self):
         member, values = self.member(), {**numbered(505), **AWKWARD, b"/app/\0": b"first"}
         self.delete(member, values)
         self.assertEqual(self.restore("undelete.sh", endpoints([member]))[0], 0)
-        self.wrap_etcdctl("echo >>starts")
+        self.wrap("etcdctl", "echo >>starts")
         for shell in SHELLS:
-            member.ctl("del", sorted(values)[256].decode(), "--from-key")
+            member.ctl("del", sorted(values)[384].decode(), "--from-key")
             (self.home / "starts").write_text("")
             status, out, err = self.restore("undelete.sh", endpoints([member]), shell=shell)
             *names, last, _ = out.split("\n")
-            self.assertEqual((status, last + "\n", err, stored(member)), (0, summary(512, 256, 256), "", values))
-            self.assertEqual(len({name for name in names if name.startswith('skipped, because it exists: "/app/')}), 256)
-            # The connection test, two requests for each of two groups that exist, and one for each of the other two.
+            self.assertEqual((status, last + "\n", err, stored(member)), (0, summary(512, 128, 384), "", values))
+            self.assertEqual(len({name for name in names if name.startswith('skipped, because it exists: "/app/')}), 384)
+            # The connection test, two requests each for the first and the last group, and one each for the two between.
             self.assertEqual(len((self.home / "starts").read_text()), 7)
 
     def test_ctrl_c_after_a_skipped_group(self):
         member = self.member()
         self.delete(member, numbered(131))
         self.assertEqual(self.restore("undelete.sh", endpoints([member]))[0], 0)
-        self.wrap_etcdctl('echo >>starts; [ $(wc -l <starts) != 5 ] || kill -s INT 0')
+        self.wrap("etcdctl", 'echo >>starts; [ $(wc -l <starts) != 4 ] || kill -s INT 0')
         for shell in SHELLS:
             (self.home / "starts").write_text("")
             status, out, _ = self.restore("undelete.sh", endpoints([member]), shell=shell)
             self.assertEqual((status, out.splitlines(True)[128:]), (130, [summary(131, 0, 128)]))
+
+    def test_ctrl_c_while_a_group_is_counted(self):
+        member = self.member()
+        self.delete(member, numbered(131))
+        self.wrap("grep", "kill -s INT 0")
+        for shell in SHELLS:
+            status, out, err = self.restore("undelete.sh", endpoints([member]), shell=shell)
+            self.assertEqual((status, out), (130, summary(131, len(stored(member)))))
+            self.assertRegex(err, "^Stopped early")
+            member.ctl("del", PREFIX, "--prefix")
 
     def test_a_stale_member_does_not_make_it_skip_a_deleted_key(self):
         member, (stale, peer) = self.member(), self.cluster(2)
@@ -203,7 +213,7 @@ class SecondRun(ScriptCase):
         self.assertEqual(self.restore("undelete.sh", endpoints([stale]))[0], 0)
         end_process(peer.process)
         member.ctl("put", "/app/00000", "value 0")
-        self.wrap_etcdctl('echo >>starts; [ $(wc -l <starts) != 3 ] || set -- %s txn' % endpoints([stale]))
+        self.wrap("etcdctl", 'echo >>starts; [ $(wc -l <starts) != 3 ] || set -- %s txn' % endpoints([stale]))
         self.assertEqual(self.restore("undelete.sh", endpoints([member]))[0], 0)
         self.assertEqual(stored(member), numbered(2))
 
