@@ -72,6 +72,29 @@ static bool entry_made_revision(const struct claim *c)
 	return claim_find_record(c, IN_SESSION, TRACE_APPLY, is_apply_of_revision);
 }
 
+static bool is_failure_of_entry(const struct claim *c, const struct trace_record *r)
+{
+	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[1]);
+
+	return e && e->payload && r->reply.call == e->payload->call && r->reply.response->error;
+}
+
+/* Captures: entry, the time from its request's failure to its apply. */
+static bool is_late_apply(const struct claim *c, const struct trace_record *r)
+{
+	if (r->apply.index != (uint64_t)c->n[1])
+		return false;
+	const struct trace_record *failure =
+	    claim_find_record(c, IN_SESSION, TRACE_REPLY, is_failure_of_entry);
+
+	return failure && r->ms - failure->ms == milliseconds(c, 2);
+}
+
+static bool was_applied_after(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_APPLY, is_late_apply);
+}
+
 static bool entry_has_term(const struct claim *c)
 {
 	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[1]);
@@ -449,6 +472,7 @@ static const struct claim_row phrases[] = {
     {"Cannot compact at revision " N ": revisions below", asked_for_compacted_revision},
     {"request timeout of " N " s", is_request_timeout},
     {"as entry " N " and revision " N, entry_made_revision},
+    {"as entry " N "[^,]*, " SECONDS " after the client gave up", was_applied_after},
     {"entry " N " before it has term " N, entry_has_term},
     {"stored on ([^(]*)[(]" N " of " N " [a-z]+, quorum " N, counts_holders},
     {"--rev=" N " reads its last value", precedes_tombstone},
