@@ -239,10 +239,10 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 			   c->progress.index);
 	} else if (call_is_applied_late(failure) && has_certain_effect(&c->progress)) {
 		put_late_commit(out, failure);
+	} else if (!c->progress.index && forward_is_in_flight(q->w, c->id)) {
+		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
 	} else if (!c->progress.index && c->forward.forward == FORWARD_LOST) {
 		buf_puts(out, "The write is lost, but the client cannot know that.");
-	} else if (!c->progress.index && c->forward.forward == FORWARD_PENDING) {
-		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
 	} else if (!c->progress.index) {
 		buf_puts(out, "The write has not been committed, but the client cannot know that.");
 	} else if (is_committed(q->w, c)) {

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/cluster/client/obstacle.h"
+
 /* ---- commands ---- */
 
 static const struct member *newest_member(const struct world *w)
@@ -194,7 +196,7 @@ static void read_lost_writes(struct account *a, const struct world *w)
 
 		if (!c || c->progress.index || a->failures[i]->forward.forward == FORWARD_LOST)
 			continue;
-		if (c->forward.forward == FORWARD_LOST)
+		if (c->forward.forward == FORWARD_LOST && !forward_is_in_flight(w, c->id))
 			a->command.lost_write = a->failures[i] =
 			    keep_call(w, c, heap_alloc(w->heap, sizeof *c));
 	}

@@ -639,7 +639,8 @@ static void a_failure_names_the_only_fault(void **state)
 	assert_true(failures > 100);
 }
 
-static void check_loss(const char *version, const char *fault, const char *put, unsigned *losses)
+static void check_loss(const char *version, const char *fault, const char *command,
+		       unsigned *losses)
 {
 	struct buf why = {0};
 	struct rig rig;
@@ -647,12 +648,12 @@ static void check_loss(const char *version, const char *fault, const char *put, 
 	rig_open_bare(&rig, 3);
 	rig_type(&rig, version);
 	rig_type(&rig, fault);
-	rig_type(&rig, put);
+	rig_type(&rig, command);
 	struct shell *sh = player_mutable_shell(rig.p);
 
 	story_put_why(&why, sh);
 	if (story_lost_write_returns(sh, buf_bytes(&why), sh->explanation.call, losses))
-		fail_msg("%s; %s; %s: the repair commits the write\n%s", version, fault, put,
+		fail_msg("%s; %s; %s: the repair commits the write\n%s", version, fault, command,
 			 why.p);
 	rig_close(&rig);
 	buf_free(&why);
@@ -660,17 +661,16 @@ static void check_loss(const char *version, const char *fault, const char *put, 
 
 static void a_write_that_is_told_as_lost_stays_lost(void **state)
 {
+	static const char *const writes[] = {"put a 1 --endpoints=S1", "put a 1 --endpoints=S2",
+					     "lease grant 60 --endpoints=S2 --command-timeout=10s"};
 	unsigned losses = 0;
 
 	(void)state;
-	for (size_t v = 0; v < sizeof versions / sizeof *versions; v++) {
-		for (size_t i = 0; i < sizeof single_faults / sizeof *single_faults; i++) {
-			check_loss(versions[v], single_faults[i].command, "put a 1 --endpoints=S1",
-				   &losses);
-			check_loss(versions[v], single_faults[i].command, "put a 1 --endpoints=S2",
-				   &losses);
-		}
-	}
+	for (size_t v = 0; v < sizeof versions / sizeof *versions; v++)
+		for (size_t i = 0; i < sizeof single_faults / sizeof *single_faults; i++)
+			for (size_t k = 0; k < sizeof writes / sizeof *writes; k++)
+				check_loss(versions[v], single_faults[i].command, writes[k],
+					   &losses);
 	assert_true(losses > 0);
 }
 

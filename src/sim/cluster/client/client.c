@@ -5,29 +5,31 @@
 
 #include "etcd/api/version.h"
 #include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/client/obstacle.h"
 
 enum { KEEP_FINISHED = 16, MOST_CALLS = 64 };
 
 /* Whether a command has given up on a write whose forwarded proposal is still in flight. */
-static bool may_arrive_late(const struct call *c)
+static bool may_arrive_late(const struct world *w, const struct call *c)
 {
-	return c->forward.forward == FORWARD_PENDING && c->state == CALL_DONE && c->command;
+	return c->state == CALL_DONE && c->command && c->response->error &&
+	       forward_is_in_flight(w, c->id);
 }
 
 /* Forgets the oldest finished calls.  The newest that may arrive late stay, to record their outcome. */
 static void trim(struct world *w)
 {
-	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, late = 0;
+	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0;
+	size_t first_late = w->calls.n;
 
 	if (w->calls.n < MOST_CALLS || finished < open)
 		return;
-	for (size_t i = 0; i < w->calls.n; i++)
-		late += may_arrive_late(&w->calls.v[i]);
+	for (size_t late = 0; first_late > 0 && late < KEEP_FINISHED;)
+		late += may_arrive_late(w, &w->calls.v[--first_late]);
 	for (size_t i = 0; i < w->calls.n; i++) {
 		bool is_old = w->calls.v[i].state == CALL_DONE && finished-- > KEEP_FINISHED;
-		bool stays = may_arrive_late(&w->calls.v[i]) && late-- <= KEEP_FINISHED;
 
-		if (is_old && !stays)
+		if (is_old && (i < first_late || !may_arrive_late(w, &w->calls.v[i])))
 			stages_note_forgotten(w, &w->calls.v[i]);
 		else
 			w->calls.v[kept++] = w->calls.v[i];

@@ -270,6 +270,18 @@ void obstacle_note_drop(struct world *w, unsigned from, unsigned to, const struc
 				      .forward = FORWARD_LOST});
 }
 
+bool forward_is_in_flight(const struct world *w, uint64_t call)
+{
+	for (size_t i = w->net.n; i-- > w->net_head;) {
+		const struct message *m = &w->net.v[i].m;
+
+		for (size_t k = 0; m->type == MSG_PROP && k < m->nentries; k++)
+			if (m->entries[k]->payload && m->entries[k]->payload->call == call)
+				return true;
+	}
+	return false;
+}
+
 static struct obstacle of_forward(const struct world *w, const struct call *c, int64_t waited_ms)
 {
 	if (c->progress.index || c->forward.forward != FORWARD_PENDING)
