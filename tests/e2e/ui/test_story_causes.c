@@ -236,6 +236,7 @@ static void an_empty_range_is_not_missing_data(void **state)
 
 #define FORWARD "partition S3; put a 1 --endpoints=S3"
 #define CUT_OFF "set etcd 3.6; " FORWARD
+#define RETRIED "set etcd 3.6; lease grant 600; partition S3; "
 #define OPEN "The forwarded write is in flight, and may still be committed."
 #define LOST "The write is lost"
 #define LOST_LATER "The failed `put a` is lost"
@@ -253,6 +254,10 @@ static void a_forwarded_write_is_open_until_it_is_lost(void **state)
 	    {CUT_OFF "; wait 170", LOST_LATER, LOST, OPEN},
 	    {CUT_OFF "; kill S1; wait 3", LOST_LATER, LOST, OPEN},
 	    {CUT_OFF "; kill S1; wait 3; wait 1", NULL, LOST, LOST_LATER},
+	    /* The client repeats these requests while its first attempt is in flight. */
+	    {RETRIED "lock m --endpoints=S3", OPEN, OPEN, "has not been committed"},
+	    {RETRIED "lease revoke 1 --endpoints=S3 --command-timeout=10s", OPEN, OPEN, LOST},
+	    {RETRIED "elect e a --endpoints=S3; wait 170", "is lost", LOST, OPEN},
 	    /* Other clients make many requests meanwhile. */
 	    {CUT_OFF "; lock m --ttl=3 &; wait 170", LOST_LATER, LOST, OPEN},
 	    {"set etcd 3.6; kube on; " FORWARD "; wait 100; heal; wait 3", LATE, "applied anyway",
@@ -291,6 +296,7 @@ static void a_member_that_was_asked_earlier_does_not_lag(void **state)
 	     "S1, S2 and S3 have entry", NULL, "behind entry"},
 	    {"new 5; lease grant 3; lease grant 8; kill S2 S5; " STATUS, "have entry 4", NULL,
 	     "behind entry"},
+	    {STATUS, "S1, S2 and S3 are at entry 1", NULL, "behind entry"},
 	    {"partition S3; put a 1; " STATUS, "S3 lags behind entry 2", NULL, "have entry"},
 	};
 
@@ -342,7 +348,7 @@ static void only_a_power_failure_ends_a_retransmission(void **state)
 	    {CUT_OFF "; kill S3" HEAL, "It found version 1", NULL, NULL},
 	    {CUT_OFF "; kill S3 --term" HEAL, "It found version 1", NULL, NULL},
 	    {CUT_OFF "; kill S3 --power", LOST_LATER, LOST, OPEN},
-	    {CUT_OFF "; put a 2 --endpoints=S3; kill S3 --power; restart S3" HEAL,
+	    {CUT_OFF " &; put a 2 --endpoints=S3; kill S3 --power; restart S3" HEAL,
 	     "Nothing was ever written", NULL, NULL},
 	    {FORWARD " &; kill S3 --power; heal; wait 3; get a", "Nothing was ever written", NULL,
 	     NULL},

@@ -199,21 +199,23 @@ static void tell_lag(struct narrator *n, const struct survey *s)
 {
 	uint64_t newest = 0;
 	unsigned lagging = 0;
+	const char *verb = "are at";
 
 	for (unsigned i = 1; i <= MEMBERS_MAX; i++)
 		if (s->of[i] && s->of[i]->status->raft_index > newest)
 			newest = s->of[i]->status->raft_index;
-	for (unsigned i = 1; i <= MEMBERS_MAX; i++)
-		if (s->of[i] && server_committed(world_member(n->w, i)) < newest)
-			lagging |= 1U << i;
+	for (unsigned i = 1; i <= MEMBERS_MAX; i++) {
+		if (!s->of[i] || s->of[i]->status->raft_index == newest)
+			continue;
+		verb = "have";
+		lagging |= server_committed(world_member(n->w, i)) < newest ? 1U << i : 0;
+	}
 	if (!(s->responded & (s->responded - 1)))
 		return;
+	if (lagging)
+		verb = lagging & (lagging - 1) ? "lag behind" : "lags behind";
 	put_member_list(n->out, lagging ? lagging : s->responded);
-	buf_printf(n->out, " %s entry %" PRIu64 ". ",
-		   !lagging		     ? "have"
-		   : lagging & (lagging - 1) ? "lag behind"
-					     : "lags behind",
-		   newest);
+	buf_printf(n->out, " %s entry %" PRIu64 ". ", verb, newest);
 }
 
 static void tell_hashes(struct narrator *n, const struct survey *s)
