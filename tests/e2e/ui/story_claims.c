@@ -983,6 +983,11 @@ static bool is_in_flight(const struct claim *c)
 	return sim_under_way(c->w);
 }
 
+static bool is_idle(const struct claim *c)
+{
+	return !is_in_flight(c);
+}
+
 static bool is_behind(const struct claim *c)
 {
 	const struct member *leader = world_member(c->w, world_leader(c->w));
@@ -1402,6 +1407,7 @@ static const struct claim_row claims[] = {
     {"()S" N " is not connected", is_disconnected},
     {"S" N " (is|was) waiting for an fsync", awaits_slow_fsync},
     {"Messages or disk writes are in flight", is_in_flight},
+    {"Nothing is in flight", is_idle},
     {"The failed `[^`]*` was committed after all, as entry " N " and revision " N "(.*)",
      entry_made_revision},
     {"The failed `[^`]*` was committed after all, as entry " N "$", entry_is_committed},
@@ -1547,11 +1553,9 @@ static const struct claim_row claims[] = {
      "The leader, S., was paused for)",
      NULL},
     /* These add to the sentence before them. */
-    {"(An expiry is a write|Until its first event|The watch stays canceled|"
-     "Nothing is in flight|Type a command)",
-     NULL},
+    {"(An expiry is a write|Until its first event|The watch stays canceled|Type a command)", NULL},
     {"(Once there is a leader|No leader can be elected|"
-     "It is waiting for a member|It missed no event|Progress notif|Only a put with --lease)",
+     "Progress notif|Only a put with --lease)",
      NULL},
     {"(The background command has ended|`|"
      "Read the keys again|A linearizable read|--consistency|Without --consistency|"

@@ -79,7 +79,7 @@ static void add_key(uint32_t key)
 /* A click, a drag and both directions of the wheel. */
 static void add_mouse(int x, int y)
 {
-	char bytes[32];
+	char bytes[64];
 
 	for (int drag = 0; drag < 2; drag++) {
 		snprintf(bytes, sizeof bytes, "\033[<0;%d;%dM\033[<0;%d;%dm", x, y, x + 9 * drag,

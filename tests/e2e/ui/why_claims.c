@@ -213,6 +213,31 @@ static bool is_blocked_on_disk(const struct claim *c)
 	return awaits_fsync(member(c, 1));
 }
 
+static bool is_missed_put(const struct claim *c, const struct trace_record *r)
+{
+	const struct watch_client *k = world_watch(c->w, (uint32_t)c->n[0]);
+	const struct proposal *p = r->apply.entry ? r->apply.entry->payload : NULL;
+	int64_t revision = r->apply.revision_after;
+
+	if (!p || p->req->kind != REQ_PUT || revision == r->apply.revision_before)
+		return false;
+	return revision > k->seen && revision < k->cancel_compact &&
+	       key_range_has(k->range, p->req->put.key);
+}
+
+static bool a_canceled_watcher_missed_no_put(const struct claim *c)
+{
+	struct claim watcher = *c;
+
+	for (size_t i = 0; i < c->w->watches.n; i++) {
+		watcher.n[0] = c->w->watches.v[i].number;
+		if (c->w->watches.v[i].cancel_compact &&
+		    !claim_find_record(&watcher, IN_SESSION, TRACE_APPLY, is_missed_put))
+			return true;
+	}
+	return false;
+}
+
 static bool got_event_again(const struct claim *c)
 {
 	return world_watch(c->w, (uint32_t)c->n[1])->got_again;
@@ -237,6 +262,7 @@ static const struct claim_row claims[] = {
     {"The lease( and its key)?(s)? remains? until a leader", such_a_lease_remains},
     {"The client gave up lease " ID, keep_alive_failed},
     {"S" N " was blocked on its disk", is_blocked_on_disk},
+    {"It missed no event", a_canceled_watcher_missed_no_put},
     {"etcd's own fault: w" N " has got the last change from before its start", got_event_again},
     /* These are advice, and facts about etcd that hold in every session. */
     {"(The client cannot know the outcome|A retry is safe only|With --consistency=s|"
