@@ -6,7 +6,7 @@
 enum { OPTION_COLUMNS = 23, USAGE_COLUMNS = 40 };
 
 static const char program_footer[] =
-    "To export a picture: printf 'goto 5\\nexport x.svg\\n' | etcdscope demo 8\n"
+    "To export a picture: echo 'demo 8; goto 5; export x.svg' | etcdscope repl\n"
     "Exit status: 0 success, 1 failed verification, 2 usage or script error.\n\n"
     "To begin, run `etcdscope demo course`; `etcdscope demo list` lists all lessons.\n"
     "In the full-screen view, press d for the lessons, and ? for the other keys.\n"

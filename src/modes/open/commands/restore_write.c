@@ -128,7 +128,7 @@ static const char script_functions[] =
     "restore_unrelated() {\n"
     "\tputs=$(sed '/^#/d')\n"
     "\tkeys=$(keys_of \"$puts\")\n"
-    "\t# While all keys have existed, as in a second run, a check is cheaper than the puts.\n"
+    "\t# If every key so far existed, as in a second run, a check is cheaper than the puts.\n"
     "\tif [ $skipped != 0 ] && [ $((restored + errors)) = 0 ]; then\n"
     "\t\tall_exist \"$keys\" \"$@\" 2>/dev/null && { skip \"$keys\"; return; }\n"
     "\tfi\n"
