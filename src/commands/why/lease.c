@@ -256,8 +256,7 @@ static const char *and_its_keys(const struct lease *lease)
 
 void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease)
 {
-	const struct member *m = world_member(s->w, world_counters_member(s->w));
-	const struct lease *live = lessor_find(&m->lessor, lease);
+	const struct lease *live = lessor_find(&most_applied_member(s->w)->lessor, lease);
 	const struct call *c = failed_keep_alive(&s->account, lease);
 	const struct call *denied = standing_denial(&s->account, lease);
 

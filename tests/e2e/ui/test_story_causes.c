@@ -360,6 +360,17 @@ static void only_a_power_failure_ends_a_retransmission(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+static void an_abandoned_lease_is_not_described_from_a_stale_member(void **state)
+{
+	static const struct session sessions[] = {
+	    {"lock m --ttl=5 &; kill S1 --at=apply; put c v --lease=1; wait 7; kill S2 S3; wait 6",
+	     NULL, "The lease and its keys remain", "its key remain"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -377,6 +388,7 @@ int main(void)
 	    cmocka_unit_test(there_is_no_all_clear_without_a_quorum),
 	    cmocka_unit_test(one_key_is_no_check_of_a_range_delete),
 	    cmocka_unit_test(only_a_power_failure_ends_a_retransmission),
+	    cmocka_unit_test(an_abandoned_lease_is_not_described_from_a_stale_member),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
