@@ -761,7 +761,8 @@ static bool voter_is_missing(const struct claim *c, const struct member *m, stru
 static bool voters_are_missing(const struct claim *c, const char *list)
 {
 	for (const char *p = strchr(list, 'S'); p; p = strchr(p + 1, 'S'))
-		if (!voter_is_missing(c, world_member(c->w, (unsigned)(p[1] - '0')),
+		if ((unsigned)(p[1] - '0') > c->w->nmembers ||
+		    !voter_is_missing(c, world_member(c->w, (unsigned)(p[1] - '0')),
 				      bytes_of(p + 2)))
 			return false;
 	return true;
@@ -1126,6 +1127,15 @@ static bool watcher_is_early(const struct claim *c)
 	return k->from == c->n[2] && world_member(c->w, k->at)->store.current_rev < c->n[2];
 }
 
+/* Later writes of the command, to other keys, may have passed the watcher's start. */
+static bool starts_after_new_write(const struct claim *c)
+{
+	const struct watch_client *k = watcher(c);
+
+	return watcher_is_early(c) || (!k->nevents && k->from == c->n[2] &&
+				       k->from > newest(c->f->before)->store.current_rev + 1);
+}
+
 static bool lease_was_created(const struct claim *c)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
@@ -1341,7 +1351,7 @@ static bool output_has_lines(const struct claim *c)
 
 	for (const char *p = strstr(c->f->output, part); p; p = strstr(p + 1, part))
 		count++;
-	return count == c->n[1];
+	return count == c->n[1] || (c->f->omits_one_result && count == c->n[1] + 1);
 }
 
 static bool leases_existed(const struct claim *c)
@@ -1374,7 +1384,7 @@ static const struct claim_row claims[] = {
     {"S" N " reports that (it|S" N ") leads( in term [0-9]+)?$", reported_leader},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},
-    {"w" N " got no event: it waits for revision " N, watcher_is_early},
+    {"w" N " got no event: it waits for revision " N, starts_after_new_write},
     {"Its key " KEY " blocks later contenders until the expiry or `lease revoke " ID,
      key_has_lease},
     {"Since `[a-z]+ r[0-9]+`, nobody renews lease " ID, lease_exists},

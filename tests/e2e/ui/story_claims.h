@@ -11,6 +11,7 @@ struct step_facts {
 	uint32_t command; /* its number in the shell, which its calls carry */
 	/* The failed request that a sentence is about; 0: any that has failed during the command. */
 	uint64_t call;
+	bool omits_one_result; /* a count may leave out the client that a heading of `why` names */
 };
 
 /* Returns NULL if the sentence is true, else why not.  A sentence of an unknown form is not true. */

@@ -310,6 +310,7 @@ static void check_why_line(struct session_check *s, const struct why_reader *r,
 	bool is_new = !is_repeated(s, r);
 
 	own.call = r->kind == WHY_PRESENT || !sh->explanation.is_error ? 0 : sh->explanation.call;
+	own.omits_one_result = r->heading.n > 0;
 	buf_put_bytes(&line, r->line);
 	if (story_lost_write_returns(sh, r->line, own.call, &totals.losses))
 		report(s, line.p, "tells of a write that the repair commits");
@@ -468,8 +469,12 @@ static void type_and_check(struct session_check *s, const char *command)
 
 	assert_true(command_line_read(&line, bytes_of(command), &err));
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
-	struct step_facts facts = {before->w, player_world(s->rig.p), buf_str(&out),
-				   player_shell(s->rig.p)->account.command.start.number, 0};
+	struct step_facts facts = {before->w,
+				   player_world(s->rig.p),
+				   buf_str(&out),
+				   player_shell(s->rig.p)->account.command.start.number,
+				   0,
+				   false};
 
 	if (player_shell(s->rig.p)->commands != before->commands) {
 		buf_printf(&s->typed, "; %s", command);

@@ -243,6 +243,34 @@ static bool got_event_again(const struct claim *c)
 	return world_watch(c->w, (uint32_t)c->n[1])->got_again;
 }
 
+static bool got_early_event(const struct claim *c)
+{
+	return world_watch(c->w, (uint32_t)c->n[1])->got_early;
+}
+
+static bool missed_delete(const struct claim *c)
+{
+	return world_watch(c->w, (uint32_t)c->n[1])->missed_delete;
+}
+
+static bool is_expiry_on_member(const struct claim *c, const struct trace_record *r)
+{
+	return r->lease.news == LEASE_EXPIRED && r->member == c->n[1] && r->lease.id == hex(c, 2);
+}
+
+static bool member_revoked_lease(const struct claim *c)
+{
+	return !lease_in(c->w, hex(c, 2)) &&
+	       claim_find_record(c, IN_SESSION, TRACE_LEASE, is_expiry_on_member);
+}
+
+static bool waiter_met_compaction(const struct claim *c)
+{
+	return newest(c->w)->store.compact_rev > 0 &&
+	       strstr(c->f->output,
+		      ": Error: etcdserver: mvcc: required revision has been compacted");
+}
+
 static const struct claim_row claims[] = {
     {SECONDS ", `[^`]*` failed: (.*)", error_was_printed},
     {SECONDS ", w" N " was canceled: (.*)", watcher_was_canceled},
@@ -264,10 +292,20 @@ static const struct claim_row claims[] = {
     {"S" N " was blocked on its disk", is_blocked_on_disk},
     {"It missed no event", a_canceled_watcher_missed_no_put},
     {"etcd's own fault: w" N " has got the last change from before its start", got_event_again},
+    {"etcd's own fault: w" N " has got changes from before the revision", got_early_event},
+    {"etcd's own fault: w" N " has missed a delete", missed_delete},
+    {"etcd's own fault: S" N ", blocked on its disk, revoked the live lease " ID,
+     member_revoked_lease},
+    {"(It waited with a watch on the older key|That watch had to resume)", waiter_met_compaction},
+    /* These describe a bug of etcd, after one of the sentences on its own fault. */
+    {"(A client that reconnects before|A snapshot or a progress|A compaction removes the|"
+     "The watch gets no error|A leader that is blocked|Its leases expire by|Seen in 3|Fixed in 3|"
+     "Ignore events|Upgrade etcd|To repair the watcher)",
+     NULL},
     /* These are advice, and facts about etcd that hold in every session. */
     {"(The client cannot know the outcome|A retry is safe only|With --consistency=s|"
      "A lost session does not resume|Kubernetes calls this|Read the key, and decide|Retry the|"
-     "A client that reconnects before its first event|Seen in 3|Ignore events at or below)",
+     "Run the command again)",
      NULL},
 };
 
