@@ -9,27 +9,28 @@
 
 enum { KEEP_FINISHED = 16, MOST_CALLS = 64 };
 
-/* Whether a command has given up on a write whose forwarded proposal is still in flight. */
-static bool may_arrive_late(const struct world *w, const struct call *c)
+static bool is_failed_write(const struct call *c)
 {
 	return c->state == CALL_DONE && c->command && c->response->error &&
-	       forward_is_in_flight(w, c->id);
+	       request_is_write(c->req);
 }
 
-/* Forgets the oldest finished calls.  The newest that may arrive late stay, to record their outcome. */
+/* Forgets the oldest finished calls.  The commands' latest failed writes stay while their forwarded
+ * proposals are in flight, so that their outcome is recorded. */
 static void trim(struct world *w)
 {
-	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0;
-	size_t first_late = w->calls.n;
+	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, failed = 0;
 
 	if (w->calls.n < MOST_CALLS || finished < open)
 		return;
-	for (size_t late = 0; first_late > 0 && late < KEEP_FINISHED;)
-		late += may_arrive_late(w, &w->calls.v[--first_late]);
+	for (size_t i = 0; i < w->calls.n; i++)
+		failed += is_failed_write(&w->calls.v[i]);
 	for (size_t i = 0; i < w->calls.n; i++) {
-		bool is_old = w->calls.v[i].state == CALL_DONE && finished-- > KEEP_FINISHED;
+		const struct call *c = &w->calls.v[i];
+		bool is_old = c->state == CALL_DONE && finished-- > KEEP_FINISHED;
+		bool is_recent_failure = is_failed_write(c) && failed-- <= KEEP_FINISHED;
 
-		if (is_old && (i < first_late || !may_arrive_late(w, &w->calls.v[i])))
+		if (is_old && !(is_recent_failure && forward_is_in_flight(w, c->id)))
 			stages_note_forgotten(w, &w->calls.v[i]);
 		else
 			w->calls.v[kept++] = w->calls.v[i];
