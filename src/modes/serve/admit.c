@@ -150,8 +150,7 @@ static size_t deliver_notes(struct serving *sv, const struct watch_note *notes, 
 	struct subscription *w = index_find(&sv->watchers, notes->watcher);
 	size_t same = 1;
 
-	while (same < n && notes->kind == NOTE_EVENT && notes[same].kind == NOTE_EVENT &&
-	       notes[same].watcher == notes->watcher && notes[same].header == notes->header)
+	while (same < n && notes[same].continues)
 		same++;
 	if (!w || !stream_is_open(w->exchange->stream))
 		return same;

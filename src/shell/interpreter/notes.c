@@ -112,27 +112,22 @@ static const struct watch_format *format_of(const struct shell *s, uint32_t watc
 	return i < s->watch_formats.n && v[i].watcher == watcher ? &v[i] : NULL;
 }
 
-static bool same_response(const struct watch_note *a, const struct watch_note *b)
-{
-	return a->kind == NOTE_EVENT && b->kind == NOTE_EVENT && a->watcher == b->watcher &&
-	       a->header == b->header;
-}
-
 /* The events of a response are adjacent notes; the first one prints them all. */
 static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output_parts *parts,
 			   const struct watch_note *n, const struct watch_format *f)
 {
-	const struct watch_note *first = s->w->notes.v, *end = first + s->w->notes.n;
+	const struct watch_note *end = s->w->notes.v + s->w->notes.n;
 	unsigned at = world_watch(s->w, n->watcher)->at;
 	struct watch_output w = {
 	    .header = server_header(world_member(s->w, at ? at : world_default_endpoint(s->w)))};
 	struct output_marker marker = {parts, {.begin = out->n, .is_late = true}};
 	VEC(struct event) events = {0};
 
-	if (n->kind == NOTE_CREATED || n->kind == NOTE_FRAGMENT ||
-	    (n > first && same_response(n - 1, n)))
+	if (n->kind == NOTE_CREATED || n->kind == NOTE_FRAGMENT || n->continues)
 		return;
-	for (const struct watch_note *e = n; e < end && same_response(n, e); e++)
+	if (n->kind == NOTE_EVENT)
+		vec_push(&events, n->event);
+	for (const struct watch_note *e = n + 1; e < end && e->continues; e++)
 		vec_push(&events, e->event);
 	w.events = events.v;
 	w.nevents = events.n;

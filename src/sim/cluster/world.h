@@ -182,6 +182,7 @@ struct watch_note {
 	int64_t header;	  /* created, event: the revision in the header of its response */
 	uint64_t count;	  /* NOTE_LISTED: of keys; NOTE_FRAGMENT: of events */
 	bool unsure;	  /* NOTE_PROGRESS: see struct watch_response */
+	bool continues;	  /* NOTE_EVENT: it is in the same response as the note before it */
 };
 
 enum watch_state { WATCH_LIVE, WATCH_REPLAYING, WATCH_IS_CUT, WATCH_IS_CANCELED, WATCH_WAITING };

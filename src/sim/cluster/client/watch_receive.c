@@ -30,15 +30,17 @@ static void told_created(struct world *w, struct watch_client *c, const struct m
 }
 
 static void got(struct world *w, struct watch_client *c, const struct event *e,
-		const struct watch_response *r)
+		const struct watch_response *r, bool continues)
 {
 	c->nevents++;
 	if (c->informer)
 		informer_update_cache(c, e->row);
 	observe_event(w, c, e, r->replayed);
-	watch_client_tell(
-	    w, (struct watch_note){
-		   .watcher = c->number, .kind = NOTE_EVENT, .event = *e, .header = r->revision});
+	watch_client_tell(w, (struct watch_note){.watcher = c->number,
+						 .kind = NOTE_EVENT,
+						 .event = *e,
+						 .header = r->revision,
+						 .continues = continues});
 }
 
 /* Everything it missed has been sent and received: from here on it is live. */
@@ -130,7 +132,7 @@ static void got_events(struct world *w, struct watch_client *c, const struct wat
 	if (c->parts.n)
 		note_fault(w, c, c->parts.v[0]->row->main);
 	for (size_t i = 0; i < c->parts.n; i++)
-		got(w, c, c->parts.v[i], r);
+		got(w, c, c->parts.v[i], r, i > 0);
 	if (c->parts.n) {
 		c->seen = c->parts.v[c->parts.n - 1]->row->main;
 		c->repeats = false;
