@@ -4,6 +4,7 @@ import base64
 import contextlib
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -12,6 +13,11 @@ sys.path.append("tests/live/connect")
 from harness import ETCDSCOPE, PATIENCE, SeriesCase
 
 PREFIX = "/app/"
+SHELLS = [shell for shell in ("sh", "bash") if shutil.which(shell)]
+
+
+def summary(keys, restored, skipped=0):
+    return "keys: %d, restored: %d, skipped: %d\n" % (keys, restored, skipped)
 
 
 def numbered(count):
@@ -53,6 +59,13 @@ class ScriptCase(SeriesCase):
         for name, command in ("undelete", "undelete %s --prefix" % PREFIX), ("diff", "diff end %d --script" % before):
             script = subprocess.check_output([ETCDSCOPE, "open", "now.db", *command.split()], cwd=self.home, env=self.environment)
             (self.home / (name + ".sh")).write_bytes(script)
+
+    def wrap(self, program, lines):
+        """Whenever a script starts the program, these lines of shell run first."""
+        wrapper, real = self.home / "bin" / program, shutil.which(program, path=self.programs + os.pathsep + os.environ["PATH"])
+        wrapper.parent.mkdir()
+        wrapper.write_text('#!/bin/sh\n%s\nexec "%s" "$@"\n' % (lines, real))
+        wrapper.chmod(0o755)
 
     def start(self, script, *options, shell="sh"):
         """Starts a script in a process group of its own.  A test can put its own programs into ~/bin."""

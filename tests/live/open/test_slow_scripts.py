@@ -1,28 +1,22 @@
 """The scripts of `undelete` and `diff --script` finish, or say why they cannot."""
 
 import os
-import shutil
 import signal
 import threading
 import types
 import unittest
 
-from scripts import PREFIX, ScriptCase, finish, numbered, revision, stored
+from scripts import PREFIX, SHELLS, ScriptCase, finish, numbered, revision, stored, summary
 from certificates import certificate
 from harness import PATIENCE, end_process, endpoints
 from proxies import Relay
 from realetcd import free_port
 
-SHELLS = [shell for shell in ("sh", "bash") if shutil.which(shell)]
 SCRIPTS = "undelete.sh", "diff.sh"
 CA, CLIENT = ["--cacert=ca.pem"], ["--cert=client.pem", "--key=client.key"]
 DOUBT = "A write that got no response may have succeeded"
 AWKWARD = {b"/app/bytes": bytes(range(256)), b"/app/" + bytes(range(256)): b"key", b"/app/empty": b"", b"/app/lines": b"\nEND\nPUTS\n# x\n",
            b"/app/$(false) `false` ' \" \\": b"$HOME \\n %s", "/app/ā уй".encode(): "ā €ぁ ".encode()}
-
-
-def summary(keys, restored, skipped=0):
-    return "keys: %d, restored: %d, skipped: %d\n" % (keys, restored, skipped)
 
 
 class SecuredCase(ScriptCase):
@@ -165,13 +159,6 @@ class SharedTransactions(ScriptCase):
 
 
 class SecondRun(ScriptCase):
-    def wrap(self, program, lines):
-        """Whenever a script starts the program, these lines of shell run first."""
-        wrapper, real = self.home / "bin" / program, shutil.which(program, path=self.programs + os.pathsep + os.environ["PATH"])
-        wrapper.parent.mkdir()
-        wrapper.write_text('#!/bin/sh\n%s\nexec "%s" "$@"\n' % (lines, real))
-        wrapper.chmod(0o755)
-
     def test_a_restored_group_takes_at_most_two_requests(self):
         member, values = self.member(), {**numbered(505), **AWKWARD, b"/app/\0": b"first"}
         self.delete(member, values)

@@ -75,6 +75,11 @@ static void put_comment(struct buf *out, struct restore_plan *plan, const struct
  * puts before it sends them, because Ctrl-C can end the command that counts. */
 static const char script_functions[] =
     "\n"
+    "# To leave a key out, delete its put above, or comment it out.\n"
+    "read_puts() {\n"
+    "\tsed -E '/^[[:space:]]*(#|$)/d'\n"
+    "}\n"
+    "\n"
     "keys_of() {\n"
     "\tprintf '%s\\n' \"$1\" | sed -E 's/^put -- (\"([^\"\\\\]|\\\\.)*\") .*/\\1/'\n"
     "}\n"
@@ -109,11 +114,13 @@ static const char script_functions[] =
     "\n"
     "# Runs the puts on standard input in one transaction, except those whose keys exist.\n"
     "restore() {\n"
-    "\tputs=$(cat)\n"
+    "\tputs=$(read_puts)\n"
+    "\t[ -n \"$puts\" ] || return 0\n"
     "\tcount=$(printf '%s\\n' \"$puts\" | grep -c ^put)\n"
     "\tuntil [ -z \"$puts\" ] || if_absent \"$(keys_of \"$puts\")\" \"$puts\" \"$@\"; do\n"
     "\t\twhile IFS= read -r key; do\n"
-    "\t\t\tif_absent \"$key\" '' \"$@\" && continue\n"
+    "\t\t\t# Without the get, a member could respond from a stale store.\n"
+    "\t\t\tif_absent \"$key\" \"get -- $key\" \"$@\" && continue\n"
     "\t\t\tskip \"$key\"\n"
     "\t\t\tcount=$((count - 1))\n"
     "\t\t\tputs=$(printf '%s\\n' \"$puts\" | grep -vF \"put -- $key \") || :\n"
@@ -126,7 +133,8 @@ static const char script_functions[] =
     "\n"
     "# Runs the puts on standard input in one transaction, or one by one if that fails.\n"
     "restore_unrelated() {\n"
-    "\tputs=$(sed '/^#/d')\n"
+    "\tputs=$(read_puts)\n"
+    "\t[ -n \"$puts\" ] || return 0\n"
     "\tkeys=$(keys_of \"$puts\")\n"
     "\t# If every key so far existed, as in a second run, a check is cheaper than the puts.\n"
     "\tif [ $skipped != 0 ] && [ $((restored + errors)) = 0 ]; then\n"
@@ -163,11 +171,13 @@ static const char script_functions[] =
     "}\n";
 
 /* Without the trap for INT, dash would not run the one for EXIT after Ctrl-C. */
-static const char script_main[] = "\n"
-				  "restored=0 skipped=0 errors=0\n"
-				  "trap report EXIT\n"
-				  "trap 'exit 130' INT\n"
-				  "restore_all \"$@\"\n";
+static const char script_main[] =
+    "\n"
+    "restored=0 skipped=0 errors=0\n"
+    "trap report EXIT\n"
+    "trap 'exit 130' INT\n"
+    "restore_all \"$@\"\n"
+    "total=$((restored + skipped)) # without any puts that were removed\n";
 
 /* etcd's default limits are 128 operations and 1.5 MiB; the rest is for the request's framing. */
 enum { TRANSACTION_PUTS_MAX = 128, TRANSACTION_BYTES_MAX = 1 << 20 };
