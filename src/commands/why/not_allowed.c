@@ -274,7 +274,7 @@ void why_not_allowed(struct buf *out, const struct question *q)
 		break;
 	case ERR_AUTH_NO_PASSWORD_USER:
 		buf_puts(out, "The user was added with --no-password, and can log in only with a "
-			      "certificate. `user passwd` sets a password.");
+			      "certificate.");
 		break;
 	case ERR_USER_NOT_FOUND:
 		put_not_found(out, a, q->c->req->auth.user, false);

@@ -52,16 +52,20 @@ static void put_relist(struct buf *out, const struct world *w, const struct acco
 	buf_puts(out, relist_advice);
 }
 
-/* A watcher's user may not read its range: as for a read of it. */
-static void put_denied(struct buf *out, const struct shell *s, const struct watch_client *k)
+/* Explains the denial as that of a read.  Returns false, and appends nothing, if the user may now read
+ * the range. */
+static bool put_denied(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
 	const struct request read = {.kind = REQ_RANGE, .user = k->user, .range.range = k->range};
 	const struct call call = {.req = &read, .at = k->at, .endpoint = k->endpoint};
 	struct question q = why_question(s, &call);
 
-	q.error = k->cancel_reason == ERR_WATCH_DENIED ? ERR_PERMISSION_DENIED : ERR_USER_EMPTY;
+	q.error = auth_check_keys(&q.m->auth, &read, q.m->auth.revision, true);
+	if (!q.error)
+		return false;
 	why_not_allowed(out, &q);
 	buf_putc(out, ' ');
+	return true;
 }
 
 static bool was_compacted(const struct watch_client *k)
@@ -88,10 +92,9 @@ void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct w
 
 static void put_canceled(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
-	if (k->cancel_reason == ERR_WATCH_DENIED || k->cancel_reason == ERR_WATCH_NO_USER) {
-		put_denied(out, s, k);
+	if ((k->cancel_reason == ERR_WATCH_DENIED || k->cancel_reason == ERR_WATCH_NO_USER) &&
+	    put_denied(out, s, k))
 		return;
-	}
 	buf_printf(out, "w%" PRIu32 " was canceled: it", k->number);
 	why_put_cancel_cause(out, s, k);
 	if (was_compacted(k))

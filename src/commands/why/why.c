@@ -187,14 +187,15 @@ static const struct job *find_job(const struct shell *s, uint64_t number)
 	return j;
 }
 
-/* Returns the end of a sentence: `all_clear` if a running leader reaches a quorum, or else a warning. */
+/* Returns the end of a sentence: `all_clear` if a running leader reaches a quorum or the store has no
+ * Raft, or else a warning. */
 static const char *quorum_clause(const struct world *w, const char *all_clear)
 {
 	unsigned leader = world_leader(w);
 	bool has_quorum = leader && world_member(w, leader)->condition == MEMBER_UP &&
 			  !quorum_obstacle(w, leader).kind;
 
-	return has_quorum ? all_clear : "but no leader has a quorum";
+	return has_quorum || w->sole_endpoint ? all_clear : "but no leader has a quorum";
 }
 
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */

@@ -371,6 +371,65 @@ static void an_abandoned_lease_is_not_described_from_a_stale_member(void **state
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+static void kine_needs_no_quorum(void **state)
+{
+	static const struct session sessions[] = {
+	    {"set store kine; put a 1", NULL, "nothing is held up", "quorum"},
+	    {"set store kine; watch a; put a 1; wait 5", NULL, "nothing is held up", "quorum"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define BOB "user add root:r; user add bob:b; role add app; user grant-role bob app; auth enable; "
+#define ROOT " --user=root:r"
+#define CANCELED "w1 was canceled: it got the error"
+
+static void a_denied_watch_is_not_explained_by_later_permissions(void **state)
+{
+	static const struct session sessions[] = {
+	    {BOB "watch a --user=bob:b; role grant-permission app read b" ROOT, NULL,
+	     "bob has role app (read \"b\")", "role root may"},
+	    {BOB "watch a --user=bob:b; role grant-permission app read a" ROOT, NULL, CANCELED,
+	     "role root may"},
+	    {BOB "watch a --user=bob:b; user grant-role bob root" ROOT, NULL, CANCELED,
+	     "role root may"},
+	    {BOB "watch a --user=bob:b; auth disable" ROOT, NULL, CANCELED, "role root may"},
+	    {BOB "watch a; auth disable" ROOT, NULL, CANCELED, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void a_user_without_a_password_is_not_told_to_set_one(void **state)
+{
+	static const struct session sessions[] = {
+	    {"user add root:r; user add eve --no-password; auth enable; get a --user=eve:x",
+	     "only with a certificate", "only with a certificate", "user passwd"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define WAITS "r1 is waiting for a response"
+
+static void an_interrupted_command_that_waits_has_not_ended(void **state)
+{
+	static const struct session sessions[] = {
+	    {"lock m &; kill leader; interrupt r1", WAITS, WAITS, "has ended"},
+	    {"lock m &; kill leader; terminate r1", WAITS, WAITS, "has ended"},
+	    {"lock m &; partition S1; interrupt r1", WAITS, WAITS, "has ended"},
+	    {"elect e v &; kill S2 S3; interrupt r1", WAITS, WAITS, "has ended"},
+	    {"elect e --listen &; interrupt r1", "has ended", NULL, WAITS},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -389,6 +448,10 @@ int main(void)
 	    cmocka_unit_test(one_key_is_no_check_of_a_range_delete),
 	    cmocka_unit_test(only_a_power_failure_ends_a_retransmission),
 	    cmocka_unit_test(an_abandoned_lease_is_not_described_from_a_stale_member),
+	    cmocka_unit_test(kine_needs_no_quorum),
+	    cmocka_unit_test(a_denied_watch_is_not_explained_by_later_permissions),
+	    cmocka_unit_test(a_user_without_a_password_is_not_told_to_set_one),
+	    cmocka_unit_test(an_interrupted_command_that_waits_has_not_ended),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

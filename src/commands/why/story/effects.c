@@ -490,12 +490,15 @@ static void tell_abandoned_lease(struct narrator *n)
 	n->told.outage = true;
 }
 
-/* The newest background command that a `wait` has not freed.  `why` lists them itself. */
+/* The newest background command that still waits after a `wait`, or after a signal with no other effect.
+ * `why` lists them itself. */
 static void tell_blocked_client(struct narrator *n)
 {
+	const struct command_row *row = n->account->command.start.row;
+	bool is_signal = row == &cmd_interrupt || row == &cmd_terminate;
 	size_t count = n->sh->bg.n;
 
-	if (n->is_for_why || n->account->command.start.row != &cmd_wait)
+	if (n->is_for_why || !(row == &cmd_wait || (is_signal && !n->text.n)))
 		return;
 	for (size_t i = count; i > 0 && count - i < CLIENTS_READ; i--) {
 		const struct job *j = n->sh->bg.v[i - 1];
