@@ -488,14 +488,27 @@ static bool came_up(const struct claim *c, unsigned number)
 	return !old->raft && (now->raft || old->life != now->life);
 }
 
+static bool lacks_entry(const struct member *m, uint64_t index, uint64_t term)
+{
+	const struct entry *e = server_entry(m, index);
+
+	return !e || e->term != term;
+}
+
+/* The entry was uncommitted before the command, or the member appended it during the command. */
 static bool lost_an_entry(const struct claim *c, unsigned number)
 {
 	const struct member *before = world_member(c->f->before, number);
+	const struct member *after = world_member(c->w, number);
 
-	for (uint64_t i = server_committed(before) + 1; i <= server_last_index(before); i++) {
-		const struct entry *now = server_entry(world_member(c->w, number), i);
+	for (uint64_t i = server_committed(before) + 1; i <= server_last_index(before); i++)
+		if (lacks_entry(after, i, server_entry(before, i)->term))
+			return true;
+	for (uint64_t i = c->f->before->ntrace; i < c->w->trace->end; i++) {
+		const struct trace_record *r = trace_get(c->w->trace, i);
 
-		if (!now || now->term != server_entry(before, i)->term)
+		if (r->kind == TRACE_APPEND && r->member == number &&
+		    lacks_entry(after, r->entries.last, r->entries.term))
 			return true;
 	}
 	return false;
@@ -595,13 +608,23 @@ static bool transfers_leadership(const struct claim *c)
 	return member(c, 1)->raft && raft_transferee(member(c, 1)->raft);
 }
 
-/* A member accepts no proposal once it knows that it, or the sender, has been removed. */
+static bool is_proposal_lost_just_now(const struct claim *c, const struct trace_record *r)
+{
+	return r->event == c->w->events && r->msg.type == MSG_PROP && r->member == c->n[1] &&
+	       r->peer == c->n[2];
+}
+
+/* A member accepts no proposal once it knows that it, or the sender, has been removed.  It also drops one
+ * that arrives while it has no leader. */
 static bool drops_proposals(const struct claim *c)
 {
-	const struct membership *known = &member(c, 2)->membership;
+	const struct member *receiver = member(c, 2);
 
-	return membership_is_removed(known, member(c, 1)->id) ||
-	       membership_is_removed(known, member(c, 2)->id);
+	if (membership_is_removed(&receiver->membership, member(c, 1)->id) ||
+	    membership_is_removed(&receiver->membership, receiver->id))
+		return true;
+	return runs(receiver) && !raft_lead(receiver->raft) &&
+	       claim_find_record(c, IN_SESSION, TRACE_LOST, is_proposal_lost_just_now);
 }
 
 static bool does_not_lead(const struct claim *c)
@@ -1210,27 +1233,48 @@ static bool key_has_lease(const struct claim *c)
 	return row && row_lease(row) == hex(c, 2);
 }
 
-/* The watcher had a working stream to a member that ran throughout the step, and is now at another. */
-static bool left_working_member(const struct claim *c)
+/* Returns the member to which the watcher had a working stream before the step, or 0. */
+static unsigned first_member_of_watcher(const struct claim *c)
 {
 	const struct watch_client *old = world_watch(c->f->before, (uint32_t)c->n[1]);
 
-	if (!old || !old->at || old->state != WATCH_LIVE || old->at == watcher(c)->at)
+	return old && old->state == WATCH_LIVE ? old->at : 0;
+}
+
+static bool is_resumption_elsewhere(const struct claim *c, const struct trace_record *r)
+{
+	return r->watch.watcher == c->n[1] && r->watch.news == WATCH_RESUMED &&
+	       r->member != watcher(c)->at;
+}
+
+/* Returns the member that the watcher left last, or 0.  It can move several times in one step. */
+static unsigned previous_member_of_watcher(const struct claim *c)
+{
+	const struct trace_record *r =
+	    claim_find_record(c, IN_COMMAND, TRACE_WATCH, is_resumption_elsewhere);
+
+	return r ? r->member : first_member_of_watcher(c);
+}
+
+/* That member ran throughout the step, and the watcher is now at another. */
+static bool left_working_member(const struct claim *c, unsigned number)
+{
+	if (!number || number == watcher(c)->at)
 		return false;
-	if (world_member(c->w, old->at)->kill_at == KILL_WHEN_FOLLOWER)
+	if (world_member(c->w, number)->kill_at == KILL_WHEN_FOLLOWER)
 		return false; /* a leader that hands over closes its streams */
-	return runs(world_member(c->w, old->at)) && runs(world_member(c->f->before, old->at)) &&
+	return runs(world_member(c->w, number)) && runs(world_member(c->f->before, number)) &&
 	       !has_faulty_link(c->w, LINK_CLIENT);
 }
 
 static bool got_old_event_from_etcd(const struct claim *c)
 {
-	return watcher(c)->got_again && !left_working_member(c);
+	return watcher(c)->got_again && !left_working_member(c, first_member_of_watcher(c));
 }
 
 static bool resumed_by_itself(const struct claim *c)
 {
-	return watcher_resumed(c) && !left_working_member(c);
+	return watcher_resumed(c) && !left_working_member(c, previous_member_of_watcher(c));
 }
 
 static bool followed_leader(const struct claim *c)

@@ -509,6 +509,14 @@ static void step_back(struct session_check *s)
 	buf_printf(&s->typed, "; goto %zu.%llu", at.input, (unsigned long long)at.event);
 }
 
+static void session_check_free(struct session_check *s)
+{
+	vec_free(&s->past);
+	rig_close(&s->rig);
+	buf_free(&s->typed);
+	buf_free(&s->causes);
+}
+
 static void run_session(unsigned long seed, bool is_about_clients)
 {
 	static const unsigned sizes[] = {3, 3, 5, 3, 1};
@@ -530,11 +538,8 @@ static void run_session(unsigned long seed, bool is_about_clients)
 		put_random_command(&s, &command);
 		type_and_check(&s, buf_str(&command));
 	}
-	vec_free(&s.past);
-	rig_close(&s.rig);
+	session_check_free(&s);
 	buf_free(&command);
-	buf_free(&s.typed);
-	buf_free(&s.causes);
 }
 
 static void every_statement_agrees_with_the_members(void **state)
@@ -553,6 +558,45 @@ static void every_statement_agrees_with_the_members(void **state)
 	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0 &&
 		    totals.losses > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
+}
+
+/* In each session, one command passes through a state that the members no longer show at its end. */
+static void true_sentences_about_passing_states_are_accepted(void **state)
+{
+	static const struct {
+		unsigned members;
+		const char *commands[7], *sentence;
+	} cases[] = {
+	    {5,
+	     {"partition S1,S2", "put a 1", "heal", "disk S3 --delay=2s", "put b 1"},
+	     "replaced uncommitted entries"},
+	    {5,
+	     {"watch c", "disk S1 --delay=6s", "put a 1", "kill leader --term"},
+	     "w1 resumed on S4"},
+	    {3,
+	     {"partition S1", "lock m --endpoints=S2 &", "kill S1", "restart S1", "heal",
+	      "wait 2.5"},
+	     "S1, which dropped it"},
+	};
+
+	(void)state;
+	totals.wrong = 0;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct session_check s = {.cause_ms = ANY_TIME};
+		struct buf story = {0};
+
+		rig_open_bare(&s.rig, cases[i].members);
+		rig_type(&s.rig, "set etcd 3.6");
+		for (const char *const *command = cases[i].commands; *command; command++)
+			type_and_check(&s, *command);
+		rig_draw(&s.rig, COLUMNS, ROWS);
+		commentary_put(&s.rig.s, &story);
+		story_put_why(&story, player_mutable_shell(s.rig.p));
+		assert_contains(buf_str(&story), cases[i].sentence);
+		session_check_free(&s);
+		buf_free(&story);
+	}
+	assert_int_equal(totals.wrong, 0);
 }
 
 static void every_result_of_a_client_or_lease_is_told(void **state)
@@ -1001,6 +1045,7 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
 	    cmocka_unit_test(every_result_of_a_client_or_lease_is_told),
+	    cmocka_unit_test(true_sentences_about_passing_states_are_accepted),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
 	    cmocka_unit_test(a_write_that_is_told_as_lost_stays_lost),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),
