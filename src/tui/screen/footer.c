@@ -208,6 +208,21 @@ int notice_rows(const struct scene *s, const struct canvas *c)
 	return rows;
 }
 
+/* A lesson's question, conclusion and goals are in the rows above the prompt.  A notice that would cover
+ * them from row y on goes below the header, unless it is the error of the line at the prompt. */
+static int row_clear_of_lesson(const struct scene *s, int y, int rows)
+{
+	const struct layout *l = &s->l;
+	bool shows_lesson =
+	    (player_is_lesson(s->p) || player_exercise(s->p)) && s->v->overlay == OVERLAY_NONE;
+	bool covers_pane = y < l->prompt - l->framed;
+	bool fits_above_story = l->header + rows < l->title[PANE_STORY];
+
+	if (shows_lesson && covers_pane && fits_above_story && !s->v->rejected[0])
+		return l->header + 1;
+	return max_int(y, 0);
+}
+
 void draw_notice(const struct scene *s, struct canvas *c)
 {
 	const struct layout *l = &s->l;
@@ -226,8 +241,7 @@ void draw_notice(const struct scene *s, struct canvas *c)
 		y = l->prompt - rows;
 	else
 		y -= rows - 1;
-	if (y < 0)
-		y = 0;
+	y = row_clear_of_lesson(s, y, rows);
 	if (!beside)
 		canvas_fill(c, (struct rect){0, y, c->columns, rows}, STYLE_NORMAL, ' ');
 	draw_block(c, (struct rect){from, y, w, rows}, STYLE_CHANGED, 0, buf_str(&b), "");

@@ -38,7 +38,7 @@ void draw_keys(const struct scene *s, struct canvas *c, int y);
  * and places the cursor. */
 void draw_prompt(const struct scene *s, struct canvas *c, int y);
 /* Draws the view's notice, if it has one: on the hint row, at the end of the prompt's row, or on as
- * many rows above that as it needs. */
+ * many rows above that as it needs.  In a lesson, one that would cover a pane goes below the header. */
 void draw_notice(const struct scene *s, struct canvas *c);
 /* Returns the rows that the notice needs, which are at least one. */
 int notice_rows(const struct scene *s, const struct canvas *c);

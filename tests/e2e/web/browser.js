@@ -225,6 +225,27 @@ async function failedPredictionOnAPhone() {
   }
 }
 
+// Compares the rows from the title of STORY or GOALS to the prompt with those of the same screen without a notice.
+async function assertNoticeHidesNothing() {
+  const lessonText = async () => (await screen()).match(/^\W*(STORY|GOALS) [^]*?\n(?=S\d>)/m)[0];
+  const without = await lessonText();
+  await value(`act(() => notice("Your earlier work is back. Open the exercise again to start over."))`);
+  await shows("! Your earlier work is back");
+  assert.strictEqual(await lessonText(), without);
+}
+
+async function noticesOnAPhone() {
+  await resize(390, 664);
+  for (const [, name] of fs.readFileSync("src/session/interactive/course.def", "utf8").matchAll(/"([ei]?\d+)"/g)) {
+    await open(`${plain}#demo=${name}`);
+    await assertNoticeHidesNothing();
+    if (name[0] === "e") continue;
+    await key("End");
+    await lacks("! Your earlier work");
+    await assertNoticeHidesNothing();
+  }
+}
+
 // The viewport's limit keeps an iPhone from zooming in on the prompt, and would keep Android from pinching.
 async function viewportOfPhones() {
   for (const [system, isLimited] of [["iPhone; CPU iPhone OS 17_5 like Mac OS X", true], ["Linux; Android 14; Pixel 8", false]]) {
@@ -339,5 +360,5 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, failedPredictionOnAPhone, viewportOfPhones, enterWhileComposing,
-  selection, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);
+check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, failedPredictionOnAPhone, noticesOnAPhone, viewportOfPhones,
+  enterWhileComposing, selection, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);
