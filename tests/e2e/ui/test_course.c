@@ -147,6 +147,20 @@ static void a_solved_prediction_ticks_every_answer(void **state)
 	stop(s);
 }
 
+static void space_does_not_promise_to_replay_an_undone_answer(void **state)
+{
+	struct seen *s = start(100, 30, (const char *const[]){"demo", "e1", NULL});
+
+	(void)state;
+	sync_screen(s);
+	press(s, "3\r4\r\033OD"); /* the left arrow */
+	assert_shows(s, "question 2 of");
+	assert_lacks(screen_text(s), "SPACE replays");
+	press(s, "leave\r ");
+	assert_shows(s, "> submit ");
+	stop(s);
+}
+
 static void the_first_help_page_says_how_to_look_up_a_term(void **state)
 {
 	struct seen *s = start(80, 24, NULL);
@@ -297,6 +311,7 @@ int main(void)
 	    cmocka_unit_test(a_final_whatif_table_names_the_key_for_the_next_lesson),
 	    cmocka_unit_test(a_whatif_table_keeps_the_header_of_its_lesson),
 	    cmocka_unit_test(a_solved_prediction_ticks_every_answer),
+	    cmocka_unit_test(space_does_not_promise_to_replay_an_undone_answer),
 	    cmocka_unit_test(the_first_help_page_says_how_to_look_up_a_term),
 	    cmocka_unit_test(scrolling_stops_when_the_end_of_a_text_is_visible),
 	    cmocka_unit_test(slow_space_leads_through_the_whole_course),

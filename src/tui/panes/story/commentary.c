@@ -102,7 +102,8 @@ static void put_hint(const struct scene *s, struct buf *out, bool has_narrative)
 
 	if (has_next && player_next_question(s->p)[0]) /* the outlook could answer it */
 		return;
-	if (has_next && !player_steps(s->p) && s->v->live)
+	if (has_next && !player_steps(s->p) && s->v->live &&
+	    !attempt_awaits_answer(player_attempt(s->p)))
 		buf_puts(out, "You have stepped back: SPACE replays your next command, and a new "
 			      "command starts a branch.");
 	else if ((narrative_lacks_quorum(s->w) &&
