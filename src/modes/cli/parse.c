@@ -2,11 +2,10 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/mistakes.h"
 #include "modes/cli/cli.h"
+#include "session/interactive/files.h"
 
 /* An option as it was typed. */
 struct spelling {
@@ -95,10 +94,7 @@ static bool has_endpoints(char **word)
 /* A file of that name is a script, as in earlier releases. */
 static bool is_word(const char *operand, const char *word)
 {
-	struct stat st;
-
-	return operand && strcmp(operand, word) == 0 &&
-	       (stat(word, &st) != 0 || S_ISDIR(st.st_mode));
+	return operand && strcmp(operand, word) == 0 && !files_is_file(word);
 }
 
 static bool asks_for_help(const char *operand)
@@ -366,7 +362,7 @@ static void read_topic(struct arguments *a)
 	if (a->mode == MODE_SCREEN && o->nwords && asks_for_help(o->words[0])) {
 		read_help(a);
 	} else if (a->mode == MODE_DEMO && o->nwords > 1 && !o->restore &&
-		   isalpha((unsigned char)o->words[0][0]) && access(o->words[0], F_OK) != 0) {
+		   isalpha((unsigned char)o->words[0][0]) && !files_is_file(o->words[0])) {
 		join_topic(a, 0);
 		o->words[0] = a->topic;
 		o->nwords = 1;

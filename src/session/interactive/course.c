@@ -76,6 +76,15 @@ static bool was_played(const struct session *s, struct course_lesson lesson)
 	return played;
 }
 
+/* A work file has the title of its demo, but ends at the step in which the user typed. */
+static bool has_played_whole_demo(struct session *s)
+{
+	size_t demo = session_current_demo(s);
+
+	return demo != SIZE_MAX && player_is_lesson(s->player) && *player_end_text(s->player) &&
+	       player_steps(s->player) >= s->demos.v.v[demo].steps;
+}
+
 /* Piped input that only runs a demo leaves no mark.  If the settings cannot be written, the mark lasts
  * for this session. */
 void session_keep_progress(struct session *s)
@@ -84,7 +93,7 @@ void session_keep_progress(struct session *s)
 	struct buf name = {0}, ignored = {0};
 
 	if (!lesson.unit || !(s->screen || s->course.is_followed) || player_exercise(s->player) ||
-	    player_left_script(s->player) || !*player_end_text(s->player) || was_played(s, lesson))
+	    player_left_script(s->player) || !has_played_whole_demo(s) || was_played(s, lesson))
 		return;
 	put_setting_name(&name, lesson);
 	session_set_setting(s, name.p, "yes", &ignored);

@@ -1,8 +1,8 @@
 /* The course: one order of built-in demos, incidents and exercises (course.def).
  *
- * A session follows it from session_follow_course on, whichever lessons it opens in
- * between.  An exercise is done once it is solved, and a demo once it has been played to its end,
- * which the setting "played-ID" keeps.
+ * A session follows it from session_load_in_course or session_follow_course on, whichever lessons it
+ * opens in between.  An exercise is done once it is solved, and a demo once it has been played to its
+ * end, which the setting "played-ID" keeps.
  */
 #ifndef SESSION_INTERACTIVE_COURSE_H
 #define SESSION_INTERACTIVE_COURSE_H

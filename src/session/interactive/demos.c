@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/os/program.h"
 #include "base/path.h"
@@ -356,7 +355,7 @@ bool demos_means_file(const struct demo_list *list, const char *which)
 	struct buf ignored = {0};
 	const struct demo *d = demos_named(list, which, &ignored);
 	bool like_path = strchr(which, '/') || scope_has_extension(which);
-	bool exists = access(which, F_OK) == 0;
+	bool exists = files_is_file(which);
 
 	buf_free(&ignored);
 	return d ? like_path && exists && strcmp(d->path, which) != 0 : like_path || exists;

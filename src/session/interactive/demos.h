@@ -18,7 +18,7 @@ void demos_put_numbers(struct buf *out);
  * there is none. */
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err);
 /* Is `which` a script's path instead of a demo's name?  An existing *.scope file wins over a demo
- * of that name; any other file does not. */
+ * of that name; any other file does not.  A directory is not a file. */
 bool demos_means_file(const struct demo_list *list, const char *which);
 /* The demo that the README lists under a topic which is not its title, such as "6"; else NULL. */
 const char *demos_of_topic(const char *topic);

@@ -25,6 +25,9 @@ void files_absolute(struct buf *out, const char *path);
  * files need a prefix with their dot, and names that would need quotes are omitted. */
 void files_put_matching(struct bytes prefix, struct buf *out);
 
+/* Whether the path exists and is not a directory.  A pipe or a device counts as a file. */
+bool files_is_file(const char *path);
+
 /* When the file was last written. */
 struct timespec files_written(const struct stat *st);
 /* Is a later than b? */

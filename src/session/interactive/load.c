@@ -285,7 +285,10 @@ static void journal_loaded(struct session *s, const char *command, const char *w
 {
 	struct buf line = {0};
 
-	buf_printf(&line, "%s %s", command, which);
+	if (session_course_position(s))
+		buf_puts(&line, JOURNAL_COURSE_LESSON);
+	else
+		buf_printf(&line, "%s %s", command, which);
 	if (!s->executing)
 		journal_begin(s->journal, buf_bytes(&line), err);
 	journal_script(s->journal, text, err);
@@ -343,14 +346,22 @@ bool session_means_lesson_list(struct session *s, const char *which)
 	       !means_exercise(s, which);
 }
 
+bool session_load_in_course(struct session *s, const char *id, struct buf *err)
+{
+	bool was_followed = s->course.is_followed;
+
+	s->course.is_followed = true; /* before the load, which writes the journal */
+	bool ok = id[0] == 'e' ? session_load_exercise(s, id, err) : session_load_demo(s, id, err);
+	s->course.is_followed = ok || was_followed;
+	return ok;
+}
+
 static bool load_course(struct session *s, struct buf *err)
 {
 	struct buf which = {0};
 
 	demos_put_argument(&which, session_course_resume(s));
-	bool ok = session_load_demo(s, which.p, err);
-	if (ok)
-		session_follow_course(s, true);
+	bool ok = session_load_in_course(s, which.p, err);
 	buf_free(&which);
 	return ok;
 }

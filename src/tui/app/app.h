@@ -164,6 +164,7 @@ void app_move_on(struct app *a);
 /* Goes at once to the picture to which the animation, or the start page's script, leads. */
 void app_end_motion(struct app *a);
 void app_start_demo(struct app *a, const char *which);
+void app_start_in_course(struct app *a, const char *id);
 void app_start_exercise(struct app *a, const struct exercise *e);
 /* Opens a page of text over the panes. */
 void app_show_text(struct app *a, const char *title, struct bytes text);

@@ -24,17 +24,15 @@ static void do_keys(struct app *a, const char *arg)
 
 static void start_listed(struct app *a, const struct demo *d)
 {
-	unsigned loads = session_loads(a->session);
-	bool is_course = d->unit != 0;
 	struct buf which = {0};
 
 	demos_put_argument(&which, d);
-	if (d->exercise)
+	if (d->unit)
+		app_start_in_course(a, buf_str(&which));
+	else if (d->exercise)
 		app_start_exercise(a, d->exercise);
 	else
 		app_start_demo(a, buf_str(&which));
-	if (session_loads(a->session) != loads && is_course)
-		session_follow_course(a->session, true);
 	buf_free(&which);
 }
 

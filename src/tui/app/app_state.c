@@ -220,6 +220,11 @@ void app_start_demo(struct app *a, const char *which)
 	start(a, session_load_demo, which);
 }
 
+void app_start_in_course(struct app *a, const char *id)
+{
+	start(a, session_load_in_course, id);
+}
+
 void app_start_exercise(struct app *a, const struct exercise *e)
 {
 	char number[16];

@@ -14,6 +14,7 @@
 
 #include "base/os/message.h"
 #include "base/path.h"
+#include "session/interactive/course.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
 #include "session/player/exercises.h"
@@ -328,6 +329,9 @@ void session_tell_kept(struct session *s)
 		buf_puts(&told, "kept: ");
 		put_how_to_reopen(&told, &k, s->player);
 		put_other_branches(&told, &k, s);
+		if (session_course_position(s))
+			buf_puts(&told,
+				 "\nTo continue the course instead, run `etcdscope demo course`");
 	} else {
 		put_subject(&told, player_typed(s->player));
 		buf_printf(&told, "not written: %s", reasons.p);

@@ -388,6 +388,8 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 			g.stopped = r;
 		else if (r->kind == RECORD_COMMAND && exercise_is_text(buf_bytes(&r->script)))
 			continue; /* the catalog now has the journal's copy, so there is none to compare */
+		else if (bytes_is(buf_bytes(&r->text), JOURNAL_COURSE_LESSON))
+			continue; /* the record does not name its lesson */
 		else if (r->script.n)
 			compare_script(&g, r);
 		else if (r->kind == RECORD_LOAD)
