@@ -5,7 +5,7 @@ import os
 from certificates import client_context
 from served import ETCD, until
 from wire import Connection
-from realetcd import free_ports, member_flags, start_etcd
+from realetcd import Unavailable, free_ports, member_flags, programs, start_etcd
 
 
 def answers(port, tls):
@@ -42,3 +42,16 @@ class RealCluster:
         for p in self.processes:
             p.kill()
             p.wait()
+
+
+def connect_to_real_member(case, series):
+    """Starts a member that ends with the test, and returns a connection.  Skips the test without that series of etcd."""
+    try:
+        real = RealCluster(case.folder, directory=programs(series))
+    except Unavailable as reason:
+        case.skipTest(str(reason))
+    case.addCleanup(real.kill)
+    real.wait()
+    c = Connection(real.ports[0])
+    case.addCleanup(c.close)
+    return c

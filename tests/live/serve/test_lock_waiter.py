@@ -1,9 +1,7 @@
 """A waiter of Lock.Lock gets the same response from `serve` as from a real member, also if it has lost its key."""
 
-from real_member import RealCluster
+from real_member import connect_to_real_member
 from served import Case, main, until
-from wire import Connection
-from realetcd import Unavailable, programs
 
 
 def response_to_waiter(c, holder, mishap):
@@ -32,15 +30,7 @@ def responses(c):
 
 class LockWaiter(Case):
     def compare(self, series, *simulated):
-        try:
-            real = RealCluster(self.folder, directory=programs(series))
-        except Unavailable as reason:
-            self.skipTest(str(reason))
-        self.addCleanup(real.kill)
-        real.wait()
-        c = Connection(real.ports[0])
-        self.addCleanup(c.close)
-        expected = responses(c)
+        expected = responses(connect_to_real_member(self, series))
         for version in simulated:
             self.serve(self.file("start", "set etcd %s\n" % version), name=version + ".scope").type("play 1")
             self.assertEqual(responses(self.connect()), expected, version)

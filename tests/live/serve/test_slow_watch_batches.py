@@ -2,10 +2,8 @@
 
 import json
 
-from real_member import RealCluster
+from real_member import connect_to_real_member
 from served import ETCDSCOPE, Case, main, run
-from wire import Connection
-from realetcd import Unavailable, programs
 
 REVISIONS = 4500
 VALUE = "v" * 1000  # all values together exceed gRPC's default limit of 4 MiB for a message
@@ -28,17 +26,6 @@ def summary(responses):
 
 
 class WatchBatches(Case):
-    def replay_on_real_member(self, series):
-        try:
-            real = RealCluster(self.folder, directory=programs(series))
-        except Unavailable as reason:
-            self.skipTest(str(reason))
-        self.addCleanup(real.kill)
-        real.wait()
-        c = Connection(real.ports[0])
-        self.addCleanup(c.close)
-        return replay(c)
-
     def replay_at_prompt(self, version):
         lines = ["set etcd " + version, "set watch-output etcdctl", *["put k v"] * REVISIONS, "watch k --rev=2 -w json"]
         status, text = run(ETCDSCOPE, "repl", input="\n".join(lines) + "\n")
@@ -47,7 +34,7 @@ class WatchBatches(Case):
         return [(r["Header"]["revision"], [event["kv"]["mod_revision"] for event in r["Events"]]) for r in responses]
 
     def compare(self, series, *simulated):
-        expected = summary(self.replay_on_real_member(series))
+        expected = summary(replay(connect_to_real_member(self, series)))
         for version in simulated:
             self.serve(self.file("start", "set etcd %s\n" % version), name=version + ".scope").type("play 1")
             with self.subTest("serve", version=version):
