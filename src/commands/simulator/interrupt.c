@@ -41,6 +41,8 @@ static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p
 		note_ended_client(s, j, n);
 	if (!is_number || !shell_end_request(s, n))
 		background_reject(s, j, p->args.v[0]);
+	else
+		j->signaled = n;
 	command_end(j);
 }
 

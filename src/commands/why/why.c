@@ -177,16 +177,6 @@ static void put_leaderless_advice(struct buf *out, const struct shell *s,
 	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
 }
 
-static const struct job *find_job(const struct shell *s, uint64_t number)
-{
-	size_t position = 0;
-	const struct job *j = background_next(s, &position);
-
-	while (j && j->number != number)
-		j = background_next(s, &position);
-	return j;
-}
-
 /* Returns the end of a sentence: `all_clear` if a running leader reaches a quorum or the store has no
  * Raft, or else a warning. */
 static const char *quorum_clause(const struct world *w, const char *all_clear)
@@ -208,7 +198,7 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	    n > UINT32_MAX)
 		return false;
 	const struct watch_client *k = name.p[0] == 'w' ? world_watch(s->w, (uint32_t)n) : NULL;
-	const struct job *j = name.p[0] == 'r' ? find_job(s, n) : NULL;
+	const struct job *j = name.p[0] == 'r' ? background_find(s, n) : NULL;
 
 	if (k) {
 		why_watcher(out, s, k);

@@ -77,6 +77,7 @@ struct command_start {
 	const struct command_row *row;
 	bool observes;	     /* it is `elect --listen`, which does not campaign */
 	uint32_t watcher;    /* the watcher that it starts or names; 0: none */
+	uint64_t signaled;   /* the command (rN) to which it sends a signal; 0: none */
 	const char *program; /* the client of requests that an API server makes for it; or NULL */
 };
 

@@ -123,8 +123,11 @@ void accounting_explain(struct shell *s)
 
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before)
 {
-	struct command_start start = {
-	    .number = j->command, .row = j->row, .observes = j->observes, .watcher = j->watcher};
+	struct command_start start = {.number = j->command,
+				      .row = j->row,
+				      .observes = j->observes,
+				      .watcher = j->watcher,
+				      .signaled = j->signaled};
 
 	if (s->in_step && (s->held || sim_pending(s->w))) {
 		s->account.command.step_number = j->command;

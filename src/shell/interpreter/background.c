@@ -29,6 +29,16 @@ const struct job *background_next(const struct shell *s, size_t *position)
 	return s->fg && s->held && s->fg->number ? s->fg : NULL;
 }
 
+const struct job *background_find(const struct shell *s, uint64_t number)
+{
+	size_t position = 0;
+	const struct job *j = background_next(s, &position);
+
+	while (j && j->number != number)
+		j = background_next(s, &position);
+	return j;
+}
+
 /* The first line of the command, without its &. */
 static void put_command(struct buf *out, const struct job *j)
 {

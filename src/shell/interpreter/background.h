@@ -10,6 +10,8 @@ bool background_number(struct bytes name, uint64_t *number);
 /* Iterates over the unfinished commands that have a name, oldest first.  Start with *position at 0.
  * Returns NULL after the last one. */
 const struct job *background_next(const struct shell *s, size_t *position);
+/* Returns the one of those with that number (rN), or NULL if there is none. */
+const struct job *background_find(const struct shell *s, uint64_t number);
 /* Appends the output of `jobs`. */
 void background_list(const struct shell *s, struct buf *out);
 /* Fails the job because no such command is running, and names those that are. */

@@ -60,6 +60,7 @@ struct job {
 	uint32_t lease_stream;		 /* that it has opened, likewise; 0: none */
 	uint32_t inner_lease_stream;	 /* of a `lease keep-alive` that runs under its lock */
 	uint32_t relay;			 /* see command_watch; 0: none */
+	uint64_t signaled;		 /* the command (rN) to which it sends a signal; 0: none */
 	uint32_t watcher;		 /* that it names, or waits for in WAIT_WATCHER */
 	/* The command's own: lines that watch -i has not read yet, a password, a file's name. */
 	struct bytes kept;

@@ -423,7 +423,10 @@ static void an_interrupted_command_that_waits_has_not_ended(void **state)
 	    {"lock m &; kill leader; terminate r1", WAITS, WAITS, "has ended"},
 	    {"lock m &; partition S1; interrupt r1", WAITS, WAITS, "has ended"},
 	    {"elect e v &; kill S2 S3; interrupt r1", WAITS, WAITS, "has ended"},
-	    {"elect e --listen &; interrupt r1", "has ended", NULL, WAITS},
+	    {"lock m &; net --delay=200ms; interrupt r1", WAITS, NULL, "has ended"},
+	    {"lock m &; kill leader; put b 1 --endpoints=S2 &; interrupt r1", WAITS, WAITS,
+	     "has ended"},
+	    {"elect e --listen &; kill S2 S3; put b 1 &; interrupt r1", "has ended", NULL, WAITS},
 	};
 
 	(void)state;

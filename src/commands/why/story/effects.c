@@ -16,6 +16,7 @@
 #include "sim/cluster/sides.h"
 #include "sim/cluster/trace/compaction.h"
 #include "commands/why/story/sentences.h"
+#include "shell/interpreter/background.h"
 
 static const struct member *newest_member(const struct world *w)
 {
@@ -490,15 +491,12 @@ static void tell_abandoned_lease(struct narrator *n)
 	n->told.outage = true;
 }
 
-/* The newest background command that still waits after a `wait`, or after a signal with no other effect.
- * `why` lists them itself. */
+/* The newest background command that a `wait` has not freed.  `why` lists them itself. */
 static void tell_blocked_client(struct narrator *n)
 {
-	const struct command_row *row = n->account->command.start.row;
-	bool is_signal = row == &cmd_interrupt || row == &cmd_terminate;
 	size_t count = n->sh->bg.n;
 
-	if (n->is_for_why || !(row == &cmd_wait || (is_signal && !n->text.n)))
+	if (n->is_for_why || n->account->command.start.row != &cmd_wait)
 		return;
 	for (size_t i = count; i > 0 && count - i < CLIENTS_READ; i--) {
 		const struct job *j = n->sh->bg.v[i - 1];
@@ -508,6 +506,21 @@ static void tell_blocked_client(struct narrator *n)
 			return;
 		}
 	}
+}
+
+/* After its signal, a `lock` or `elect` deletes its key before it ends.  This is told only if the signal
+ * had no other effect. */
+static void tell_signaled_client(struct narrator *n)
+{
+	uint64_t number = n->account->command.start.signaled;
+	const struct job *j = number && !n->is_for_why ? background_find(n->sh, number) : NULL;
+
+	if (n->text.n || !j || !why_open_call(n->sh, j))
+		return;
+	if (why_job_obstacle(n->sh, j).kind)
+		why_job_waits(n->out, n->sh, j);
+	else
+		buf_printf(n->out, "r%" PRIu64 " is waiting for a response. ", number);
 }
 
 void tell_cluster_changes(struct narrator *n)
@@ -532,7 +545,8 @@ void tell_details(struct narrator *n)
 	    tell_snapshots,	   tell_catch_up,	  tell_events,
 	    tell_missed_events,	   tell_restarted_leases, tell_compaction,
 	    tell_other_writes,	   tell_ended_client,	  tell_stopped_countdown,
-	    tell_lost_connections, tell_blocked_client,	  tell_renewed_leases};
+	    tell_lost_connections, tell_blocked_client,	  tell_signaled_client,
+	    tell_renewed_leases};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);
