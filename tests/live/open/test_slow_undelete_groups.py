@@ -46,7 +46,7 @@ class Groups(ScriptCase):
         return subprocess.run([ETCDSCOPE, "open", "now.db", "undelete", "/", "--prefix"], cwd=self.home, env=self.environment,
                               check=True, capture_output=True, text=True).stdout
 
-    def run_without(self, member, script, keys, edit, shell):
+    def run_edited(self, member, script, keys, edit, shell):
         for key in keys:
             script, count = re.subn('(?m)^put -- "%s" .*\n' % key, lambda match: edit(match[0]), script)
             self.assertEqual(count, 1)
@@ -61,7 +61,7 @@ class Groups(ScriptCase):
             for name, edit in EDITS.items():
                 for shell in SHELLS:
                     with self.subTest(removed=removed, edit=name, shell=shell):
-                        status, out, err = self.run_without(member, script, removed, edit, shell)
+                        status, out, err = self.run_edited(member, script, removed, edit, shell)
                         self.assertEqual((take_all(member), status, out), (rest, 0, summary(len(rest), len(rest))), err)
                         self.assertNotIn("Stopped early", err)
 
@@ -74,13 +74,21 @@ class Groups(ScriptCase):
     def test_a_removed_object_of_a_shared_transaction(self):
         self.check_removed_puts(FAMILY)
 
+    def test_an_indented_put_is_run(self):
+        for values in PLAIN, FAMILY:
+            member = self.member()
+            script = self.script_for(member, values)
+            for shell in SHELLS:
+                status, out, err = self.run_edited(member, script, values, lambda line: " " + line, shell)
+                self.assertEqual((take_all(member), status, out), (values, 0, summary(3, 3)), err)
+
     def test_an_interrupted_edited_script_has_stopped_early(self):
         member = self.member()
         script, (first, second, _) = self.script_for(member, UNRELATED), UNRELATED
         self.wrap("etcdctl", "echo >>starts; [ $(wc -l <starts) != 3 ] || kill -s INT 0")
         for shell in SHELLS:
             (self.home / "starts").write_text("")
-            status, out, err = self.run_without(member, script, [first], EDITS["commented"], shell)
+            status, out, err = self.run_edited(member, script, [first], EDITS["commented"], shell)
             self.assertEqual((status, out, list(take_all(member))), (130, summary(3, 1), [second]))
             self.assertIn("Stopped early", err)
 

@@ -77,7 +77,7 @@ static const char script_functions[] =
     "\n"
     "# To leave a key out, delete its put above, or comment it out.\n"
     "read_puts() {\n"
-    "\tsed -E '/^[[:space:]]*(#|$)/d'\n"
+    "\tsed -E 's/^[[:space:]]+//; /^(#|$)/d'\n"
     "}\n"
     "\n"
     "keys_of() {\n"
