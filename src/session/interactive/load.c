@@ -280,13 +280,15 @@ static void name_members(struct buf *text)
 	*text = out;
 }
 
+/* In the course, the command is `demo course`, so that --restore follows the course too.  The text decides
+ * which lesson it restores. */
 static void journal_loaded(struct session *s, const char *command, const char *which,
 			   struct bytes text, struct buf *err)
 {
 	struct buf line = {0};
 
 	if (session_course_position(s))
-		buf_puts(&line, JOURNAL_COURSE_LESSON);
+		buf_puts(&line, "demo course");
 	else
 		buf_printf(&line, "%s %s", command, which);
 	if (!s->executing)

@@ -163,8 +163,6 @@ bool session_return_for_edit(struct session *s, struct bytes line);
 #define JOURNAL_START_VERSION "start-etcd"
 #define JOURNAL_RESET_STEPPING "reset-stepping"
 #define JOURNAL_KEEP_UNPLAYED "keep-unplayed"
-/* Opens a lesson, and follows the course.  The script after this record decides which lesson it is. */
-#define JOURNAL_COURSE_LESSON "demo course"
 /* Returns true if the running line comes from a terminal, and not from a pipe, a script or a journal. */
 static inline bool session_is_typed_at_terminal(const struct session *s)
 {

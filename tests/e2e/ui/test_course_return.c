@@ -88,6 +88,7 @@ static void restore_continues_the_course(void **state)
 {
 	(void)state;
 	check_every_start(1);
+	assert_restores_into_course(start_with_keys(NULL, ":dem  'course' \r"), 1);
 }
 
 static void slow_restore_continues_the_course_in_every_lesson(void **state)

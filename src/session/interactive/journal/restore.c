@@ -229,6 +229,16 @@ static void tell_change(struct buf *out, const char *name, struct bytes then, st
 	}
 }
 
+static bool opens_course(const struct record *r)
+{
+	struct command_line l = {0};
+	bool opens = r->kind == RECORD_COMMAND && command_line_peek(&l, buf_bytes(&r->text)) &&
+		     l.row == &cmd_demo && l.nargs == 1 && bytes_is(l.args[0], "course");
+
+	command_line_free(&l);
+	return opens;
+}
+
 /* Compares a script's text with what its file, or the demo, holds now. */
 static void compare_script(struct restoring *g, const struct record *r)
 {
@@ -388,7 +398,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 			g.stopped = r;
 		else if (r->kind == RECORD_COMMAND && exercise_is_text(buf_bytes(&r->script)))
 			continue; /* the catalog now has the journal's copy, so there is none to compare */
-		else if (bytes_is(buf_bytes(&r->text), JOURNAL_COURSE_LESSON))
+		else if (r->script.n && opens_course(r))
 			continue; /* the record does not name its lesson */
 		else if (r->script.n)
 			compare_script(&g, r);
