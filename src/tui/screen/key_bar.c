@@ -45,6 +45,7 @@ static const char *meaning_at_end(const struct scene *s)
 static const char *meaning_of_space(const struct scene *s)
 {
 	const struct view *v = s->v;
+	const struct attempt *attempt = player_attempt(s->p);
 
 	if (v->playing)
 		return "pause";
@@ -56,7 +57,9 @@ static const char *meaning_of_space(const struct scene *s)
 		return "step and answer";
 	if (v->at_present)
 		return v->next_happening ? v->next_happening : meaning_at_end(s);
-	if (!attempt_lets_time_pass(player_attempt(s->p)) && !player_next_text(s->p)[0])
+	if (attempt_awaits_answer(attempt) && !attempt->is_running)
+		return NULL;
+	if (!attempt_lets_time_pass(attempt) && !player_next_text(s->p)[0])
 		return meaning_at_end(s);
 	if (player_end_text(s->p)[0] && !player_is_held(s->p))
 		return meaning_at_end(s);

@@ -156,6 +156,7 @@ static void space_does_not_promise_to_replay_an_undone_answer(void **state)
 	press(s, "3\r4\r\033OD"); /* the left arrow */
 	assert_shows(s, "question 2 of");
 	assert_lacks(screen_text(s), "SPACE replays");
+	assert_lacks(screen_text(s), "SPACE next");
 	press(s, "leave\r ");
 	assert_shows(s, "> submit ");
 	stop(s);
