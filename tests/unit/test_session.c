@@ -606,6 +606,29 @@ static void what_cannot_be_restored_is_said_and_kept(void **state)
 	buf_free(&out);
 }
 
+static void a_changed_demo_is_reported_however_it_was_named(void **state)
+{
+	static const char *const cases[][2] = {{"my.scope", "demo my.scope "},
+					       {"my own.scope", "demo 'my own.scope'"},
+					       {"course", "demo course"}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct session *s = begin_quietly();
+		struct buf err = {0};
+
+		write_file(cases[i][0], "put a 1\n");
+		assert_exec(s, cases[i][1], "");
+		session_abandon(s);
+		write_file(cases[i][0], "put a 2\n");
+		s = begin(true, &err);
+		assert_notice(s, "* has changed, *now it is `put a 2`");
+		session_free(s);
+		unlink(cases[i][0]);
+		buf_free(&err);
+	}
+}
+
 static void a_script_comes_back_as_it_was(void **state)
 {
 	struct session *s = begin_quietly();
@@ -1415,6 +1438,7 @@ int main(void)
 	    cmocka_unit_test(a_file_that_was_sourced_is_not_needed_again),
 	    cmocka_unit_test(what_cannot_be_restored_is_said_and_kept),
 	    cmocka_unit_test(a_script_comes_back_as_it_was),
+	    cmocka_unit_test(a_changed_demo_is_reported_however_it_was_named),
 	    cmocka_unit_test(an_empty_journal_hides_no_other),
 	    cmocka_unit_test(sessions_that_broke_off_are_offered),
 	    cmocka_unit_test(an_interrupted_command_is_restored_and_saved),

@@ -350,6 +350,21 @@ const char *demos_of_topic(const char *topic)
 	return NULL;
 }
 
+char *demos_operand(const struct command_line *l)
+{
+	struct buf words = {0};
+
+	for (size_t i = 0; i < l->nargs; i++) {
+		if (i)
+			buf_putc(&words, ' ');
+		buf_put_bytes(&words, l->args[i]);
+	}
+	char *operand = path_expand_home(buf_str(&words));
+
+	buf_free(&words);
+	return operand;
+}
+
 bool demos_means_file(const struct demo_list *list, const char *which)
 {
 	struct buf ignored = {0};

@@ -6,6 +6,7 @@
 
 #include "base/vec.h"
 #include "session/interactive/session.h"
+#include "shell/interpreter/syntax/command_line.h"
 
 struct demo_list {
 	VEC(struct demo) v;
@@ -17,6 +18,9 @@ void demos_put_numbers(struct buf *out);
 /* By number ("i5" for an incident), by title or its beginning, by path, or by the file's name; NULL: err says that
  * there is none. */
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err);
+/* Returns the name or path in a `demo` command: its arguments joined by spaces, with ~ expanded.  The
+ * caller frees it. */
+char *demos_operand(const struct command_line *l);
 /* Is `which` a script's path instead of a demo's name?  An existing *.scope file wins over a demo
  * of that name; any other file does not.  A directory is not a file. */
 bool demos_means_file(const struct demo_list *list, const char *which);

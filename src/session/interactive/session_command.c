@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/path.h"
 #include "base/text.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
@@ -55,23 +54,15 @@ void session_put_lessons(struct session *s, struct buf *out)
 
 static bool run_demo(struct session *s, const struct typed *t)
 {
-	struct buf which = {0};
-
 	if (t->l->nargs == 0)
 		return list_demos(s, t);
-	for (size_t i = 0; i < t->l->nargs; i++) {
-		if (i)
-			buf_putc(&which, ' ');
-		buf_put_bytes(&which, t->l->args[i]);
-	}
-	char *name = path_expand_home(buf_str(&which));
+	char *name = demos_operand(t->l);
 	bool ok = true;
 	if (session_means_lesson_list(s, name))
 		session_put_lessons(s, t->out);
 	else
 		ok = session_load_demo(s, name, t->err);
 	free(name);
-	buf_free(&which);
 	return ok;
 }
 

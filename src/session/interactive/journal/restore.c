@@ -7,7 +7,6 @@
  * the restoring: whatever followed would run in another world.  Only a recording whose file cannot
  * be written is passed over, since it changes nothing.
  */
-#include "base/path.h"
 #include "etcd/api/version.h"
 #include "session/exercise/edit.h"
 #include "session/interactive/files.h"
@@ -229,16 +228,6 @@ static void tell_change(struct buf *out, const char *name, struct bytes then, st
 	}
 }
 
-static bool opens_course(const struct record *r)
-{
-	struct command_line l = {0};
-	bool opens = r->kind == RECORD_COMMAND && command_line_peek(&l, buf_bytes(&r->text)) &&
-		     l.row == &cmd_demo && l.nargs == 1 && bytes_is(l.args[0], "course");
-
-	command_line_free(&l);
-	return opens;
-}
-
 /* Compares a script's text with what its file, or the demo, holds now. */
 static void compare_script(struct restoring *g, const struct record *r)
 {
@@ -248,8 +237,16 @@ static void compare_script(struct restoring *g, const struct record *r)
 	char *which = NULL;
 
 	if (r->kind == RECORD_COMMAND) {
+		struct command_line l = {0};
+
+		command_line_peek(&l, buf_bytes(&r->text));
+		which = demos_operand(&l);
+		command_line_free(&l);
+		if (g->s->course.position && strcmp(which, "course") == 0) {
+			free(which);
+			return; /* the record does not name its lesson */
+		}
 		session_demos(g->s, &list);
-		which = path_expand_home(name + strcspn(name, " ") + (strchr(name, ' ') != NULL));
 		if (demos_means_file(&g->s->demos, which))
 			name = which;
 		else
@@ -398,8 +395,6 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 			g.stopped = r;
 		else if (r->kind == RECORD_COMMAND && exercise_is_text(buf_bytes(&r->script)))
 			continue; /* the catalog now has the journal's copy, so there is none to compare */
-		else if (r->script.n && opens_course(r))
-			continue; /* the record does not name its lesson */
 		else if (r->script.n)
 			compare_script(&g, r);
 		else if (r->kind == RECORD_LOAD)
