@@ -7,14 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "session/interactive/course.h"
+
 #define ADVICE "`etcdscope demo course`"
-
-static const char *const lessons[] = {
-#define UNIT(name, ...) __VA_ARGS__,
-#include "session/interactive/course.def"
-};
-
-enum { LESSONS = sizeof lessons / sizeof *lessons };
 
 static const char *const course[] = {"demo", "course", NULL};
 
@@ -34,11 +29,11 @@ static struct seen *start_with_keys(const char *const *args, const char *keys)
 }
 
 /* Positions count from 1. */
-static void assert_at_lesson(struct seen *s, int position)
+static void assert_at_lesson(struct seen *s, size_t position)
 {
-	char text[40];
+	char text[64];
 
-	snprintf(text, sizeof text, "Lesson %d of %d", position, LESSONS);
+	snprintf(text, sizeof text, "Lesson %zu of %zu", position, course_length());
 	assert_shows(s, text);
 }
 
@@ -51,7 +46,7 @@ static void quit(struct seen *s)
 /* ---- --restore ---- */
 
 /* Types a command and kills the session.  The restored one must be in that lesson, and go on to the next. */
-static void assert_restores_into_course(struct seen *s, int position)
+static void assert_restores_into_course(struct seen *s, size_t position)
 {
 	assert_at_lesson(s, position);
 	press(s, ":get /a\r");
@@ -60,7 +55,7 @@ static void assert_restores_into_course(struct seen *s, int position)
 	assert_at_lesson(s, position);
 	assert_lacks(screen_text(s), "journal's copy");
 	assert_lacks(screen_text(s), "is missing");
-	if (position < LESSONS) {
+	if (position < course_length()) {
 		press(s, ":demos next\r");
 		assert_at_lesson(s, position + 1);
 	}
@@ -68,7 +63,7 @@ static void assert_restores_into_course(struct seen *s, int position)
 	assert_int_equal(clean_up(NULL), 0);
 }
 
-static void check_every_start(int position)
+static void check_every_start(size_t position)
 {
 	static const struct {
 		const char *const *args;
@@ -78,7 +73,7 @@ static void check_every_start(int position)
 	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
 		struct seen *s = start_with_keys(starts[i].args, starts[i].keys);
 
-		for (int n = 1; n < position; n++)
+		for (size_t n = 1; n < position; n++)
 			press(s, ":demos next\r");
 		assert_restores_into_course(s, position);
 	}
@@ -94,7 +89,7 @@ static void restore_continues_the_course(void **state)
 static void slow_restore_continues_the_course_in_every_lesson(void **state)
 {
 	(void)state;
-	for (int position = 2; position <= LESSONS; position++)
+	for (size_t position = 2; position <= course_length(); position++)
 		check_every_start(position);
 }
 
