@@ -16,17 +16,15 @@ int64_t job_renewed_lease(const struct job *j)
 
 void note_ended_client(struct shell *s, const struct job *j, uint64_t number)
 {
-	size_t position = 0;
+	const struct job *ended = background_find(s, number);
 
-	for (const struct job *ended; (ended = background_next(s, &position));)
-		if (ended->number == number && job_renewed_lease(ended))
-			active_faults_add_client(
-			    &s->account.faults,
-			    (struct ended_client){.command = command_keep(s, j->text).p,
-						  .lease = job_renewed_lease(ended),
-						  .ms = s->w->now_ms,
-						  .key = recipe(ended) ? recipe(ended)->key
-								       : BYTES("")});
+	if (ended && job_renewed_lease(ended))
+		active_faults_add_client(
+		    &s->account.faults,
+		    (struct ended_client){.command = command_keep(s, j->text).p,
+					  .lease = job_renewed_lease(ended),
+					  .ms = s->w->now_ms,
+					  .key = recipe(ended) ? recipe(ended)->key : BYTES("")});
 }
 
 static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p)

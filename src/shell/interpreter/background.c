@@ -179,14 +179,13 @@ uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
 uint32_t command_watcher_or_waiter(struct shell *s, struct job *j, struct bytes name)
 {
 	uint64_t number;
-	size_t position = 0;
 
 	if (command_find_watcher(s, name) || !background_number(name, &number))
 		return command_watcher(s, j, name);
-	for (const struct job *waiter; (waiter = background_next(s, &position));)
-		if (waiter->number == number && waiter->relay) {
-			j->watcher = waiter->relay;
-			return j->watcher;
-		}
-	return command_watcher(s, j, name);
+	const struct job *waiter = background_find(s, number);
+
+	if (!waiter || !waiter->relay)
+		return command_watcher(s, j, name);
+	j->watcher = waiter->relay;
+	return j->watcher;
 }
