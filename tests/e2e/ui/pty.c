@@ -320,6 +320,16 @@ bool shows(struct seen *s, const char *text)
 	return strstr(screen_text(s), text) != NULL;
 }
 
+int shown_row(struct seen *s, const char *text)
+{
+	int row = 1;
+
+	assert_shows(s, text);
+	for (const char *p = screen_text(s), *end = strstr(p, text); p < end; p++)
+		row += *p == '\n';
+	return row;
+}
+
 double shown_number(struct seen *s, const char *label)
 {
 	const char *at = strstr(screen_text(s), label);

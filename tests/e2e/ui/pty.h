@@ -89,6 +89,8 @@ void click_on(struct seen *s, const char *words);
 
 const char *screen_text(struct seen *s);
 bool shows(struct seen *s, const char *text);
+/* Returns the first row that contains the text, counted from 1.  Fails the test if none does. */
+int shown_row(struct seen *s, const char *text);
 /* Returns the number after the first such label on the screen, or 0 if there is none. */
 double shown_number(struct seen *s, const char *label);
 #define assert_shows(s, words)                                                                     \

@@ -21,20 +21,9 @@ static struct seen *start_with(const char *keys)
 	return s;
 }
 
-/* Returns the first row that contains the text, counted from 1. */
-static int row_of(struct seen *s, const char *text)
-{
-	int row = 1;
-
-	assert_shows(s, text);
-	for (const char *p = screen_text(s), *end = strstr(p, text); p < end; p++)
-		row += *p == '\n';
-	return row;
-}
-
 static bool covers_row(struct seen *s, const struct item *item, int y)
 {
-	int top = row_of(s, item->text);
+	int top = shown_row(s, item->text);
 
 	return y >= top && y < top + item->rows;
 }
@@ -54,7 +43,7 @@ static void assert_selected(struct seen *s, const char *name)
 /* Clicks the start of each row, where an item has its name. */
 static void click_every_row(struct seen *s, const struct item *items)
 {
-	for (int y = row_of(s, "─ MEMBERS"); y < row_of(s, "─ STORY"); y++) {
+	for (int y = shown_row(s, "─ MEMBERS"); y < shown_row(s, "─ STORY"); y++) {
 		const struct item *item = items;
 		char keys[CLICK_KEYS];
 

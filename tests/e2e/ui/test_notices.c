@@ -25,41 +25,29 @@ static int clean_up(void **state)
 	return chdir(state_dir) || system("rm -rf etcdscope *.txt");
 }
 
-/* Returns the number of the first row that has the text, or -1. */
-static int row_with(struct seen *s, const char *text)
-{
-	struct bytes rest = bytes_of(screen_text(s)), line;
-
-	for (int y = 0; bytes_split(&rest, '\n', &line); y++)
-		if (bytes_find(line, bytes_of(text)))
-			return y;
-	return -1;
-}
-
 /* Returns the number of the row after `title` that has the frame's lower edge, or else the prompt. */
 static int row_below_panes(struct seen *s, int title)
 {
 	struct bytes rest = bytes_of(screen_text(s)), line;
 
-	for (int y = 0; bytes_split(&rest, '\n', &line); y++)
+	for (int y = 1; bytes_split(&rest, '\n', &line); y++)
 		if (y > title && (bytes_starts(line, BYTES("╰")) || bytes_starts(line, BYTES("S"))))
 			return y;
 	return -1;
 }
 
-/* The rows of STORY or GOALS, with the title. */
+/* The rows of STORY or GOALS, with the title, counted from 1. */
 struct pane_rows {
 	int first, end;
 };
 
 static struct pane_rows find_lesson_text(struct seen *s)
 {
-	int goals = row_with(s, "─ GOALS ");
-	int title = goals >= 0 ? goals : row_with(s, "─ STORY ");
+	int title = shown_row(s, shows(s, "─ GOALS ") ? "─ GOALS " : "─ STORY ");
 	struct pane_rows rows = {title, row_below_panes(s, title)};
 
-	if (rows.first < 0 || rows.end <= rows.first + 1)
-		fail_msg("no STORY or GOALS in:\n%s", screen_text(s));
+	if (rows.end <= rows.first + 1)
+		fail_msg("STORY or GOALS has no rows in:\n%s", screen_text(s));
 	return rows;
 }
 
@@ -67,7 +55,7 @@ static void put_rows(struct buf *out, struct seen *s, struct pane_rows rows)
 {
 	struct bytes rest = bytes_of(screen_text(s)), line;
 
-	for (int y = 0; y < rows.end && bytes_split(&rest, '\n', &line); y++)
+	for (int y = 1; y < rows.end && bytes_split(&rest, '\n', &line); y++)
 		if (y >= rows.first)
 			buf_printf(out, "%.*s\n", (int)line.n, line.p);
 }
@@ -137,7 +125,7 @@ static void assert_is_near_prompt(const char *keys, const char *notice)
 
 	sync_screen(s);
 	press(s, keys);
-	assert_in_range(row_with(s, notice), s->rows - 6, s->rows - 2);
+	assert_in_range(shown_row(s, notice), s->rows - 5, s->rows - 1);
 	stop(s);
 	assert_int_equal(clean_up(NULL), 0);
 }
@@ -157,8 +145,8 @@ static void a_zoomed_story_keeps_its_text(void **state)
 	(void)state;
 	sync_screen(s);
 	press(s, "5z:export " LONG_FILE "\r");
-	assert_int_equal(row_with(s, " STORY "), 2);
-	assert_true(row_with(s, EXPORT_NOTICE) > row_with(s, "? "));
+	assert_int_equal(shown_row(s, " STORY "), 3);
+	assert_true(shown_row(s, EXPORT_NOTICE) > shown_row(s, "? "));
 	stop(s);
 }
 
