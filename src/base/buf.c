@@ -66,6 +66,15 @@ void buf_put_bytes(struct buf *b, struct bytes s)
 	buf_add_short(b, s.p, s.n);
 }
 
+void buf_put_on_new_line(struct buf *b, struct bytes s)
+{
+	if (!s.n)
+		return;
+	if (b->n && b->p[b->n - 1] != '\n')
+		buf_putc(b, '\n');
+	buf_put_bytes(b, s);
+}
+
 void buf_put_u64(struct buf *b, uint64_t v)
 {
 	enum { MOST = 20 };

@@ -27,6 +27,8 @@ void buf_add(struct buf *b, const void *p, size_t n);
 void buf_puts(struct buf *b, const char *s);
 void buf_putc(struct buf *b, char c);
 void buf_put_bytes(struct buf *b, struct bytes s);
+/* Appends s, after a newline if b ends within a line.  Does nothing if s is empty. */
+void buf_put_on_new_line(struct buf *b, struct bytes s);
 /* Decimal numbers without the cost of printf. */
 void buf_put_u64(struct buf *b, uint64_t v);
 void buf_put_i64(struct buf *b, int64_t v);

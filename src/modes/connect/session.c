@@ -100,8 +100,7 @@ static bool run_line(struct live *lv, struct bytes line)
 		lv->status = PROGRAM_FAILED;
 	if (abandons)
 		buf_puts(&err, "; the remaining lines were not run");
-	if (!err.n)
-		buf_puts(&err, session_notice(s));
+	buf_put_on_new_line(&err, bytes_of(session_notice(s)));
 	sink_put(lv->console, buf_bytes(&out));
 	sink_flush(lv->console);
 	if (err.n)

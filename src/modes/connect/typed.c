@@ -516,10 +516,10 @@ static void put_warning(const struct command_line *l, struct buf *err)
 		command_line_warn(l, err);
 }
 
-/* `err` must be empty. */
-static enum session_result run_command(struct live *lv, const struct command_line *l,
-				       struct buf *out, struct buf *err)
+enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,
+				     struct buf *err)
 {
+	struct live *lv = live;
 	bool confirmed = bytes_eq(buf_bytes(&lv->unconfirmed), l->text) &&
 			 lv->remote.now_ms <= lv->confirm_by_ms;
 
@@ -542,20 +542,6 @@ static enum session_result run_command(struct live *lv, const struct command_lin
 		*signals_interrupt() = 0;
 	buf_puts(err, err->n ? "" : "interrupted; a write that was sent may still take effect");
 	return SESSION_ERROR;
-}
-
-/* Without the screen, `err` may still hold a warning about an earlier command of the line. */
-enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,
-				     struct buf *err)
-{
-	struct buf message = {0};
-	enum session_result result = run_command(live, l, out, &message);
-
-	if (message.n && err->n && err->p[err->n - 1] != '\n')
-		buf_putc(err, '\n');
-	buf_put_bytes(err, buf_bytes(&message));
-	buf_free(&message);
-	return result;
 }
 
 void live_end_line(void *live, const char *error)

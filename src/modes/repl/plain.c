@@ -116,6 +116,17 @@ static bool has_error(struct output printed)
 	return output_find_error(printed, &at).text.n > 0;
 }
 
+static void tell_rejection(struct plain *t, const struct buf *err)
+{
+	const char *error = session_error(t->session, err);
+	struct buf warnings = {0};
+
+	buf_add(&warnings, buf_str(err), (size_t)(error - buf_str(err)));
+	plain_prose(t, "", buf_str(&warnings));
+	plain_prose(t, "Error: ", error);
+	buf_free(&warnings);
+}
+
 /* A line that is NULL ends those that a command reads. */
 static enum session_result run_line(struct conversation *c, struct bytes line)
 {
@@ -151,7 +162,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
-		plain_prose(t, "Error: ", buf_str(&err));
+		tell_rejection(t, &err);
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
 	buf_free(&undone);

@@ -38,7 +38,9 @@ static void run_line(struct console *c, struct bytes line)
 	player_on_the_way(p, NULL, NULL);
 	player_interrupt_on(p, NULL);
 	if (result == SESSION_SCREEN)
-		buf_puts(&err, "That command needs the screen; `show PANE` prints a pane as text.");
+		buf_put_on_new_line(
+		    &err,
+		    BYTES("That command needs the screen; `show PANE` prints a pane as text."));
 	if (ran && !serving_runs(c->sv))
 		buf_puts(&out, "The cluster is paused: clients wait until `continue`.\n");
 	if (session_notice(s)[0])

@@ -276,19 +276,23 @@ static enum session_result run_explicit(struct session *s, const struct command_
 	return session_run_here(s, l, out, err);
 }
 
+/* `err` may hold the warnings of the line's earlier commands.  Handlers take any message in their
+ * buffer for their own, so each gets an empty one. */
 static enum session_result run_parsed(struct session *s, const struct command_line *l,
 				      struct buf *out, struct buf *err)
 {
 	struct command_line explicit_line = {0};
-	struct buf text = {0};
+	struct buf text = {0}, message = {0};
 	enum session_result result = SESSION_ERROR;
 
 	if (!session_make_explicit(s, l, &text))
-		result = run_explicit(s, l, out, err);
-	else if (command_line_read(&explicit_line, buf_bytes(&text), err))
-		result = run_explicit(s, &explicit_line, out, err);
+		result = run_explicit(s, l, out, &message);
+	else if (command_line_read(&explicit_line, buf_bytes(&text), &message))
+		result = run_explicit(s, &explicit_line, out, &message);
+	buf_put_on_new_line(err, buf_bytes(&message));
 	command_line_free(&explicit_line);
 	buf_free(&text);
+	buf_free(&message);
 	return result;
 }
 

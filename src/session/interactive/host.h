@@ -22,7 +22,7 @@ struct host_status {
 struct session_host {
 	void *arg;
 	/* Runs every command, typed or bound to a key, usually by calling session_run_here.
-	 * player_line_status must then return its exit status. */
+	 * `err` is empty.  player_line_status must then return the command's exit status. */
 	enum session_result (*run)(void *arg, const struct command_line *l, struct buf *out,
 				   struct buf *err);
 	/* Is called when a typed line or block has ended.  `error` is NULL unless it was rejected,

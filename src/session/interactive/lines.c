@@ -100,6 +100,7 @@ enum session_result session_exec_binding(struct session *s, const char *command,
 static void begin_line(struct session *s)
 {
 	s->told_of_interrupt = false;
+	s->warned_bytes = 0;
 	if (!s->paste.at && !sourced_question(s))
 		report_free(&s->report);
 	s->is_reporting = s->screen && (s->paste.typed.n || sourced_question(s));
@@ -157,20 +158,23 @@ static void journal_variables(struct session *s)
 }
 
 /* `txn then put a 1; put b 2` looks like one transaction. */
-static void warn_of_split_txn(const struct pasted_commands *c, struct buf *err)
+static bool has_split_txn(const struct pasted_commands *c)
 {
-	for (size_t i = 1; i < c->v.n && !err->n; i++) {
+	for (size_t i = 1; i < c->v.n; i++) {
 		struct bytes txn = pasted_command(c, i - 1), next = pasted_command(c, i);
 
 		if (c->v.v[i].when == PASTED_ALWAYS && bytes_starts(txn, BYTES("txn ")) &&
 		    (bytes_find(txn, BYTES(" then put ")) ||
 		     bytes_find(txn, BYTES(" then del "))) &&
 		    (bytes_starts(next, BYTES("put ")) || bytes_starts(next, BYTES("del "))))
-			buf_puts(err,
-				 "warning: `;` ended the txn, and the next write ran on its own; "
-				 "quote several operations, as in then 'put a 1' 'put b 2'");
+			return true;
 	}
+	return false;
 }
+
+static const char split_txn_warning[] =
+    "warning: `;` ended the txn, and the next write ran on its own; "
+    "quote several operations, as in then 'put a 1' 'put b 2'";
 
 /* Whether the command that began at `start` is one of etcdctl, and has failed.  On the screen, a command
  * that has run needs no note: CLIENT shows its flags, and the note would cover STORY. */
@@ -204,6 +208,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 
 		if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
 			s->is_reporting = true;
+		s->warned_bytes = err->n;
 		result = session_run_parsed(s, &r->command, out, err);
 		names_variables |= needs_note_on_variables(s, start);
 		if (!s->host)
@@ -220,18 +225,26 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	if (result != SESSION_ERROR) {
 		pasted_lookalikes(buf_bytes(&text), err);
 		pasted_warn_of_host(buf_bytes(&text), &s->noted_host, err);
-		warn_of_split_txn(&r->commands, err);
+		if (has_split_txn(&r->commands))
+			buf_put_on_new_line(err, bytes_of(split_txn_warning));
 		if (names_variables)
 			variables_put_note(err, &r->pasted.variables);
 	}
 	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))
 		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
-	tell_host(s, result == SESSION_ERROR ? buf_str(err) : NULL);
+	tell_host(s, result == SESSION_ERROR ? session_error(s, err) : NULL);
 	report_rest(s, result, is_read ? &r->command : NULL, err);
 	if (is_read && result == SESSION_ERROR && r->next < r->count)
 		session_add_to_report(s, REPORT_NOTE, "The rest of the line was not run.");
 	buf_free(&text);
 	return result;
+}
+
+const char *session_error(const struct session *s, const struct buf *err)
+{
+	const char *error = buf_str(err) + (s->warned_bytes < err->n ? s->warned_bytes : 0);
+
+	return error + (*error == '\n');
 }
 
 void session_after_command(struct session *s, void (*notify)(void *arg), void *arg)

@@ -61,6 +61,9 @@ enum session_result {
 /* Runs one typed line to its end.  Output of the command goes to out, a message to err. */
 enum session_result session_exec(struct session *s, struct bytes line, struct buf *out,
 				 struct buf *err);
+/* After a line has returned SESSION_ERROR, returns the error within its `err`.  The warnings of the
+ * line's earlier commands precede it. */
+const char *session_error(const struct session *s, const struct buf *err);
 /* Runs the command that a key or click is bound to.  Unlike a typed line it never becomes part of
  * an unfinished block. */
 enum session_result session_exec_binding(struct session *s, const char *command, struct buf *out,

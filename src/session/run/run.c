@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/os/message.h"
+#include "base/split.h"
 #include "session/exercise/notes.h"
 #include "session/script/reader.h"
 #include "base/os/replace.h"
@@ -105,13 +106,23 @@ static void put_warning(struct runner *x, const struct scope_item *it, struct bu
 
 	pasted_lookalikes(it->text, out);
 	pasted_warn_of_host(it->text, &x->noted_host, out);
-	if (out->n)
-		return;
-	if (output_first_kind(output_find_error(runner_output(x), &at)) == OUTPUT_USAGE_ERROR &&
+	if (!out->n &&
+	    output_first_kind(output_find_error(runner_output(x), &at)) == OUTPUT_USAGE_ERROR &&
 	    !it->output.n)
 		buf_puts(out, "warning: this command was rejected, and the script continues");
-	else if (x->reader.count)
-		shell_warn(runner_shell(x), &x->reader.command, out);
+	buf_put_on_new_line(out, buf_bytes(&x->warnings));
+}
+
+static void print_warnings(struct run *r, const char *name, size_t line, struct bytes warnings)
+{
+	for (struct bytes warning; bytes_split(&warnings, '\n', &warning);) {
+		struct buf text = {0};
+
+		scope_error(&text, name, line, "");
+		buf_put_bytes(&text, warning);
+		complain(r, buf_bytes(&text), 0);
+		buf_free(&text);
+	}
 }
 
 static bool print_item(struct run *r, struct runner *x, const char *name,
@@ -127,10 +138,7 @@ static bool print_item(struct run *r, struct runner *x, const char *name,
 	if (ok) {
 		print_command(r, x);
 		put_warning(x, it, &what);
-		if (what.n) {
-			scope_error(&where, name, it->line, buf_str(&what));
-			complain(r, buf_bytes(&where), 0);
-		}
+		print_warnings(r, name, it->line, buf_bytes(&what));
 	} else {
 		scope_error(&where, name, it->line, buf_str(&what));
 		complain(r, buf_bytes(&where), PROGRAM_USAGE);

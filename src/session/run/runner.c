@@ -146,16 +146,12 @@ void runner_free(struct runner *r)
 	vec_free(&r->explanations);
 	buf_free(&r->trace_text);
 	buf_free(&r->output);
+	buf_free(&r->warnings);
 }
 
 const struct attempt *runner_attempt(const struct runner *r)
 {
 	return &stage_of(r)->attempt;
-}
-
-const struct shell *runner_shell(const struct runner *r)
-{
-	return stage_of(r)->sh;
 }
 
 bool runner_has_kube(const struct runner *r)
@@ -322,6 +318,15 @@ static void mark_explanation(struct runner *r, size_t begin)
 		vec_push(&r->explanations, range);
 }
 
+static void keep_warning(struct runner *r)
+{
+	size_t before = r->warnings.n;
+
+	shell_warn(stage_of(r)->sh, &r->reader.command, &r->warnings);
+	if (r->warnings.n > before)
+		buf_putc(&r->warnings, '\n');
+}
+
 static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 {
 	const struct command_line *l = &r->reader.command;
@@ -333,6 +338,7 @@ static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
 
 	mark_explanation(r, printed);
+	keep_warning(r);
 	if (ok && l->row)
 		keep_for_screen(r, l->text);
 	if (r->reader.has_fronted && !r->target)
@@ -365,6 +371,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	buf_clear(&r->trace_text);
 	r->agreed = 0;
 	buf_clear(&r->output);
+	buf_clear(&r->warnings);
 	r->parts.n = r->explanations.n = 0;
 	r->was_rejected = false;
 	line_reader_at(reader, it->line);

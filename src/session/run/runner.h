@@ -40,6 +40,7 @@ struct runner {
 	struct buf output;     /* of the last line, unless the shell has all of it */
 	struct output_parts parts;
 	explanation_ranges explanations; /* in `output`; empty for a single command */
+	struct buf warnings;		 /* about the commands of the last line, one per line */
 	bool was_rejected;		 /* a command of the last line has rejected its arguments */
 	bool violated;			 /* a rule was broken: the script ends here */
 	bool noted_host;		 /* see pasted_warn_of_host */
@@ -66,7 +67,5 @@ struct bytes runner_trace(const struct runner *r);
 bool runner_has_kube(const struct runner *r);
 /* The attempt at the exercise that the script has opened, if any. */
 const struct attempt *runner_attempt(const struct runner *r);
-/* Returns the simulation's shell, which is valid until the next command. */
-const struct shell *runner_shell(const struct runner *r);
 
 #endif

@@ -16,7 +16,7 @@ ALL = SIMULATED | REAL | SCRIPTED
 TABLE = (("put /motd hello world", DROPPED, ALL, set()),
          ("etcdctl put --prev-kv /motd a b c", DROPPED, ALL, set()),
          ("put /motd 'hello world' --prev-kv", DROPPED, set(), ALL),
-         ("put /motd hello world; get /motd", DROPPED, SIMULATED | REAL, set()),
+         ("put /motd hello world; get /motd", DROPPED, ALL - {"ctl"}, set()),
          ("undo", NOT_UNDONE, REAL, SIMULATED),
          ("undo 5", NOT_UNDONE, REAL, set()),
          ("get /motd && undo", NOT_UNDONE, REAL, set()),
@@ -76,6 +76,19 @@ class Warnings(Case):
         status, _, err = self.piped(["connect", *self.real], "undo; put /a 1")
         self.assertEqual(status, 2)
         self.assertRegex(err, "^warning: %s.*\nthe screen shows the past, so nothing was sent" % NOT_UNDONE)
+
+    def test_a_warning_hides_no_notice(self):
+        _, _, err = self.piped(["connect", *self.real], "put /a 1 2; export screen.txt")
+        self.assertRegex(err, "^warning: %s.*\nexported the screen" % DROPPED)
+
+    def test_serve_runs_the_rest_of_the_line(self):
+        for command in "show endpoints", "show clients", "continue", "follow off":
+            said = self.served("serve", "put /a 1 2; %s && put /b done; get /b" % command)
+            self.assertIn("/b\ndone\n", said, command)
+
+    def test_a_command_of_the_screen_joins_no_messages(self):
+        self.assertIn("without the screen\nThat command needs", self.served("serve", "theme dark"))
+        self.assertEqual(self.served("ctl", "theme dark"), "theme works only when typed on the screen\n")
 
     def test_a_failed_command_gets_no_warning(self):
         for line in "put /a 1 2 --lease=1", "undo x":

@@ -290,26 +290,29 @@ static void run_words(struct query *q, struct words *line)
 }
 
 static enum inspect_result run_command(struct inspector *in, struct bytes text,
-				       struct inspector_output output, struct buf *message)
+				       struct inspector_output output, struct buf *messages)
 {
 	struct words line = {0};
+	struct buf message = {0};
 	struct query q = {.in = in,
 			  .source = inspector_source(in),
 			  .index = &inspector_source(in)->index,
 			  .shell = in->shell,
 			  .heap = heap_new(),
 			  .out = &in->shell->out,
-			  .message = message,
+			  .message = &message,
 			  .output = output};
 
 	mapping_guard();
 	in->shell->exit_status = STATUS_OK;
-	if (!words_cut(&line, text, message))
+	if (!words_cut(&line, text, &message))
 		q.result = INSPECT_REFUSED;
 	else if (line.words.n)
 		run_words(&q, &line);
-	query_warn_of_undecodable(&q, message);
+	query_warn_of_undecodable(&q, &message);
 	query_flush(&q);
+	buf_put_on_new_line(messages, buf_bytes(&message));
+	buf_free(&message);
 	parsed_free(&q.p);
 	words_free(&line);
 	heap_free(q.heap);

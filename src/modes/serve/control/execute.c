@@ -47,8 +47,10 @@ static void run_line(struct serving *sv, const struct command_line *l, struct re
 		player_seek(p, player_end(p));
 	uint64_t next_call = serving_world(sv)->next_call;
 	enum session_result result = person_types(sv, l, &r->out, &r->err);
-	if (result == SESSION_SCREEN)
+	if (result == SESSION_SCREEN) {
+		buf_clear(&r->err); /* the session's warning says the same */
 		buf_printf(&r->err, "%s works only when typed on the screen", l->row->name);
+	}
 	r->quits = result == SESSION_QUIT;
 	r->status = r->err.n && result != SESSION_OK ? PROGRAM_USAGE : player_line_status(p);
 	if (r->status)
