@@ -507,13 +507,13 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 }
 
 /* For a command that has succeeded, but probably not as it was meant. */
-static void put_warning(const struct command_line *l, struct buf *err)
+static void put_warning(const struct live *lv, const struct command_line *l, struct buf *err)
 {
 	if (l->row == &cmd_back && bytes_is(l->args[-1], "undo")) /* the name as it was typed */
 		buf_puts(err, "warning: nothing was undone: `undo` only shows the past. See "
 			      "\"Undoing a mistake\" in `man etcdscope-connect`");
-	else
-		command_line_warn(l, err);
+	else if (l->row->layer == LAYER_SHELL) /* session_run_here warns of the others */
+		shell_warn(lv->bridge.shell, l, err);
 }
 
 enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,
@@ -535,7 +535,7 @@ enum session_result live_run_command(void *live, const struct command_line *l, s
 	live_show(lv);
 	if (!*signals_interrupt()) {
 		if (result == SESSION_OK && !player_line_status(session_player(lv->session)))
-			put_warning(l, err);
+			put_warning(lv, l, err);
 		return result;
 	}
 	if (lv->console && isatty(STDIN_FILENO))

@@ -178,3 +178,19 @@ void pipes_apply(struct buf *b, size_t from, const struct pipe *pipes, size_t n)
 	for (size_t i = 0; i < n; i++)
 		apply_one(b, from, &pipes[i]);
 }
+
+void pipes_warn(const struct pipe *pipes, size_t n, struct buf *out)
+{
+	static const char warning[] =
+	    "warning: grep took its pattern literally: use -E for an extended regular expression "
+	    "('a|b', not 'a\\|b'), or -F for literal text";
+
+	for (size_t i = 0; i < n; i++) {
+		bool is_grep = pipes[i].kind == PIPE_GREP || pipes[i].kind == PIPE_GREP_WHOLE;
+
+		if (is_grep && grep_ignores_expression(&pipes[i].grep, pipes[i].text)) {
+			buf_put_on_new_line(out, bytes_of(warning));
+			return;
+		}
+	}
+}

@@ -7,6 +7,7 @@
 
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/settle.h"
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/rules.h"
@@ -188,13 +189,25 @@ enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *er
 	return SHELL_OK;
 }
 
+static bool filters_watch(const struct command_line *l)
+{
+	return l->cut.npipes && l->row && l->row->stream && l->row->subject == SUBJECT_WATCH;
+}
+
 void shell_warn(const struct shell *s, const struct command_line *l, struct buf *out)
 {
+	size_t before = out->n;
+
 	if (l->row && l->row->sets && l->nargs == 2 && s->set_removed_fault)
 		buf_printf(out,
 			   "warning: this setting created the members again, without their faults: "
 			   "repeat the faults, or begin with `new --%.*s=%.*s`",
 			   (int)l->args[0].n, l->args[0].p, (int)l->args[1].n, l->args[1].p);
+	else if (filters_watch(l))
+		buf_puts(out, "warning: filters do not apply to a watcher's events, so all of them "
+			      "are printed");
 	else
 		command_line_warn(l, out);
+	if (out->n == before) /* the screen shows one warning */
+		pipes_warn(l->cut.pipes, l->cut.npipes, out);
 }

@@ -1,8 +1,10 @@
 /* From a line to its command; help and completion, which read the same rows. */
 #include "modes/open/commands/query.h"
 #include "base/decimal.h"
+#include "base/split.h"
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/usage.h"
+#include "shell/interpreter/pipes.h"
 #include "etcd/api/version.h"
 
 static void run_help(struct query *q);
@@ -311,7 +313,12 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 		run_words(&q, &line);
 	query_warn_of_undecodable(&q, &message);
 	query_flush(&q);
-	buf_put_on_new_line(messages, buf_bytes(&message));
+	if (q.result == INSPECT_OK && in->shell->exit_status == STATUS_OK)
+		pipes_warn(line.pipes, line.npipes, &message);
+	for (struct bytes rest = buf_bytes(&message), one; bytes_split(&rest, '\n', &one);) {
+		buf_put_bytes(messages, one);
+		buf_putc(messages, '\n');
+	}
 	buf_free(&message);
 	parsed_free(&q.p);
 	words_free(&line);

@@ -1,5 +1,6 @@
 #include "shell/interpreter/syntax/grep.h"
 
+#include <ctype.h>
 #include <regex.h>
 
 #include "base/go/number.h"
@@ -100,7 +101,7 @@ static size_t parse_flag_word(struct grep_options *o, const struct bytes *words,
 		char flag = words->p[i];
 		struct bytes rest = {words->p + i + 1, words->n - i - 1};
 
-		if (!flag || !strchr("vicaoEABC", flag))
+		if (!flag || !strchr("vicaoEFABC", flag))
 			return 0;
 		if (strchr("ABC", flag) && rest.n)
 			return parse_context(o, flag, rest) ? 1 : 0;
@@ -111,6 +112,7 @@ static size_t parse_flag_word(struct grep_options *o, const struct bytes *words,
 		o->count |= flag == 'c';
 		o->only_matching |= flag == 'o';
 		o->extended |= flag == 'E';
+		o->fixed |= flag == 'F';
 	}
 	return 1;
 }
@@ -131,13 +133,18 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 		}
 	}
 	if (!used || patterns != 1) {
-		buf_puts(err,
-			 "usage of the built-in grep: grep [-vicaoE] [-A N] [-B N] [-C N] PATTERN, "
-			 "where N is 0 to 2147483647");
+		buf_puts(
+		    err,
+		    "usage of the built-in grep: grep [-vicaoEF] [-A N] [-B N] [-C N] PATTERN, "
+		    "where N is 0 to 2147483647");
 		return false;
 	}
 	if (!o->extended)
 		return true;
+	if (o->fixed) {
+		buf_puts(err, "grep: -E and -F conflict: expected only one of them");
+		return false;
+	}
 	if (!compile(&regex, *pattern, o)) {
 		buf_printf(err,
 			   "grep -E: expected a valid expression of at most %d ASCII characters "
@@ -149,10 +156,38 @@ bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct byte
 	return true;
 }
 
-/* The first match in `line` at or after offset `from`; its p is NULL if there is none. */
-static struct bytes find_literal(struct bytes line, size_t from, struct bytes text)
+/* The bytes of UTF-8 beyond ASCII count as letters. */
+static bool is_letter_or_digit(char c)
 {
-	bool front = text.n > 1 && text.p[0] == '^', back = text.n > 1 && text.p[text.n - 1] == '$';
+	return c & 0x80 || isalnum((unsigned char)c);
+}
+
+/* A dot in a name, such as 10.0.0.1 or k8s.io, usually means itself. */
+static bool is_in_name(struct bytes pattern, size_t i)
+{
+	return (i > 0 && is_letter_or_digit(pattern.p[i - 1])) ||
+	       (i + 1 < pattern.n && is_letter_or_digit(pattern.p[i + 1]));
+}
+
+bool grep_ignores_expression(const struct grep_options *o, struct bytes pattern)
+{
+	if (o->extended || o->fixed)
+		return false;
+	for (size_t i = 0; i < pattern.n; i++) {
+		char c = pattern.p[i];
+
+		if (c == '[' || c == '*' || c == '\\' || (c == '.' && !is_in_name(pattern, i)))
+			return true;
+	}
+	return bytes_is(pattern, "^") || bytes_is(pattern, "$");
+}
+
+/* The first match in `line` at or after offset `from`; its p is NULL if there is none. */
+static struct bytes find_literal(struct bytes line, size_t from, struct bytes text,
+				 const struct grep_options *o)
+{
+	bool may_anchor = !o->fixed && text.n > 1;
+	bool front = may_anchor && text.p[0] == '^', back = may_anchor && text.p[text.n - 1] == '$';
 	struct bytes rest = {line.p + from, line.n - from};
 
 	text = (struct bytes){text.p + front, text.n - front - back};
@@ -181,11 +216,12 @@ static struct bytes find_regex(struct bytes line, size_t from, const struct expr
 
 /* For -o.  `line` is the normalized form of `original`; `regex` is NULL for a literal pattern. */
 static void put_matches(struct buf *out, const char *original, struct bytes line,
-			struct bytes pattern, const struct expression *regex)
+			struct bytes pattern, const struct expression *regex,
+			const struct grep_options *o)
 {
 	for (size_t from = 0; from < line.n;) {
 		struct bytes match =
-		    regex ? find_regex(line, from, regex) : find_literal(line, from, pattern);
+		    regex ? find_regex(line, from, regex) : find_literal(line, from, pattern, o);
 
 		if (!match.p)
 			return;
@@ -220,10 +256,10 @@ static line_list select_lines(struct buf *parts, const struct grep_options *o, s
 		if (compiled || o->ignore_case)
 			line = normalized(&room, line, o);
 		bool matches = compiled ? regexec(&regex.regex, line.p, 0, NULL, 0) == 0
-					: find_literal(line, 0, pattern).p != NULL;
+					: find_literal(line, 0, pattern, o).p != NULL;
 
 		if (matches && parts && !o->invert)
-			put_matches(parts, text.p, line, pattern, compiled ? &regex : NULL);
+			put_matches(parts, text.p, line, pattern, compiled ? &regex : NULL, o);
 		vec_push(&lines, (struct line){{text.p, n}, matches != o->invert});
 		text = (struct bytes){text.p + n, text.n - n};
 	}
