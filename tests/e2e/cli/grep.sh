@@ -50,7 +50,7 @@ for mode in run repl open; do
 	feed $mode "$get | grep -EF a"
 	is "$mode: the status of -EF" $status 2
 	has err '-E and -F conflict'
-	feed $mode "$get | head | grep . | grep '*'; $get | grep . && get /db"
+	feed $mode "$get | head | grep . | grep '*'; $get | grep .; get /db"
 	is "$mode: one warning for each command" "$(grep -c "$literal.*literal text\$" err)" 2
 done
 

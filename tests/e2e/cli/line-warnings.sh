@@ -21,8 +21,8 @@ for mode in repl --plain; do
 	count '^warning: put stores .*`$' 2
 	feed 'put a 1 2; txn then put b 1; put c 1' $mode
 	count '^warning: ' 2
-	feed 'exercise 14; put /color dark blue; goals; get /color --print-value-only' $mode
-	count '^dark$' 1
+	feed 'exercise 14; get /color | grep .; goals; get /color --print-value-only' $mode
+	count '^red$' 1
 	is "the status of $mode" $status 0
 done
 
