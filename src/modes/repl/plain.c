@@ -279,9 +279,9 @@ static bool end_of_input(void *arg)
 		return false;
 	if (session_asks(t->session)[0])
 		return handle_line(c, (struct bytes){0});
-	/* Nobody is there to press ENTER: a script is told to its end. */
+	/* With an empty pipe, nobody is there to press ENTER: a script is told to its end. */
 	signals_working(true);
-	while (!c->has_input && !player_interrupts(t->p) &&
+	while (!t->prompts && !c->has_input && !player_interrupts(t->p) &&
 	       player_step_number(t->p) < player_steps(t->p) && next_step(t))
 		speak(c);
 	signals_working(false);

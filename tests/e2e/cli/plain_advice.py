@@ -1,4 +1,5 @@
 """At a terminal, --plain names the command that continues a lesson, and that command works."""
+import contextlib
 import fcntl
 import math
 import os
@@ -35,14 +36,14 @@ class Terminal(unittest.TestCase):
         self.home = pathlib.Path(directory.name)
         self.environment = dict(os.environ, **{f'XDG_{kind}_HOME': directory.name for kind in ('STATE', 'DATA', 'CONFIG')})
 
-    def start(self, *arguments):
+    def start(self, *arguments, mode='--plain'):
         self.keyboard, terminal = pty.openpty()
-        program = subprocess.Popen([PROGRAM, '--plain', *arguments], stdin=terminal, stdout=terminal, stderr=terminal,
-                                   env=self.environment, cwd=self.home)
+        self.program = subprocess.Popen([PROGRAM, mode, *arguments], stdin=terminal, stdout=terminal, stderr=terminal,
+                                        env=self.environment, cwd=self.home)
         os.close(terminal)
         self.addCleanup(os.close, self.keyboard)
-        self.addCleanup(program.wait)
-        self.addCleanup(program.kill)
+        self.addCleanup(self.program.wait)
+        self.addCleanup(self.program.kill)
         return self.listen()
 
     def listen(self):
@@ -169,6 +170,18 @@ class Lessons(Terminal):
         self.assertNotIn('show store', self.said)
         for lesson in '2', 'e1', 'e2', 'e4':
             self.assertIn('keyIndex', self.type('demo ' + lesson, 'show store'))
+
+    def test_the_end_of_input_plays_a_demo_only_in_a_pipe(self):
+        self.start('demo', 'course')
+        os.write(self.keyboard, b'\x04')
+        rest = b''
+        with contextlib.suppress(OSError):  # Linux reports the program's end as EIO
+            while part := os.read(self.keyboard, 65536):
+                rest += part
+        self.assertEqual((self.program.wait(), rest.count(b'Step')), (0, 0))
+        self.assertIn('Demo 1 ', self.start('demo', 'course'))
+        played = subprocess.check_output([PROGRAM, '--plain', 'demo', '1'], input='', env=self.environment, text=True)
+        self.assertRegex(played, r'Step (\d+) of \1\.')
 
     def test_a_pipe_gets_no_advice(self):
         said = self.piped('demo 2', 'get a', 'demo e2', *solution(2), 'save --solutions', ':help')
