@@ -203,6 +203,17 @@ static void continue_script(struct repl *r)
 		    player_title(p));
 }
 
+/* A restored session may be in an exercise. */
+static void print_notes(struct repl *r)
+{
+	struct buf notes = {0};
+
+	session_put_notes(r->session, &notes);
+	sink_put(&r->loop.out, buf_bytes(&notes));
+	sink_flush(&r->loop.out);
+	buf_free(&notes);
+}
+
 int repl_run(struct session *s, bool continues_script)
 {
 	static const struct prompt_ops ops = {.prompt = make_prompt,
@@ -218,6 +229,7 @@ int repl_run(struct session *s, bool continues_script)
 	prompt_loop_init(&r.loop, terminal_open(s));
 	if (continues_script)
 		continue_script(&r);
+	print_notes(&r);
 	if (!r.loop.interactive)
 		r.loop.piped = session_is_piped(s);
 	prompt_loop_run(&r.loop, &ops, &r);

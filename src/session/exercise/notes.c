@@ -137,8 +137,22 @@ void notes_put_program(struct buf *out, const struct attempt *a)
 	}
 }
 
-static void put_question(struct buf *out, const struct exercise *e, size_t i)
+static void put_score(struct buf *out, const struct attempt *a)
 {
+	buf_printf(out, "note: %s: %d of %zu answers are right.\n",
+		   a->state == ATTEMPT_SOLVED ? "Solved" : "Not solved",
+		   __builtin_popcount(a->goals_met), a->exercise->goals.n);
+}
+
+static void put_question_or_score(struct buf *out, const struct attempt *a)
+{
+	const struct exercise *e = a->exercise;
+	size_t i = a->commands;
+
+	if (i == e->tasks.n) {
+		put_score(out, a);
+		return;
+	}
 	buf_printf(out, "note: Question %zu of %zu: %s\n", i + 1, e->tasks.n,
 		   e->tasks.v[i].question);
 	put_commands(out, "`submit WORD` answers, and runs: ", e, e->tasks.v[i].commands);
@@ -150,23 +164,14 @@ static void put_opening(struct buf *out, const struct exercise *e)
 	exercise_put_title(out, e);
 	buf_putc(out, '\n');
 	put_commands(out, "Set-up: ", e, e->set_up);
-	if (e->kind == EXERCISE_PREDICT) {
-		put_question(out, e, 0);
+	if (e->kind == EXERCISE_PREDICT)
 		return;
-	}
 	put_note(out, "Task: ", e->tasks.v[0].question);
 	for (size_t i = 0; i < e->goals.n; i++)
 		buf_printf(out, "note: Goal %zu: %s\n", i + 1, e->goals.v[i].text);
 	buf_puts(out, "note: Allowed: ");
 	allow_put_list(out, e);
 	buf_putc(out, '\n');
-}
-
-static void put_score(struct buf *out, const struct attempt *a)
-{
-	buf_printf(out, "note: %s: %d of %zu answers are right.\n",
-		   a->state == ATTEMPT_SOLVED ? "Solved" : "Not solved",
-		   __builtin_popcount(a->goals_met), a->exercise->goals.n);
 }
 
 static void put_prediction(struct buf *out, const struct attempt *before, const struct attempt *now)
@@ -180,10 +185,7 @@ static void put_prediction(struct buf *out, const struct attempt *before, const 
 		buf_printf(out, "note: %s %s\n", now->goals_met >> i & 1 ? "Right." : "Wrong.",
 			   e->tasks.v[i].answer);
 	}
-	if (now->state == ATTEMPT_OPEN)
-		put_question(out, e, now->commands);
-	else
-		put_score(out, now);
+	put_question_or_score(out, now);
 }
 
 static void put_checklist(struct buf *out, const struct attempt *before, const struct attempt *now)
@@ -208,6 +210,22 @@ static void put_checklist(struct buf *out, const struct attempt *before, const s
 	}
 }
 
+/* A reopened attempt may be in any state. */
+static void put_state(struct buf *out, const struct attempt *a)
+{
+	/* `wait` does not count as a command, and `partition` runs no event. */
+	bool has_begun = a->commands || a->judge.events;
+
+	if (a->nlines)
+		notes_put_program(out, a);
+	if (a->state == ATTEMPT_OVER_LIMIT)
+		put_note(out, "Failed: ", attempt_limit_text);
+	else if (a->exercise->kind == EXERCISE_PREDICT)
+		put_question_or_score(out, a);
+	else if (a->exercise->kind != EXERCISE_SAFE && has_begun)
+		put_checklist(out, &(struct attempt){0}, a);
+}
+
 void notes_put_changes(struct buf *out, const struct attempt *before, const struct attempt *now)
 {
 	struct buf effect = {0};
@@ -216,8 +234,7 @@ void notes_put_changes(struct buf *out, const struct attempt *before, const stru
 		return;
 	if (now->exercise != before->exercise) {
 		put_opening(out, now->exercise);
-		if (now->nlines)
-			notes_put_program(out, now);
+		put_state(out, now);
 	} else if (now->state == ATTEMPT_OVER_LIMIT) {
 		put_note(out, "Failed: ", before->state == now->state ? "" : attempt_limit_text);
 	} else if (now->exercise->kind == EXERCISE_PREDICT) {
@@ -280,10 +297,8 @@ void notes_put_hint(struct buf *out, const struct exercise *e, const struct atte
 	if (hint <= e->hints.n)
 		buf_printf(out, "note: Hint %zu of %zu: %s\n", hint, e->hints.n,
 			   e->hints.v[hint - 1]);
-	else if (e->kind == EXERCISE_PREDICT && a->commands < e->tasks.n)
-		put_question(out, e, a->commands);
 	else if (e->kind == EXERCISE_PREDICT)
-		put_score(out, a);
+		put_question_or_score(out, a);
 	else
 		put_opening(out, e);
 }

@@ -198,14 +198,31 @@ static bool run_on_cluster(struct session *s, const struct typed *t)
 	return player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
 }
 
+/* Without the screen, `submit` prints its verdict itself. */
+static void put_verdict(struct session *s, bool is_reopened, struct buf *out)
+{
+	struct player_submission submitted = player_submission(s->player);
+	const struct search_result *verdict = submitted.is_running ? NULL : submitted.result;
+
+	if (verdict && (is_reopened || (s->screen && verdict != s->noted_verdict)))
+		notes_put_search(out, player_exercise(s->player), verdict);
+	s->noted_verdict = verdict;
+}
+
 void session_put_notes(struct session *s, struct buf *out)
 {
-	const struct attempt *now = player_attempt(s->player);
+	const struct exercise *e = player_exercise(s->player);
+	bool is_new = e != s->noted.exercise;
 
-	if (player_exercise(s->player) && !now->exercise) /* a counterexample is shown */
-		return;
-	notes_put_changes(out, &s->noted, now);
-	s->noted = *now;
+	/* The attempt is empty while a counterexample is shown. */
+	if (is_new || player_attempt(s->player)->exercise) {
+		struct attempt now = *player_attempt(s->player);
+
+		now.exercise = e;
+		notes_put_changes(out, &s->noted, &now);
+		s->noted = now;
+	}
+	put_verdict(s, is_new, out);
 }
 
 enum session_result session_run_here(struct session *s, const struct command_line *l,

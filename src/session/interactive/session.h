@@ -131,8 +131,9 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err);
 bool session_load_exercise(struct session *s, const char *which, struct buf *err);
 /* The same for a lesson of course.def, such as "2" or "e4".  If it opens, the session follows the course. */
 bool session_load_in_course(struct session *s, const char *id, struct buf *err);
-/* Appends what has changed in the open exercise since the last call, as `note:` lines.  Unless there
- * is a screen, each command does so itself. */
+/* Appends what has changed in the open exercise since the last call, as `note:` lines.  For a newly
+ * opened exercise, that is its task, its state and any verdict.  Unless there is a screen, each
+ * command does so itself. */
 void session_put_notes(struct session *s, struct buf *out);
 
 /* The user's demos and the program's, in order. */

@@ -307,6 +307,7 @@ void plain_start(struct plain *t)
 		plain_notes(t);
 		return;
 	}
+	plain_notes(t); /* the verdict, if this is a counterexample */
 	plain_prose(t, "", player_title(t->p));
 	plain_prose(t, "", player_narration(t->p));
 	plain_members(t, true);
