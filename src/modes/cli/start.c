@@ -87,13 +87,10 @@ static int fail_to_load(struct session *s, struct buf *err)
 int start_screen(struct arguments *a, struct buf *err)
 {
 	const struct options *o = &a->common;
-	struct buf said = {0};
+	struct buf said = {0}, notices = {0};
 	struct session *s = new_session(a, &said);
-	struct ui_options uo = {.theme = o->theme,
-				.color = o->color,
-				.motion = o->motion,
-				.ascii = o->ascii,
-				.said = buf_str(&said)};
+	struct ui_options uo = {
+	    .theme = o->theme, .color = o->color, .motion = o->motion, .ascii = o->ascii};
 	int status;
 
 	uo.mistake = err;
@@ -104,8 +101,10 @@ int start_screen(struct arguments *a, struct buf *err)
 		buf_free(&said);
 		return fail_to_load(s, err);
 	}
-	buf_put_bytes(&said, buf_bytes(err));
-	uo.said = buf_str(&said);
+	/* Further lines would cover the start page's choices; standard error has had them. */
+	buf_add(&notices, buf_str(&said), strcspn(buf_str(&said), "\n"));
+	buf_put_on_new_line(&notices, buf_bytes(err));
+	uo.said = buf_str(&notices);
 	buf_free(err);
 	status = draws ? ui_run(s, &uo) : UI_NO_SCREEN;
 	if (status == UI_NO_SCREEN)
@@ -115,6 +114,7 @@ int start_screen(struct arguments *a, struct buf *err)
 		status = message(err, PROGRAM_USAGE);
 	buf_free(err);
 	buf_free(&said);
+	buf_free(&notices);
 	/* 128 + n: a signal ended it, so there is something to restore. */
 	if (status > 128) {
 		session_abandon(s);

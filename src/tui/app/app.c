@@ -12,6 +12,7 @@
 
 #include "base/os/message.h"
 #include "base/os/monotonic.h"
+#include "base/split.h"
 #include "base/text.h"
 #include "shell/interpreter/table.h"
 #include "session/interactive/host.h"
@@ -381,11 +382,20 @@ static void init_view(struct app *a)
 	for (int i = 0; i < PANE_COUNT; i++)
 		a->v.place[i].follow = true;
 	a->v.welcome = app_is_unused(a) && !session_was_restored(a->session);
-	if (!a->v.welcome) /* what was restored, if anything was */
-		app_say(a, session_notice(a->session));
 	a->v.prompt_text = "";
 	a->v.live = true;
 	a->v.trace = TRACE_PANE_LADDER;
+}
+
+/* The session's notice says what was restored.  It must not replace a demo's narration. */
+static void show_start_messages(struct app *a, const char *lines)
+{
+	for (struct bytes rest = bytes_of(lines), line; bytes_split(&rest, '\n', &line);)
+		app_add_notice(a, line.p);
+	if (player_is_lesson(a->p))
+		app_add_notice(a, session_notice(a->session));
+	else if (!a->v.welcome)
+		app_say(a, session_notice(a->session));
 }
 
 static void begin(struct app *a, const struct ui_options *o)
@@ -401,8 +411,7 @@ static void begin(struct app *a, const struct ui_options *o)
 	    !o->ascii && tty_charset(a->loop.tty) == CHARSET_UNKNOWN;
 	choose_theme(a, o->theme);
 	init_view(a);
-	if (o->said[0])
-		app_notice(a, o->said);
+	show_start_messages(a, o->said);
 	app_choose_layout(a, session_setting(a->session, "layout"));
 	a->mouse = !mouse || strcmp(mouse, "off") != 0;
 	tty_mouse(a->loop.tty, a->mouse);

@@ -150,6 +150,50 @@ static void a_zoomed_story_keeps_its_text(void **state)
 	stop(s);
 }
 
+static void check_restore(const char *lesson)
+{
+	struct seen *s = start(80, 24, (const char *const[]){"demo", lesson, NULL});
+	struct buf before = {0}, after = {0};
+
+	sync_screen(s);
+	press(s, "Gend\r");
+	put_rows(&before, s, find_lesson_text(s));
+	stop(s);
+	s = start(80, 24, (const char *const[]){"--restore", NULL});
+	sync_screen(s);
+	assert_shows(s, "! restored");
+	put_rows(&after, s, find_lesson_text(s));
+	assert_string_equal(after.p, before.p);
+	stop(s);
+	assert_int_equal(clean_up(NULL), 0);
+	buf_free(&before);
+	buf_free(&after);
+}
+
+static void a_restored_demo_keeps_its_conclusion(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++)
+		if (lessons[i][0] != 'e')
+			check_restore(lessons[i]);
+}
+
+/* From the third start on, the offer to restore has two lines. */
+static void each_notice_of_the_start_has_its_own_row(void **state)
+{
+	(void)state;
+	for (int starts = 1; starts <= 3; starts++) {
+		struct seen *s = start(100, 30, (const char *const[]){"demo", "e4", NULL});
+
+		sync_screen(s);
+		if (starts > 1)
+			assert_true(shown_row(s, "Your unfinished program") >
+				    shown_row(s, "recovers it"));
+		press(s, ":get /n\r");
+		stop(s);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -158,6 +202,8 @@ int main(void)
 	    cmocka_unit_test_setup(errors_and_the_notices_of_free_play_stay_at_the_prompt,
 				   clean_up),
 	    cmocka_unit_test_setup(a_zoomed_story_keeps_its_text, clean_up),
+	    cmocka_unit_test_setup(a_restored_demo_keeps_its_conclusion, clean_up),
+	    cmocka_unit_test_setup(each_notice_of_the_start_has_its_own_row, clean_up),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);
