@@ -57,6 +57,11 @@ has out 'expected `export'
 has out 'branch main'
 is 'documents' "$(echo *.html)" 'key.html sheet.html'
 
+in_demo mine.scope 'goto end\n#? A typed question?\nput typed 1\nexport more.html --worksheet\nsave more.scope\ndemo more.scope\nexport more.html --worksheet'
+has out 'To include your commands, type `save FILE`, then `demo FILE`'
+has more.html 'A typed question?'
+has more.html 'put typed 1'
+
 in_demo 1 'goto 4\nkill S1\nshare'
 is 'stepping off before a piped command' "$(count out 'stepping off')" 0
 finish

@@ -349,7 +349,10 @@ static bool can_hand_out(const struct player *p, const struct to_write *w, const
 	else if (w->handout == HANDOUT_PAGE && player_first_exercise(p))
 		return true;
 	else if (player_left_script(p))
-		buf_printf(err, "%s needs a demo, and this branch has left it: type `branch main`",
+		buf_printf(err,
+			   "%s needs a demo, and this branch has left it. To include your "
+			   "commands, type `save FILE`, then `demo FILE` (in a browser, press "
+			   "Open). To omit them, type `branch main`",
 			   flag);
 	else if (!player_is_lesson(p))
 		buf_printf(
