@@ -1,5 +1,70 @@
 #!/bin/sh
-# Prints the address of the archive of Debian that apt uses on this system; nothing if it uses none.
-cat /etc/apt/sources.list /etc/apt/sources.list.d/* 2>/dev/null |
-	sed -n -e 's/^URIs:[ \t]*//p' -e 's/^deb[ \t][ \t]*\(\[[^]]*\][ \t]*\)\{0,1\}\([^ \t]*\).*/\2/p' |
-	tr ' ' '\n' | grep '/debian/*$' | head -n 1
+# usage: debian-archive.sh [ROOT]
+#
+# Prints the address of Debian's archive in apt's sources below ROOT (default: /), or nothing.  It contacts no server.
+# Vendors' addresses can end in /debian too, so it takes the first source with the best evidence of being Debian's.
+root=${1-}
+set --
+for file in "$root"/etc/apt/sources.list "$root"/etc/apt/sources.list.d/*; do
+	[ ! -f "$file" ] || [ ! -r "$file" ] || set -- "$@" "$file"
+done
+
+root=$root awk '
+# From 3 (best) to 0 (a vendor).  `source` has the fields of sources.list(5), with names in lower case.
+function evidence(address) {
+	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\// || source["suites"] ~ /-(updates|backports)/)
+		return 3
+	if (source["components"] !~ /main|contrib|non-free/)
+		return 0
+	if (source["signed-by"] != "")
+		return 1
+	return file ~ /\/(sources\.list|debian\.list|debian\.sources)$/ ? 3 : 2
+}
+
+function consider(address) {
+	if (address ~ /^[^#].*\/debian\/*$/ && evidence(address) > best) {
+		best = evidence(address)
+		archive = address
+	}
+}
+
+function consider_mirrors(list,    line, words) {
+	while ((getline line <list) > 0)
+		if (split(line, words))
+			consider(words[1])
+	close(list)
+}
+
+function end_source(    addresses, n, i) {
+	n = split(source["uris"], addresses)
+	for (i = 1; i <= n; i++)
+		if (sub(/^mirror\+file:\/*/, "/", addresses[i]))
+			consider_mirrors(ENVIRON["root"] addresses[i])
+		else
+			consider(addresses[i])
+	split("", source)
+}
+
+{ sub(/\r$/, "") }
+FNR == 1 || !NF { end_source(); file = FILENAME }
+{ sub(/#.*/, "") }
+
+# deb [OPTIONS] ADDRESS SUITE COMPONENT...
+$1 == "deb" && file !~ /\.sources$/ {
+	if (match($0, /signed-by=[^] \t]*/))
+		source["signed-by"] = substr($0, RSTART, RLENGTH)
+	sub(/^[ \t]*deb[ \t]+(\[[^]]*\])?/, "")
+	source["uris"] = $1
+	source["suites"] = $2
+	$1 = $2 = ""
+	source["components"] = $0
+	end_source()
+	next
+}
+
+# A field of a .sources file continues on indented lines.
+match($0, /^[A-Za-z-]+:/) { field = tolower(substr($0, 1, RLENGTH - 1)); source[field] = substr($0, RLENGTH + 1) }
+/^[ \t]/ { source[field] = source[field] $0 }
+
+END { end_source(); if (best) print archive }
+' "$@" </dev/null
