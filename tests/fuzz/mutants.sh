@@ -5,7 +5,7 @@
 # usage: tests/fuzz/mutants.sh [-b BUILD] [-s SEEDS] [NAME]
 set -u
 cd "$(dirname "$0")/../.." || exit 1
-build=build seeds=10000
+build=$(dirname "${ETCDSCOPE:-build/etcdscope}") seeds=10000
 while getopts b:s: flag; do
 	case $flag in
 	b) build=$OPTARG ;;
