@@ -284,7 +284,7 @@ package:
 	$(Q)rm -rf '$(B)/package'
 	$(Q)if [ -n "$(with_page)" ] && command -v emcc >/dev/null && command -v node >/dev/null; then $(MAKE) web >/dev/null; fi
 	$(Q)$(MAKE) install FAST=$(or $(FAST),yes) DESTDIR=$(B)/package/root PREFIX=/usr zshdir=/usr/share/zsh/vendor-completions >/dev/null
-	@sh src/tools/package/package.sh $(B)/package
+	@sh src/tools/package/package.sh $(B)/package $(if $(llhttp_objects),$(llhttp_sources))
 
 include src/tools/package/dist.mk
 

@@ -32,9 +32,12 @@ blank   := $(subst ,, )
 calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/modes/web/web.h) _collector_stress
 exported = $(subst $(blank),$(comma),$(strip $(calls)))
 
-$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(addprefix src/modes/web/,page.html style.css) $(wildcard src/modes/web/*.js) src/base/os/program.h $(demos)
+$(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(B)/notices.txt NOTICE LICENSE $(addprefix src/modes/web/,page.html style.css) $(wildcard src/modes/web/*.js) src/base/os/program.h $(demos)
 	$(call say,PAGE,$@)
-	$(Q)node src/modes/web/build.js $(filter %.wasm,$^) $(version) $(demos) >$@.new && mv $@.new $@
+	$(Q)node src/modes/web/build.js $(filter %.wasm,$^) $(B)/notices.txt $(version) $(demos) >$@.new && mv $@.new $@
+
+$(B)/notices.txt: src/tools/package/notices.sh $(B)/libraries/ready
+	$(Q)sh $< page $(B)/libraries >$@.new && mv $@.new $@
 
 $(B)/etcdscope.wasm: $(objects) src/modes/web/web.h src/modes/web/Makefile
 	$(call say,LD,$@)

@@ -1,4 +1,4 @@
-// Puts the page together: node build.js PROGRAM.wasm UNPACKER.wasm VERSION DEMO... prints it.
+// Puts the page together: node build.js PROGRAM.wasm UNPACKER.wasm NOTICES VERSION DEMO... prints it.
 "use strict";
 const fs = require("fs"), path = require("path"), zlib = require("zlib"), crypto = require("crypto"), { execFileSync } = require("child_process");
 const read = (name) => fs.readFileSync(path.join(__dirname, name), "utf8");
@@ -53,14 +53,22 @@ function setNumbersApart(wasm) {
 
 const withoutComments = (text) => text.replace(/^ *(\/\/.*\n|\n)?/gm, "");
 
+// The text of an HTML comment.  That must precede the script, which copies the page as far as it is parsed (screen.js).
+function licences(noticesFile) {
+  const text = [read("../../../NOTICE"), read("../../../LICENSE"), fs.readFileSync(noticesFile, "utf8")].join("\n");
+  if (/--!?>/.test(text)) throw new Error(`NOTICE, LICENSE or ${noticesFile} contains "-->", which would end the page's comment`);
+  return text;
+}
+
 // A demo runs again in the page, so its recorded lines are left out.
-const demos = process.argv.slice(5).map((file) => [path.basename(file), fs.readFileSync(file, "utf8").replace(/^[|~].*\n/gm, "")]);
+const demos = process.argv.slice(6).map((file) => [path.basename(file), fs.readFileSync(file, "utf8").replace(/^[|~].*\n/gm, "")]);
 
 const [program, unpacker] = process.argv.slice(2, 4).map((file) => fs.readFileSync(file));
 const script = "\n" + withoutComments(["engine", "storage", "screen", "work", "links", "input", "page"].map((name) => read(name + ".js")).join(""));
 const parts = {
   hash: "sha256-" + crypto.createHash("sha256").update(script).digest("base64"),
-  version: process.argv[4],
+  version: process.argv[5],
+  licences: licences(process.argv[4]),
   style: read("style.css"),
   unpacker: zlib.gzipSync(unpacker, { level: 9 }).toString("base64"),
   demos: zlib.gzipSync(JSON.stringify(demos), { level: 9 }).toString("base64"),

@@ -1,10 +1,11 @@
 #!/bin/sh
-# `make package`: what `make install` has put into DIR/root becomes a Debian package beside it: package.sh DIR
+# `make package`: what `make install` has put into DIR/root becomes a Debian package beside it: package.sh DIR [LLHTTP]
+# LLHTTP is the directory of llhttp's sources, if they are compiled into the program.
 #
 # dpkg-deb alone does it: there is nothing to configure, so no scripts run when it is installed or removed.  A day of the history is a version,
 # and an entry of the changelog.
 set -eu
-dir=$1
+dir=$1 llhttp=${2-}
 command -v dpkg-shlibdeps >/dev/null || { echo 'make package needs dpkg-deb and dpkg-shlibdeps (Debian: dpkg-dev)' >&2 && exit 1; }
 program=$dir/root/usr/bin/etcdscope doc=$dir/root/usr/share/doc/etcdscope
 release=$("$program" --version | cut -d ' ' -f 2)
@@ -42,6 +43,22 @@ Comment: NOTICE credits The etcd Authors and The Kubernetes Authors for the beha
 License: Apache-2.0
  On Debian systems its text is in /usr/share/common-licenses/Apache-2.0.
 END
+
+add_notices() # INSTALLED-FILE LICENCE-NAME TEXT
+{
+	printf '\nFiles: %s\nCopyright: the authors of etcdscope, and the holders named under %s\n' "$1" "$2"
+	printf 'License: Apache-2.0 and %s\n\nLicense: %s\n' "$2" "$2"
+	printf 'This code is compiled into %s:\n%s\n' "$1" "$3" | sed -e 's/^/  /' -e 's/^[[:space:].]*$/ ./'
+} >>"$doc/copyright"
+
+if [ -n "$llhttp" ]; then
+	notices=$(sh "${0%/*}/notices.sh" llhttp "$llhttp")
+	add_notices usr/bin/etcdscope llhttp "$notices"
+fi
+if [ -e "$dir/root/usr/share/etcdscope/page.html" ]; then
+	notices=$(cat build/web/notices.txt) || { echo 'the page lacks its notices: run make web, or add WEB=no' >&2 && exit 1; }
+	add_notices usr/share/etcdscope/page.html page-libraries "$notices"
+fi
 rm -f "$doc/LICENSE"
 find "$dir/root/usr/share/man" "$doc/changelog.Debian" -type f -exec gzip -9n {} +
 strip "$program"

@@ -19,6 +19,17 @@ done
 zcat "$system/usr/share/man/man1/etcdscope.1.gz" | grep -q '^.It Pa /usr/share/etcdscope' || { echo 'the manual names another folder' && exit 1; }
 check_links "$system/usr/share/doc/etcdscope"
 
+copyright=$system/usr/share/doc/etcdscope/copyright
+credits() { grep -qF "$1" "$copyright" || { echo "copyright does not name $1" && exit 1; }; }
+# llhttp is compiled in if the program has one of its messages.
+! grep -q 'Invalid method encountered' "$system/usr/bin/etcdscope" || credits 'Fedor Indutny'
+if [ -e "$system/usr/share/etcdscope/page.html" ]; then
+	for holder in 'Dave Gamble' 'Kirill Simonov' 'Aaron D. Gifford' 'Igor Pavlov' 'Rich Felker' 'Ville Laurikari' Emscripten; do
+		credits "$holder"
+	done
+fi
+perl -MDpkg::Control -e '1 while Dpkg::Control->new->parse(*STDIN, "copyright")' <"$copyright"
+
 if unshare -r true 2>/dev/null; then
 	ldd "$system/usr/bin/etcdscope" | grep -o '/[^ ]*' | while read -r library; do
 		mkdir -p "$system${library%/*}"
@@ -36,3 +47,4 @@ left=$(find "$system" -name '*etcdscope*' ! -path "$system")
 package=$(${MAKE:-make} --no-print-directory package FAST=no WEB=no | tail -n 1)
 dpkg-deb --contents "$package" >"$system/log"
 ! grep page.html "$system/log" || { echo 'WEB=no does not leave the page out' && exit 1; }
+! dpkg-deb --fsys-tarfile "$package" | tar -xO ./usr/share/doc/etcdscope/copyright | grep page.html || { echo 'copyright names an absent page' && exit 1; }
