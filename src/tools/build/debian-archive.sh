@@ -10,15 +10,17 @@ for file in "$root"/etc/apt/sources.list "$root"/etc/apt/sources.list.d/*; do
 done
 
 root=$root awk '
-# From 3 (best) to 0 (a vendor).  `source` has the fields of sources.list(5), with names in lower case.
+# From 4 (best) to 0 (a vendor).  `source` has the fields of sources.list(5), with names in lower case.
 function evidence(address) {
-	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\// || source["suites"] ~ /-(updates|backports)/)
-		return 3
 	if (source["components"] !~ /main|contrib|non-free/)
 		return 0
-	if (source["signed-by"] != "")
+	if (file !~ /\.(list|sources)$/ || tolower(source["enabled"]) ~ /no|false/) # apt ignores it
 		return 1
-	return file ~ /\/(sources\.list|debian\.list|debian\.sources)$/ ? 3 : 2
+	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\// || source["suites"] ~ /-(updates|backports)/)
+		return 4
+	if (source["signed-by"] != "")
+		return 2
+	return file ~ /\/(sources\.list|debian\.list|debian\.sources)$/ ? 4 : 3
 }
 
 function consider(address) {

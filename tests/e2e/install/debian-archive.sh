@@ -38,6 +38,10 @@ stanza debian http://second.example/debian "$debian_key"
 finds 'backports in an earlier file' $mirror
 stanza own "\n $mirror http://second.example/debian" 'Signed-By: /etc/apt/keyrings/copy.gpg'
 finds 'a renamed key and a continued field' $mirror
+write sources.list.d/company.list "deb $mirror bookworm main"
+write sources.list.d/debian.list.bak 'deb http://old.example/debian bookworm-updates main'
+stanza debian http://disabled.example/debian "$debian_key" 'Enabled: no'
+finds 'sources that apt ignores' $mirror
 
 for scheme in mirror+file:// mirror+file:; do
 	write mirrors/security.list $mirror-security
