@@ -60,8 +60,8 @@ for mode in run repl; do
 		has out 'PUT /db 2'
 		has err "$unfiltered"
 	done
-	feed $mode 'watch /db; unwatch w1 | head'
-	is "$mode: the messages of a watch without a filter" "$(cat err)" ''
+	feed $mode 'watch /db; unwatch w1 | head; watch /db --bad | cat'
+	is "$mode: the warnings without a filtered watcher" "$(grep -c "$unfiltered" err)" 0
 done
 feed open 'watch /db --rev=1 | grep DELETE'
 is 'open filters a watch' "$status $(cat out) $(grep -c "$unfiltered" err)" '0  0'
