@@ -17,7 +17,7 @@ static enum lesson_place place_in_attempt(const struct player *p)
 	if (attempt_takes_program(a))
 		return PLACE_PROGRAM;
 	if (a->exercise->kind != EXERCISE_PREDICT)
-		return PLACE_GOALS;
+		return a->state == ATTEMPT_OPEN ? PLACE_GOALS : PLACE_FAILED;
 	return attempt_awaits_answer(a) ? PLACE_QUESTION : PLACE_WRONG_PREDICTION;
 }
 
@@ -97,6 +97,9 @@ static void put_advice(struct buf *out, const struct plain *t, enum lesson_place
 		buf_puts(out,
 			 "Type commands to meet the goals. `back` undoes a command, and `hint` "
 			 "gives a hint.");
+		break;
+	case PLACE_FAILED:
+		buf_puts(out, "To undo the last command, type: back");
 		break;
 	case PLACE_PROGRAM:
 		buf_puts(out, "Each line that you type is added to your program. `edit N LINE` "

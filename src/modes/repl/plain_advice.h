@@ -13,6 +13,7 @@ enum lesson_place {
 	PLACE_LEFT_DEMO, /* in free play that began in a demo */
 	PLACE_QUESTION,	 /* of a prediction */
 	PLACE_GOALS,	 /* of an exercise that is solved with commands */
+	PLACE_FAILED,
 	PLACE_PROGRAM,
 	PLACE_COUNTEREXAMPLE,
 	PLACE_LEFT_COUNTEREXAMPLE,

@@ -73,6 +73,14 @@ class Mistakes(Reopened):
         self.check(14, 'put /color blue')
         self.assertIn('note: Tip: ', self.said)
 
+    def test_the_advice_of_a_failed_attempt(self):
+        self.start('demo', 'e17')
+        self.type('put /x new')
+        self.crash()
+        self.assertNotIn('meet the goals', self.start('--restore'))
+        self.assertIn('meet the goals', self.follow())
+        self.assertIn('note: Solved', self.type(*solution(17)))
+
     def test_a_counterexample(self):
         self.assertRegex(self.check(4, *WRONG_PROGRAM), '^fails in')
 

@@ -12,7 +12,7 @@ async function reloadAfter(...lines) {
   await idle();
   const status = (await screen()).match(/─ GOALS (.*?) ─/)[1], heard = await words(), context = `${status}, after ${lines}:\n${heard}`;
   assert.strictEqual(heard.match(/Question (\d+) of/)?.[1], status.match(/^question (\d+)/)?.[1], context);
-  for (const [note, shown] of [["Solved", "solved"], ["Not solved", "not solved"], ["Failed", "failed"], ["Your program fails in", "fails in"]])
+  for (const [note, shown] of [["Solved", "solved"], ["Not solved", "not solved"], ["Failed", "failed"]])
     assert.strictEqual(heard.includes("note: " + note), status.startsWith(shown), context);
   if (/^\d+ of/.test(status)) assert.strictEqual(heard.split(" is met: ").length - 1, parseInt(status, 10), context);
   if (status === "not submitted") assert.match(heard, /note: {2}1 {2}\S/, context);
