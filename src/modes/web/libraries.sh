@@ -29,6 +29,7 @@ cp "$(find . -name cJSON.c | head -n 1)" "$(find . -name cJSON.h | head -n 1)" "
 for file in sha1.c sha2.c sha1.h sha2.h local-link.h; do
 	cp "$(find . -path "*libmd*" -name $file | head -n 1)" "$dir"
 done
+# src/tools/package/notices.sh also reads packages/*yaml*/License.
 cp ./*yaml*/include/yaml.h "$dir"
 cp ./*yaml*/src/*.[ch] "$dir/yaml"
 # Its configure would write these; the program does not ask for them.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# In a line of several commands, each message has a line of its own, and a warning changes no later command.
+# In a line of several commands, each command's message begins on a new line, and a warning changes no later command.
 # live/connect/warnings has the cases of `serve` and `connect`.
 . tests/e2e/cli/expect.inc
 
