@@ -513,7 +513,7 @@ static void put_warning(const struct live *lv, const struct command_line *l, str
 		buf_puts(err, "warning: nothing was undone: `undo` only shows the past. See "
 			      "\"Undoing a mistake\" in `man etcdscope-connect`");
 	else if (l->row->layer == LAYER_SHELL) /* session_run_here warns of the others */
-		shell_warn(lv->bridge.shell, l, err);
+		shell_warn(lv->bridge.shell, l, 0, err);
 }
 
 enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,

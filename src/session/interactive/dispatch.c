@@ -184,7 +184,7 @@ static void put_warning(const struct session *s, const struct command_line *l, s
 	if (!s->screen && l->row->sets && l->nargs == 2 && bytes_is(l->args[0], "theme"))
 		warn_of_no_screen("theme", err);
 	else
-		shell_warn(player_shell(s->player), l, err);
+		shell_warn(player_shell(s->player), l, player_line_status(s->player), err);
 }
 
 static bool run_on_cluster(struct session *s, const struct typed *t)

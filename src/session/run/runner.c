@@ -320,9 +320,10 @@ static void mark_explanation(struct runner *r, size_t begin)
 
 static void keep_warning(struct runner *r)
 {
+	const struct shell *sh = stage_of(r)->sh;
 	size_t before = r->warnings.n;
 
-	shell_warn(stage_of(r)->sh, &r->reader.command, &r->warnings);
+	shell_warn(sh, &r->reader.command, sh->exit_status, &r->warnings);
 	if (r->warnings.n > before)
 		buf_putc(&r->warnings, '\n');
 }

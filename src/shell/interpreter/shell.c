@@ -194,7 +194,7 @@ static bool filters_watch(const struct command_line *l)
 	return l->cut.npipes && l->row && l->row->stream && l->row->subject == SUBJECT_WATCH;
 }
 
-void shell_warn(const struct shell *s, const struct command_line *l, struct buf *out)
+void shell_warn(const struct shell *s, const struct command_line *l, int status, struct buf *out)
 {
 	size_t before = out->n;
 
@@ -203,7 +203,7 @@ void shell_warn(const struct shell *s, const struct command_line *l, struct buf 
 			   "warning: this setting created the members again, without their faults: "
 			   "repeat the faults, or begin with `new --%.*s=%.*s`",
 			   (int)l->args[0].n, l->args[0].p, (int)l->args[1].n, l->args[1].p);
-	else if (filters_watch(l) && s->exit_status == STATUS_OK)
+	else if (filters_watch(l) && status == STATUS_OK)
 		buf_puts(out, "warning: filters do not apply to a watcher's events, so all of them "
 			      "are printed");
 	else

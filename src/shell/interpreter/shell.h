@@ -143,9 +143,9 @@ bool shell_try(struct shell *s, const struct command_line *l);
 /* shell_run for a text that is not read yet: the line, or the line, the block's lines and `end`,
  * separated by newlines.  SHELL_MALFORMED puts one message into err. */
 enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *err);
-/* For the command that has just run: appends a warning if it has succeeded, but probably not as it was
- * meant.  The warning is no part of its output. */
-void shell_warn(const struct shell *s, const struct command_line *l, struct buf *out);
+/* For the command that has just run, with its exit status: appends a warning if it has probably not
+ * done what was meant.  The warning is no part of its output. */
+void shell_warn(const struct shell *s, const struct command_line *l, int status, struct buf *out);
 /* What the command has printed so far.  Valid until the shell runs again. */
 static inline struct output shell_output(const struct shell *s)
 {
