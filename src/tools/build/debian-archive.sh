@@ -16,11 +16,11 @@ function evidence(address) {
 		return 0
 	if (file !~ /\.(list|sources)$/ || tolower(source["enabled"]) ~ /no|false/) # apt ignores it
 		return 1
-	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\// || source["suites"] ~ /-(updates|backports)/)
+	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\//)
 		return 4
-	if (source["signed-by"] != "")
-		return 2
-	return file ~ /\/(sources\.list|debian\.list|debian\.sources)$/ ? 4 : 3
+	if (best < 3 && source["suites"] ~ /-(updates|backports)/) # some vendors use these names too
+		return 4
+	return 2 + (source["signed-by"] == "") + (file ~ /\/(sources\.list|debian\.list|debian\.sources)$/)
 }
 
 function consider(address) {

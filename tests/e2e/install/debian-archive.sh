@@ -59,9 +59,18 @@ finds 'an unused list and a missing one' $mirror
 
 for line in "$vendor bookworm stable" "[arch=amd64 signed-by=/etc/apt/keyrings/vendor.asc] $vendor bookworm main"; do
 	write sources.list "deb $line"
+	stanza debian $mirror
+	finds "the vendor $line in sources.list" $mirror
+	write sources.list.d/a.list "deb $line"
 	stanza own $mirror
-	finds "the vendor $line" $mirror
+	finds "the vendor $line in its own file" $mirror
 done
+write sources.list "deb [signed-by=/etc/apt/keyrings/copy.gpg] $mirror bookworm main"
+stanza vendor $vendor
+finds 'a renamed key, and a later vendor without a key' $mirror
+stanza own $mirror
+write sources.list.d/vendor.list "deb $vendor bookworm-backports main"
+finds 'a later vendor with backports' $mirror
 write sources.list.d/a.list "deb $vendor bookworm main"
 stanza b $vendor 'Signed-By:' ' -----BEGIN PGP PUBLIC KEY BLOCK-----' ' .'
 stanza debian $mirror
