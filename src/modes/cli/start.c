@@ -101,7 +101,7 @@ int start_screen(struct arguments *a, struct buf *err)
 		buf_free(&said);
 		return fail_to_load(s, err);
 	}
-	/* Further lines would cover the start page's choices; standard error has had them. */
+	/* Only the first line of `said` fits the start page.  All of it was printed on standard error. */
 	buf_add(&notices, buf_str(&said), strcspn(buf_str(&said), "\n"));
 	buf_put_on_new_line(&notices, buf_bytes(err));
 	uo.said = buf_str(&notices);

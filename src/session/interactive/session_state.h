@@ -37,8 +37,9 @@ struct session {
 	struct catalog exercises;
 	struct demo_list menu; /* see session_menu; empty: it is to be made again */
 	struct attempt noted;  /* as the notes so far describe it */
-	const struct search_result *noted_verdict; /* likewise; only compared; may be NULL */
-	bool is_solved;				   /* as session_keep_solution last saw it */
+	const struct search_result
+	    *noted_verdict; /* at the last notes, or NULL; never dereferenced */
+	bool is_solved;	    /* as session_keep_solution last saw it */
 	struct {
 		unsigned loads; /* as session_keep_unfinished last saw them */
 		bool has_failed;
