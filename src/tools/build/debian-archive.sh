@@ -16,9 +16,9 @@ function evidence(address) {
 		return 0
 	if (file !~ /\.(list|sources)$/ || tolower(source["enabled"]) ~ /no|false/) # apt ignores it
 		return 1
-	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\//)
-		return 4
-	if (best < 3 && source["suites"] ~ /-(updates|backports)/) # some vendors use these names too
+	if (source["suites"] ~ /^[ \t]*[a-z]+-backports[ \t]*$/) # it counts only as the first source in use
+		return best < 2 ? 4 : 0
+	if (source["signed-by"] ~ /debian-archive/ || address ~ /\.debian\.org\// || source["suites"] ~ /-updates/)
 		return 4
 	return 2 + (source["signed-by"] == "") + (file ~ /\/(sources\.list|debian\.list|debian\.sources)$/)
 }

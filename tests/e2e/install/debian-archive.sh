@@ -71,6 +71,11 @@ finds 'a renamed key, and a later vendor without a key' $mirror
 stanza own $mirror
 write sources.list.d/vendor.list "deb $vendor bookworm-backports main"
 finds 'a later vendor with backports' $mirror
+write sources.list "deb [signed-by=/own.gpg] $mirror bookworm main" "deb [signed-by=/own.gpg] $mirror bookworm-updates main" "deb $vendor bookworm main"
+finds 'a mirror with its own key and updates, before a vendor' $mirror
+stanza a $vendor
+write sources.list.d/own.list "deb $mirror bookworm-updates main"
+finds 'a mirror with updates, after a vendor without a key' $mirror
 write sources.list.d/a.list "deb $vendor bookworm main"
 stanza b $vendor 'Signed-By:' ' -----BEGIN PGP PUBLIC KEY BLOCK-----' ' .'
 stanza debian $mirror
