@@ -191,9 +191,15 @@ static void change(struct writing *t, struct version spec)
 	keys_add(&m->keys, m->heap, v);
 	if (!v->tombstone) {
 		const struct version *prev = v->prev;
-		bool lives = prev && !prev->tombstone;
-		v->create = lives ? prev->create : v->rev;
-		v->version = lives ? prev->version + 1 : 1;
+
+		v->create = v->rev;
+		v->version = 1;
+		/* Keep the `if`: for `flag ? prev->version + 1 : 1`, GCC 14.2 and 15.2 read through
+		 * prev even if the flag is false and prev is NULL. */
+		if (prev && !prev->tombstone) {
+			v->create = prev->create;
+			v->version = prev->version + 1;
+		}
 	}
 	model_count(m, v);
 	pvec_push(&m->changes, m->heap, v);
