@@ -1,4 +1,4 @@
-# Runs the README's two commands on Ubuntu and macOS, builds the files of a release for main and for tags, and publishes main's site.
+# Runs the README's two commands on Ubuntu, Debian and macOS, builds the files of a release for main and for tags, and publishes main's site.
 # The job `site` fails until Settings > Pages has the source "GitHub Actions", which a workflow's token cannot set.
 # src/tools/README.md lists the steps.
 name: build
@@ -15,12 +15,23 @@ permissions:
 concurrency: ${{ github.workflow }}-${{ github.ref }}
 
 jobs:
-  # These are two jobs, because `site` could not depend on one half of a matrix.
+  # These are separate jobs, because `site` could not depend on one part of a matrix.
   linux:
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
+      - run: make run
+      - run: make check
+
+  debian:
+    runs-on: ubuntu-latest
+    container: debian:stable
+    timeout-minutes: 45
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
+      - uses: actions/checkout@v6
+      - run: git config --global --add safe.directory "$PWD"
       - run: make run
       - run: make check
 
