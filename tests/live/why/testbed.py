@@ -13,7 +13,7 @@ import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 import realetcd
-from realetcd import Failure, free_port, member_flags, programs, start_etcd
+from realetcd import Failure, Unavailable, free_port, member_flags, programs, start_etcd
 
 ETCDSCOPE = os.path.abspath(os.environ.get("ETCDSCOPE", "build/etcdscope"))
 SERIES = ("3.4", "3.5")
@@ -134,7 +134,10 @@ class Testbed:
     def run(self, command, patient=False, limit_s=None):
         """Returns the exit status, or None if the shell was killed after limit_s, and all output.
 
-        etcdctl's default endpoint is C; patient raises its timeout, for slow machines."""
+        etcdctl's default endpoint is C; patient raises its timeout, for slow machines.
+        Raises Unavailable for a curl command if curl is missing."""
+        if command.startswith("curl ") and not shutil.which("curl"):
+            raise Unavailable("curl is not installed")
         command = self.expand(command)
         for endpoints in re.findall(r"--endpoints[= ](\S+)", command):
             own = {member.url.partition("//")[2] for member in self.members.values()}
