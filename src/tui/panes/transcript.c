@@ -314,7 +314,8 @@ static bool add_origins(struct transcript *t, const struct scene *s)
 
 void transcript_read(struct transcript *t, const struct scene *s, size_t earlier)
 {
-	size_t end = player_inputs_begun(s->p), step = player_step_input(s->p);
+	size_t end = player_inputs_begun(s->p);
+	size_t step = player_continues_script(s->p) ? end : player_step_input(s->p);
 	bool single =
 	    s->v->rejected[0] || s->v->asks || s->v->clients || !reply_command_before(s, end);
 

@@ -217,6 +217,68 @@ static void later_commands_move_no_pane_of_kubernetes(void **state)
 	compare_with_replay(&t);
 }
 
+/* ---- continued recordings ---- */
+
+/* Unlike rig_type, this marks the command as the user's. */
+static void type_at_prompt(struct rig *r, const char *command)
+{
+	struct command_line line = {0};
+	struct buf out = {0};
+
+	assert_true(command_line_read(&line, bytes_of(command), &out));
+	assert_int_equal(player_line(r->p, &line, &out, &out), SHELL_OK);
+	command_line_free(&line);
+	buf_free(&out);
+}
+
+static void assert_same_client(struct rig *a, struct rig *b, struct rect size)
+{
+	struct buf a_cells = {0}, b_cells = {0};
+
+	rig_draw(a, size.w, size.h);
+	rig_draw(b, size.w, size.h);
+	put_cells(&a_cells, &a->c, layout_pane_area(&a->s.l, PANE_CLIENT));
+	put_cells(&b_cells, &b->c, layout_pane_area(&b->s.l, PANE_CLIENT));
+	if (!bytes_eq(buf_bytes(&a_cells), buf_bytes(&b_cells))) {
+		fprintf(stderr, "%s%s", a->picture.p, b->picture.p);
+		fail_msg("CLIENT differs after %s", player_command_text(a->p));
+	}
+	buf_free(&a_cells);
+	buf_free(&b_cells);
+}
+
+static void check_continuation(unsigned number, struct rect size)
+{
+	struct prng prng = {test_seed(number)};
+	struct rig typed, continued;
+
+	rig_open_bare(&typed, 3);
+	rig_type_each(&typed, "set etcd 3.6; put k 1");
+	rig_open_script(&continued, "set etcd 3.6\nput k 1\n" RELEASE_LINE "\n");
+	player_keep_lessons(continued.p, true);
+	player_goto(continued.p, player_steps(continued.p), 0);
+	for (int i = 0; i < COMMANDS; i++) {
+		const char *command =
+		    i ? random_command(&prng, player_world(typed.p)) : "get k -w json";
+
+		type_at_prompt(&typed, command);
+		type_at_prompt(&continued, command);
+		assert_true(player_continues_script(continued.p));
+		assert_same_client(&typed, &continued, size);
+	}
+	rig_close(&typed);
+	rig_close(&continued);
+}
+
+static void client_shows_an_added_command_as_in_free_play(void **state)
+{
+	(void)state;
+	for (unsigned number = 1; number <= SESSIONS; number++) {
+		check_continuation(number, small);
+		check_continuation(number, number % 3 ? framed : large);
+	}
+}
+
 /* ---- single scripts ---- */
 
 static void open_at(struct rig *r, const char *script, size_t step, struct rect size)
@@ -329,6 +391,7 @@ int main(void)
 	    cmocka_unit_test(random_sessions_replay_as_typed),
 	    cmocka_unit_test(a_late_stepped_command_replays_whole),
 	    cmocka_unit_test(later_commands_move_no_pane_of_kubernetes),
+	    cmocka_unit_test(client_shows_an_added_command_as_in_free_play),
 	    cmocka_unit_test(a_number_or_a_named_layout_fixes_the_layout),
 	    cmocka_unit_test(story_does_not_repeat_a_title),
 	    cmocka_unit_test(story_keeps_a_sentence_that_begins_like_a_title),
