@@ -329,6 +329,11 @@ void plain_news(struct plain *t)
 	bool other = steps != t->steps || strcmp(t->title, player_title(t->p)) != 0;
 	bool is_inside_step = player_is_inside_step(t->p);
 
+	/* A command that leaves a script changes the title too, but it has a result to tell. */
+	if (other && player_left_script(t->p)) {
+		plain_prose(t, "", player_title(t->p));
+		other = false;
+	}
 	if (other) {
 		plain_start(t);
 	} else if (moved && is_inside_step) {
