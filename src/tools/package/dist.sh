@@ -15,7 +15,7 @@ glibc=$(readelf -V "$program" | sed -n 's/.*Name: GLIBC_\(2\.[0-9]*\).*/\1/p' | 
 
 owner() { dpkg -S "$(realpath "$1")" | cut -d : -f 1; }
 
-print_licenses() # LIBRARY...
+print_notices() # LIBRARY...
 {
 	echo "etcdscope's program and page contain other people's libraries.  These are their notices, and etcdscope's license."
 	{
@@ -33,6 +33,16 @@ print_licenses() # LIBRARY...
 	cat NOTICE LICENSE
 }
 
+# Debian's notices give only the path of a common licence.
+append_common_licenses() # FILE
+{
+	paths=$(grep -o '/usr/share/common-licenses/[[:alnum:].-]*[[:alnum:]]' "$1" | LC_ALL=C sort -u)
+	for path in $paths; do
+		printf '\n==> %s <==\n' "$path"
+		cat "$path"
+	done >>"$1"
+}
+
 rm -rf $dist && mkdir -p $dist
 # With uncommitted changes, `stash create` names a commit that has them, so the source matches the programs.
 git update-index -q --refresh # else it fails on a file that was only touched
@@ -42,6 +52,7 @@ cp "$build"/package/*.deb $dist
 cp "$program" "$dist/$name-linux-$(uname -m)"
 cp build/web/page.html "$dist/$name.html"
 tar -C build --transform "s/^site/$name-site/" --sort=name --owner=0 --group=0 -czf "$dist/$name-site.tar.gz" site
-print_licenses "$@" >$dist/LICENSES.txt
+print_notices "$@" >$dist/LICENSES.txt
+append_common_licenses $dist/LICENSES.txt
 (cd $dist && sha256sum -- * >../SHA256SUMS && mv ../SHA256SUMS .)
 ls $dist/*
