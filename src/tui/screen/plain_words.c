@@ -332,9 +332,8 @@ void plain_news(struct plain *t)
 	/* A command that leaves a script changes the title too, but it has a result to tell. */
 	if (other && player_left_script(t->p)) {
 		plain_prose(t, "", player_title(t->p));
-		other = false;
-	}
-	if (other) {
+		plain_step(t, false);
+	} else if (other) {
 		plain_start(t);
 	} else if (moved && is_inside_step) {
 		tell_event(t);

@@ -1,7 +1,7 @@
 // node first-command.js PAGE: see first-command.sh.
 "use strict";
 const assert = require("assert");
-const { words, newTab, open, run, check } = require("./chromium.js");
+const { words, idle, newTab, open, reload, run, check } = require("./chromium.js");
 const page = process.argv[2];
 
 const anywhere = [
@@ -39,4 +39,18 @@ async function returnToTheLesson() {
   }
 }
 
-check(demo, counterexample, whatifRun, returnToTheLesson);
+// In one of the rounds, both branches are at the same position.
+async function returnToTheBranch() {
+  const state = /^Command: get a$[^]*^S3: down/m;
+  await open(page);
+  await run("demo 2", "kill S3", "lesson", "goto 1", "branch b");
+  for (let round = 0; round < 6; round++) {
+    await run("get a", "lesson", "branch b");
+    assert.match(await words(), state);
+  }
+  await reload();
+  await idle();
+  assert.match(await words(), state);
+}
+
+check(demo, counterexample, whatifRun, returnToTheLesson, returnToTheBranch);
