@@ -20,7 +20,7 @@ class Advice(unittest.TestCase):
                 try:
                     done.result()
                 except Unavailable as lack:
-                    self.skipTest(str(lack))
+                    self.skipTest("%s on %s: %s" % (name, series, lack))
 
 
 if __name__ == "__main__":
