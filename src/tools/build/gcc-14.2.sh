@@ -1,13 +1,16 @@
 #!/bin/sh
 # usage: gcc-14.2.sh DIRECTORY
 #
-# Writes the command DIRECTORY/bin/gcc-14.2, which runs an installed GCC 14.2, or else conda-forge's.
+# Writes the command DIRECTORY/bin/gcc-14.2, which runs an installed GCC 14.2, or else conda-forge's, which replaces DIRECTORY/conda.
 # If it can get neither, it prints the reason, and the exit status is 77.
 #
 # This version is Debian 13's, and has a bug that 14.4 lacks: see `change` in src/sim/invariants/model.c.
 set -u
-[ $# = 1 ] && [ -n "$1" ] || { sed -n '2s/^# //p' "$0" >&2 && exit 2; }
-mkdir -p -- "$1/bin" && directory=$(CDPATH='' cd -- "$1" && pwd) || exit 1
+case $#:${1-} in
+1:[!-]*) ;;
+*) sed -n '2s/^# //p' "$0" >&2 && exit 2 ;;
+esac
+mkdir -p "$1/bin" && directory=$(CDPATH='' cd "$1" && pwd) || exit 1
 wrapper=$directory/bin/gcc-14.2
 conda_gcc=conda/bin/x86_64-conda-linux-gnu-gcc
 
@@ -37,7 +40,7 @@ fetch_conda_gcc()
 
 for installed in gcc-14 gcc cc; do
 	if is_gcc_14_2 $installed; then
-		write_wrapper $installed
+		write_wrapper "'$(command -v $installed)'"
 		exit
 	fi
 done

@@ -27,7 +27,7 @@ expect_skip() # REASON [VARIABLE=VALUE]
 expect_compiler() # FILE
 {
 	PATH=$work/path src/tools/build/gcc-14.2.sh "$directory" || complain "$1 is not found"
-	call=$(PATH=$directory/bin:$work/path gcc-14.2 'a b.c')
+	call=$(PATH=$directory/bin gcc-14.2 'a b.c')
 	case $call in
 	"$1"*'|a b.c|') ;;
 	*) complain "expected a call of $1: $call" ;;
