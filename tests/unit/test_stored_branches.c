@@ -1,4 +1,5 @@
-/* The page's stored session keeps every branch after corrections in the middle of a script. */
+/* The page's stored session keeps every branch after corrections in the middle of a script, and in a
+ * run of whatif. */
 #include "../suite/assert_text.h"
 
 #include "session/interactive/lesson.h"
@@ -59,10 +60,67 @@ static void a_branch_keeps_a_command_that_its_parent_has_lost(void **state)
 	buf_free(&err);
 }
 
+static void put_commands_so_far(struct buf *out, const struct player *p)
+{
+	for (size_t i = 0; i < player_inputs_begun(p); i++)
+		if (player_input_at(p, i).text)
+			buf_printf(out, "%s\n", player_input_at(p, i).text);
+}
+
+static void assert_reopens_in_place(struct session *typed, enum lesson_content content)
+{
+	struct session *opened = begin_at_terminal();
+	struct buf stored = {0}, err = {0}, before = {0}, after = {0};
+
+	lesson_write(session_player(typed), content, &stored);
+	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
+	put_commands_so_far(&before, session_player(typed));
+	put_commands_so_far(&after, session_player(opened));
+	assert_string_equal(buf_str(&after), buf_str(&before));
+	session_free(opened);
+	buf_free(&stored);
+	buf_free(&err);
+	buf_free(&before);
+	buf_free(&after);
+}
+
+/* A run of whatif is stored with its questions, and restored without them. */
+static void places_in_a_run_of_whatif_are_kept(void **state)
+{
+	static const char *const lines[] = {"whatif --open=1,1 put k v",
+					    "goto 2",
+					    "goto 3",
+					    "goto 4",
+					    "get a",
+					    "goto 2",
+					    "put z 1",
+					    "branch b; goto 3",
+					    "restart S1",
+					    "whatif --open=1,1 put j v",
+					    "goto 6",
+					    "get j",
+					    "goto 2",
+					    "goto 1",
+					    "branch b; goto 1",
+					    "put y 1"};
+	struct session *s = begin_at_terminal();
+
+	(void)state;
+	type(s, "put a old");
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		type(s, lines[i]);
+		assert_reopens_in_place(s, LESSON_ALL_BRANCHES);
+		assert_reopens_in_place(s, LESSON_CURRENT);
+		assert_reopens_in_place(s, LESSON_WITHOUT_ANSWERS);
+	}
+	session_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_branch_keeps_a_command_that_its_parent_has_lost),
+	    cmocka_unit_test(places_in_a_run_of_whatif_are_kept),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

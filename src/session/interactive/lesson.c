@@ -5,6 +5,7 @@
 
 #include <cjson/cJSON.h>
 
+#include "base/minmax.h"
 #include "base/text.h"
 #include "base/go/quote.h"
 #include "etcd/api/version.h"
@@ -209,12 +210,43 @@ static bool script_of(const cJSON *branch, struct buf *out)
 	return text && go_read_base64(out, bytes_of(text), NULL);
 }
 
-/* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
-static void go_to(struct player *p, const cJSON *object, const char *which)
+/* Returns how many of the last `left` stored inputs of branch k, including inherited ones, type_branch
+ * omits.  These are the questions and the narration in runs of whatif. */
+static size_t count_omitted(const cJSON *branches, size_t k, size_t left)
 {
-	if (number_of(object, which) < player_branches(p))
-		player_switch(p, player_branch_at(p, number_of(object, which)));
-	size_t end = player_end(p).input, left = number_of(object, "left");
+	size_t omitted = 0, not_inherited = 0;
+
+	while (k && left) {
+		const cJSON *branch = cJSON_GetArrayItem(branches, (int)k);
+		struct buf text = {0}, ignored = {0};
+		struct scope scope = {0};
+
+		if (script_of(branch, &text))
+			scope_parse(&scope, "branch", buf_bytes(&text), &ignored);
+		size_t skipped = min_size(not_inherited, scope.items.n);
+
+		for (size_t i = scope.items.n - skipped; i && left; i--, left--)
+			omitted += scope.items.v[i - 1].kind != ITEM_COMMAND;
+		not_inherited = not_inherited - skipped + number_of(branch, "left");
+		k = min_size(number_of(branch, "parent"), k - 1);
+		scope_free(&scope);
+		buf_free(&ignored);
+		buf_free(&text);
+	}
+	return omitted;
+}
+
+/* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
+static void go_to(struct player *p, const cJSON *branches, const cJSON *object, const char *which)
+{
+	size_t k = number_of(object, which), left = number_of(object, "left");
+
+	if (k < player_branches(p)) {
+		player_switch(p, player_branch_at(p, k));
+		left -= count_omitted(branches, k, left);
+	}
+	size_t end = player_end(p).input;
+
 	if (left <= end)
 		player_seek(p, (struct player_position){end - left, number_of(object, "event")});
 }
@@ -255,7 +287,8 @@ static size_t last_before_settings(const struct scope *scope)
 }
 
 /* Types a branch's commands again where it left its parent. */
-static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
+static bool type_branch(struct player *p, const cJSON *branches, const cJSON *branch,
+			struct buf *err)
 {
 	struct buf text = {0};
 	size_t commands = 0;
@@ -264,7 +297,7 @@ static bool type_branch(struct player *p, const cJSON *branch, struct buf *err)
 	bool ok = script_of(branch, &text) && scope_parse(&scope, "branch", buf_bytes(&text), err);
 	size_t last = last_before_settings(&scope);
 
-	go_to(p, branch, "parent");
+	go_to(p, branches, branch, "parent");
 	for (size_t i = 0; ok && i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
 			/* A final `stepping` was typed, so it must leave the lesson.  An earlier
@@ -312,7 +345,8 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 {
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
 	const char *title = cJSON_GetStringValue(cJSON_GetObjectItem(root, "title"));
-	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
+	const cJSON *branches = cJSON_GetObjectItem(root, "branches");
+	const cJSON *branch = cJSON_GetArrayItem(branches, 0);
 	struct buf script = {0};
 	bool ok = title && script_of(branch, &script);
 
@@ -327,11 +361,12 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	ok = ok && restore_annotations(s, branch, err);
 	while (ok && branch->next) {
 		branch = branch->next;
-		ok = type_branch(s->player, branch, err) && restore_annotations(s, branch, err);
+		ok = type_branch(s->player, branches, branch, err) &&
+		     restore_annotations(s, branch, err);
 	}
 	player_reset_stepping(s->player, s->stepping_reset);
 	if (ok) {
-		go_to(s->player, root, "here");
+		go_to(s->player, branches, root, "here");
 		player_pass_set_up(s->player);
 		submit_again(s->player, root);
 	}
