@@ -116,11 +116,32 @@ static void places_in_a_run_of_whatif_are_kept(void **state)
 	session_free(s);
 }
 
+static void narration_keeps_its_place_in_a_run_of_whatif(void **state)
+{
+	struct session *typed = begin_at_terminal(), *opened = begin_at_terminal();
+	struct buf stored = {0}, err = {0}, script = {0};
+
+	(void)state;
+	type(typed, "put a 1; whatif --open=1,1 put k v");
+	type(typed, "goto 2; say Sent.; goto 3; say Waited.");
+	lesson_write(session_player(typed), LESSON_ALL_BRANCHES, &stored);
+	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
+	player_write(session_player(opened), &script, false);
+	assert_contains(buf_str(&script), "put k v\n# Sent.\n");
+	assert_contains(buf_str(&script), "wait 6\n# Waited.\n");
+	session_free(typed);
+	session_free(opened);
+	buf_free(&stored);
+	buf_free(&err);
+	buf_free(&script);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_branch_keeps_a_command_that_its_parent_has_lost),
 	    cmocka_unit_test(places_in_a_run_of_whatif_are_kept),
+	    cmocka_unit_test(narration_keeps_its_place_in_a_run_of_whatif),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

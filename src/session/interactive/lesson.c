@@ -5,11 +5,11 @@
 
 #include <cjson/cJSON.h>
 
-#include "base/minmax.h"
 #include "base/text.h"
 #include "base/go/quote.h"
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
+#include "session/interactive/stored_positions.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
 #include "session/player/exercises.h"
@@ -210,43 +210,16 @@ static bool script_of(const cJSON *branch, struct buf *out)
 	return text && go_read_base64(out, bytes_of(text), NULL);
 }
 
-/* Returns how many of the last `left` stored inputs of branch k, including inherited ones, type_branch
- * omits.  These are the questions and the narration in runs of whatif. */
-static size_t count_omitted(const cJSON *branches, size_t k, size_t left)
-{
-	size_t omitted = 0, not_inherited = 0;
-
-	while (k && left) {
-		const cJSON *branch = cJSON_GetArrayItem(branches, (int)k);
-		struct buf text = {0}, ignored = {0};
-		struct scope scope = {0};
-
-		if (script_of(branch, &text))
-			scope_parse(&scope, "branch", buf_bytes(&text), &ignored);
-		size_t skipped = min_size(not_inherited, scope.items.n);
-
-		for (size_t i = scope.items.n - skipped; i && left; i--, left--)
-			omitted += scope.items.v[i - 1].kind != ITEM_COMMAND;
-		not_inherited = not_inherited - skipped + number_of(branch, "left");
-		k = min_size(number_of(branch, "parent"), k - 1);
-		scope_free(&scope);
-		buf_free(&ignored);
-		buf_free(&text);
-	}
-	return omitted;
-}
-
 /* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
-static void go_to(struct player *p, const cJSON *branches, const cJSON *object, const char *which)
+static void go_to(struct player *p, const struct stored_positions *positions, const cJSON *object,
+		  const char *which)
 {
-	size_t k = number_of(object, which), left = number_of(object, "left");
+	size_t branch = number_of(object, which);
+	size_t left = stored_positions_convert(positions, branch, number_of(object, "left"));
 
-	if (k < player_branches(p)) {
-		player_switch(p, player_branch_at(p, k));
-		left -= count_omitted(branches, k, left);
-	}
+	if (branch < player_branches(p))
+		player_switch(p, player_branch_at(p, branch));
 	size_t end = player_end(p).input;
-
 	if (left <= end)
 		player_seek(p, (struct player_position){end - left, number_of(object, "event")});
 }
@@ -256,16 +229,20 @@ static const cJSON *first_annotation(const cJSON *branch)
 	return cJSON_GetArrayItem(cJSON_GetObjectItem(branch, "annotations"), 0);
 }
 
-/* The branch must be the current one. */
-static bool restore_annotations(struct session *s, const cJSON *branch, struct buf *err)
+/* The branch must be the current one, and the newest. */
+static bool restore_annotations(struct session *s, const struct stored_positions *positions,
+				const cJSON *branch, struct buf *err)
 {
 	struct buf lines = {0};
 	bool ok = true;
 
 	for (const cJSON *a = first_annotation(branch); ok && a; a = a->next) {
+		size_t left = stored_positions_convert(positions, positions->branches.n,
+						       number_of(a, "left"));
+
 		buf_clear(&lines);
 		ok = script_of(a, &lines) &&
-		     player_restore_annotations(s->player, number_of(a, "left"), buf_bytes(&lines));
+		     player_restore_annotations(s->player, left, buf_bytes(&lines));
 		s->has_annotations |= ok;
 	}
 	if (!ok)
@@ -287,7 +264,7 @@ static size_t last_before_settings(const struct scope *scope)
 }
 
 /* Types a branch's commands again where it left its parent. */
-static bool type_branch(struct player *p, const cJSON *branches, const cJSON *branch,
+static bool type_branch(struct player *p, struct stored_positions *positions, const cJSON *branch,
 			struct buf *err)
 {
 	struct buf text = {0};
@@ -297,7 +274,9 @@ static bool type_branch(struct player *p, const cJSON *branches, const cJSON *br
 	bool ok = script_of(branch, &text) && scope_parse(&scope, "branch", buf_bytes(&text), err);
 	size_t last = last_before_settings(&scope);
 
-	go_to(p, branches, branch, "parent");
+	go_to(p, positions, branch, "parent");
+	stored_positions_add(positions, number_of(branch, "parent"), number_of(branch, "left"),
+			     &scope);
 	for (size_t i = 0; ok && i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
 			/* A final `stepping` was typed, so it must leave the lesson.  An earlier
@@ -345,9 +324,9 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 {
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
 	const char *title = cJSON_GetStringValue(cJSON_GetObjectItem(root, "title"));
-	const cJSON *branches = cJSON_GetObjectItem(root, "branches");
-	const cJSON *branch = cJSON_GetArrayItem(branches, 0);
+	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
 	struct buf script = {0};
+	struct stored_positions positions = {0};
 	bool ok = title && script_of(branch, &script);
 
 	if (!ok)
@@ -358,19 +337,20 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		buf_printf(&script, "set etcd %s\n", etcd_release(ETCD_OLDEST)->name);
 	if (ok && script.n) /* else it is free play in which nothing was done */
 		ok = load_first_branch(s, title, buf_bytes(&script), err);
-	ok = ok && restore_annotations(s, branch, err);
+	ok = ok && restore_annotations(s, &positions, branch, err);
 	while (ok && branch->next) {
 		branch = branch->next;
-		ok = type_branch(s->player, branches, branch, err) &&
-		     restore_annotations(s, branch, err);
+		ok = type_branch(s->player, &positions, branch, err) &&
+		     restore_annotations(s, &positions, branch, err);
 	}
 	player_reset_stepping(s->player, s->stepping_reset);
 	if (ok) {
-		go_to(s->player, branches, root, "here");
+		go_to(s->player, &positions, root, "here");
 		player_pass_set_up(s->player);
 		submit_again(s->player, root);
 	}
 	buf_free(&script);
+	stored_positions_free(&positions);
 	cJSON_Delete(root);
 	return ok;
 }

@@ -78,7 +78,7 @@ bool player_restore_annotations(struct player *p, size_t left, struct bytes line
 {
 	const struct branch *b = p->b;
 	size_t own = b->inputs.n - b->from_input;
-	/* A restored run of whatif is shorter, because it has only its commands. */
+	/* Text after the first question of a run of whatif must stay in that branch. */
 	size_t left_max = b->parent[0] && own ? own - 1 : own;
 	size_t inputs = b->inputs.n - (left < left_max ? left : left_max);
 
