@@ -1,7 +1,7 @@
 /* Converts the positions of a stored session (lesson.h) to those of the restored one.
  *
  * A position is the number of inputs left in its branch.  In a run of whatif, the stored inputs
- * include questions and narration, but only the first branch is restored with more than its commands. */
+ * include questions and narration, but only branch 0 (main) is restored with more than its commands. */
 #ifndef SESSION_INTERACTIVE_STORED_POSITIONS_H
 #define SESSION_INTERACTIVE_STORED_POSITIONS_H
 
