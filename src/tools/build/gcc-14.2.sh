@@ -1,7 +1,7 @@
 #!/bin/sh
 # usage: gcc-14.2.sh DIRECTORY
 #
-# Writes the command DIRECTORY/bin/gcc-14.2, which runs an installed GCC 14.2, or else conda-forge's, which replaces DIRECTORY/conda.
+# Writes the command DIRECTORY/bin/gcc-14.2, which runs an installed GCC 14.2, or else conda-forge's.  A download replaces DIRECTORY/conda.
 # If it can get neither, it prints the reason, and the exit status is 77.
 #
 # This version is Debian 13's, and has a bug that 14.4 lacks: see `change` in src/sim/invariants/model.c.
