@@ -20,14 +20,12 @@ static bool is_utf8(const char *name)
 
 void charset_begin(void)
 {
-	static const char *const locales[] = {"C.UTF-8", "C.utf8", "en_US.UTF-8", "UTF-8"};
+	/* The user's locale ("") is the last resort: a Turkish one does not pair 'i' with 'I'. */
+	static const char *const locales[] = {"C.UTF-8", "C.utf8", "en_US.UTF-8", "UTF-8", ""};
 
-	setlocale(LC_CTYPE, "");
 	for (size_t i = 0; i < sizeof locales / sizeof *locales; i++)
-		if (is_utf8(nl_langinfo(CODESET)))
+		if (setlocale(LC_CTYPE, locales[i]) && is_utf8(nl_langinfo(CODESET)))
 			break;
-		else
-			setlocale(LC_CTYPE, locales[i]);
 }
 
 /* The locale that the user has chosen, as POSIX looks for it. */

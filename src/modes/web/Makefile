@@ -29,7 +29,7 @@ version := $(shell sed -n 's/.define PROGRAM_VERSION "\(.*\)"/\1/p' src/base/os/
 # Every function of web.h, and one for tests.
 comma   := ,
 blank   := $(subst ,, )
-calls   := $(shell sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/modes/web/web.h) _collector_stress
+calls   := $(shell LC_ALL=C sed -n 's/^[a-z].*[ *]\(web_[a-z_]*\).*;$$/_\1/p' src/modes/web/web.h) _collector_stress
 exported = $(subst $(blank),$(comma),$(strip $(calls)))
 
 $(B)/page.html: $(B)/etcdscope.wasm $(B)/unpack.wasm $(B)/notices.txt NOTICE LICENSE $(addprefix src/modes/web/,page.html style.css) $(wildcard src/modes/web/*.js) src/base/os/program.h $(demos)

@@ -9,7 +9,8 @@ for file in "$root"/etc/apt/sources.list "$root"/etc/apt/sources.list.d/*; do
 	[ ! -f "$file" ] || [ ! -r "$file" ] || set -- "$@" "$file"
 done
 
-root=$root awk '
+# In a Turkish locale, "URIs" in lower case is not "uris".
+root=$root LC_ALL=C awk '
 # From 4 (best) to 0 (a vendor).  `source` has the fields of sources.list(5), with names in lower case.
 function evidence(address) {
 	if (source["components"] !~ /main|contrib|non-free/)
