@@ -34,6 +34,9 @@ override INSTALL_DEPS := no
 export INSTALL_DEPS
 endif
 
+# With CDPATH, the `cd` of a script may enter another directory, and prints its path.
+unexport CDPATH
+
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 # Targets that build everything use all processors, unless -j says how many.
 jobs = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell getconf _NPROCESSORS_ONLN))
@@ -233,7 +236,7 @@ $(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion
 # The Markdown pages and their pictures keep their relative paths.  The man pages are installed elsewhere, so their paths become plain names.
 markdown = README.md $(wildcard NEWS.md .github/CONTRIBUTING.md $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
 verbatim_docs = LICENSE NOTICE $(wildcard man/*.svg)
-name_man_pages = sed -e 's|\[\([^]]*\)]([./]*man/[^)]*\.[1-9])|\1|g' -e 's|man \./man/\([a-z-]*\)\.[1-9]|man \1|g'
+name_man_pages = LC_ALL=C sed -e 's|\[\([^]]*\)]([./]*man/[^)]*\.[1-9])|\1|g' -e 's|man \./man/\([a-z-]*\)\.[1-9]|man \1|g'
 
 # WEB=no leaves the page out, even if it has been built.  FAST=yes or no decides whether build/fast is installed; by default it is, if it is current.
 with_page = $(filter-out no,$(or $(WEB),yes))

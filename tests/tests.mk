@@ -14,6 +14,11 @@
 #: make real [T=NAME]      compare with real etcd; T=list shows the names
 #: make bench [T=NAME]     run a benchmark; T=list shows the names
 
+# No test gets the user's settings for a real cluster, also if it does not use tests/run.  `make gdb ARGS=connect` needs them.
+ifeq ($(filter gdb,$(MAKECMDGOALS)),)
+unexport $(filter-out ETCD_DIR,$(filter ETCD_% ETCDCTL_%,$(.VARIABLES)))
+endif
+
 # --- test programs
 
 own_scripts := $(sort $(wildcard tests/golden/scripts/*.scope tests/golden/cluster/*.scope tests/golden/incidents/*.scope))
