@@ -19,11 +19,10 @@ import sys
 import tempfile
 import threading
 import time
-import urllib.request
 
 import scope
 from member import Run, Watch
-from realetcd import free_port, member_flags, start_etcd
+from realetcd import free_port, member_flags, start_etcd, urlopen
 from relay import Relay
 
 PEER = {"S1": 12380, "S2": 22380, "S3": 32380, "S4": 42380, "S5": 52380}  # as etcdscope has them
@@ -118,7 +117,7 @@ class Cluster:
 
     def ask(self, name, path, body=None):
         url = "http://127.0.0.1:%d%s" % (self.port[name], path)
-        with urllib.request.urlopen(url, None if body is None else json.dumps(body).encode(), timeout=2) as answer:
+        with urlopen(url, None if body is None else json.dumps(body).encode(), timeout=2) as answer:
             return answer.read().decode()
 
     def status(self, name):

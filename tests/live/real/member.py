@@ -19,7 +19,7 @@ import urllib.request
 import scope
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from realetcd import PATIENCE, free_port, member_flags, start_etcd
+from realetcd import PATIENCE, free_port, member_flags, start_etcd, urlopen
 
 CLUSTER, MEMBER = 17237436991929493444, 9372538179322589801
 EVENT_PATIENCE = 15  # seconds for events that the other side has seen; minimising a difference waits so long many times
@@ -42,7 +42,7 @@ class Member:
 
     def post(self, path, body):
         request = urllib.request.Request("http://%s%s" % (self.endpoint, path), json.dumps(body).encode())
-        with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+        with urlopen(request, timeout=PATIENCE) as answer:
             return json.load(answer)
 
     def wait(self):
@@ -60,7 +60,7 @@ class Member:
         raise RuntimeError("etcd does not start")
 
     def metric(self, name):
-        with urllib.request.urlopen("http://%s/metrics" % self.endpoint, timeout=PATIENCE) as answer:
+        with urlopen("http://%s/metrics" % self.endpoint, timeout=PATIENCE) as answer:
             text = answer.read().decode()
         return int(re.search(r"^etcd_debugging_mvcc_%s (\d+)" % name, text, re.M).group(1))
 

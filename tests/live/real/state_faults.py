@@ -7,9 +7,9 @@ import os
 import shutil
 import socket
 import time
-import urllib.request
 
 from open_harness import Etcd, cleanup, until
+from realetcd import urlopen
 
 FLAGS = "--heartbeat-interval=20", "--election-timeout=200", "--snapshot-count=25", "--unsafe-no-fsync"
 SURVIVAL_SECONDS = 1.5
@@ -103,7 +103,7 @@ def survives_start(directory):
 
     def has_started():
         with contextlib.suppress(OSError):
-            return m.process.poll() is not None or urllib.request.urlopen(m.peer + "/version", timeout=2).read()
+            return m.process.poll() is not None or urlopen(m.peer + "/version", timeout=2).read()
 
     m.start(flags=FLAGS)
     until(has_started, "the start")

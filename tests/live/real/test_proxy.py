@@ -13,13 +13,12 @@ import socket
 import subprocess
 import sys
 import time
-import urllib.request
 
 sys.dont_write_bytecode = True
 import real
 import scope
 from member import Member, Run
-from realetcd import free_port, start_etcd
+from realetcd import free_port, start_etcd, urlopen
 from scope import Command
 
 THROUGH_PROXY = " --endpoints=P1"
@@ -122,7 +121,7 @@ class ProxiedMember(Member):
         """A shared watch adds no watcher at the member; the proxy's response shows that it exists."""
         if name != "watcher_total":
             return super().metric(name)
-        with urllib.request.urlopen(f"http://{self.address}/metrics", timeout=60) as page:
+        with urlopen(f"http://{self.address}/metrics", timeout=60) as page:
             sent = re.search(r'^grpc_server_msg_sent_total{grpc_method="Watch".* (\d+)$', page.read().decode(), re.M)
         return int(sent.group(1)) if sent else 0
 
