@@ -135,7 +135,7 @@ class Cluster:
         best = None
         for entry in audit:
             ref, answer = entry["objectRef"], entry.get("responseObject", {}).get("metadata", {})
-            asked = datetime.datetime.fromisoformat(entry["requestReceivedTimestamp"]).timestamp()
+            asked = datetime.datetime.fromisoformat(entry["requestReceivedTimestamp"].replace("Z", "+00:00")).timestamp()
             if answer.get("resourceVersion") == str(write.revision) and answer.get("name") == name:
                 best = entry
                 break

@@ -133,7 +133,8 @@ class Comparison:
     def __init__(self, commands, here, there):
         self.here, self.there, self.found = here, there, []
         self.leases_in_rows = any("--lease" in c.line for c in commands)
-        for i, (c, a, b) in enumerate(zip(commands, here["commands"], there["commands"], strict=True)):
+        assert len(commands) == len(here["commands"]) == len(there["commands"]), "expected one result for each command"
+        for i, (c, a, b) in enumerate(zip(commands, here["commands"], there["commands"])):
             if b["status"] is not None:
                 self.command(i, c.line, a, b)
         self.left_running([(i, c.line) for i, c in enumerate(commands) if c.line.endswith("&")])

@@ -5,6 +5,8 @@
 A list at resourceVersion=0 always comes from the watch cache, whatever the version of Kubernetes.
 """
 
+from __future__ import annotations
+
 import argparse
 import shutil
 import sys

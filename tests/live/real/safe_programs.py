@@ -8,6 +8,8 @@ and each wrong program must fail in some.  Then the three outcomes that whatif s
 usage: safe_programs.py --etcdscope=PROGRAM --etcd=DIRECTORY [--rounds=N]
 """
 
+from __future__ import annotations
+
 import argparse
 import base64
 import glob

@@ -95,8 +95,9 @@ class Steps:
     def diverge(self, files):
         """diverge FILE...: restarts the cluster with one snapshot for each member."""
         letters = "".join(member.letter for member in self.bed.cluster)
+        assert len(files.split()) == len(letters), "diverge expects one snapshot for each member"
         self.kill(letters)
-        for member, file in zip(self.bed.cluster, files.split(), strict=True):
+        for member, file in zip(self.bed.cluster, files.split()):
             self("rm -r lib/{0} && etcdutl snapshot restore {1} --data-dir=lib/{0} --name={0} --initial-cluster=CLUSTER "
                  "--initial-advertise-peer-urls={2}".format(member.name, file, member.peer_url))
         self.start(letters)
