@@ -152,7 +152,7 @@ done
 # archives
 tar cf "$work/twice.tar" -C "$work/sound" member && tar rf "$work/twice.tar" -C "$work/sound" member
 try open "$work/twice.tar" verify
-grep -q 'install libarchive' "$work/err" && finish
+grep -q 'install libarchive' "$work/err" && echo 'skip: libarchive is not installed' && finish
 is 'names that occur twice' $status 0
 tar cf "$work/two.tar" -C "$work" only-snap sound
 try open "$work/two.tar" verify

@@ -54,7 +54,7 @@ printf '\0' | cat - "$work/log" | "$ETCDSCOPE" why | cmp - "$work/plain" || comp
 gzip -c "$work/log" >"$work/log.gz"
 try why "$work/log.gz"
 if grep -q 'install libarchive' "$work/err"; then
-	echo 'skipped compressed logs: libarchive is not installed'
+	echo 'skip: libarchive is not installed'
 else
 	cmp "$work/out" "$work/plain" || complain 'a compressed log is explained differently'
 	tar -C "$work" -czf - log | "$ETCDSCOPE" why >"$work/out"

@@ -3,7 +3,7 @@
 . tests/e2e/cli/expect.inc
 machine=$work/machine
 mkdir "$machine"
-for tool in sh env mktemp rm tail grep sed tr head; do
+for tool in sh env mktemp rm tail grep sed tr head cat; do
 	ln -s "$(command -v $tool)" "$machine/$tool"
 done
 
@@ -22,7 +22,7 @@ deps() # GOAL [VARIABLE=VALUE]; leaves $status, $work/out and $work/calls
 
 lacks() { ! grep -qF -e "$2" "$1" || complain "$1 has: $2"; }
 
-stand_in cat "case \$1 in /etc/apt/*) set -- '$work/sources' ;; esac; exec $(command -v cat) \"\$@\""
+stand_in awk "exec $(command -v awk) \"\$1\" '$work/sources'" # debian-archive.sh reads apt's sources with it
 stand_in id 'echo 1000'
 stand_in cc 'grep -q gcc "$work/installed" && { ! grep -q "curses.h\|ev.h" || grep -q libncurses-dev "$work/installed"; }'
 : >"$work/installed"

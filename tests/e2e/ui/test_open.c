@@ -7,14 +7,28 @@
 
 #define FIXTURES "tests/fixtures/"
 
-static void begin(struct browser *b, const char *const *paths)
+/* Skips the test if a path needs libarchive, and that is missing. */
+static struct inspector *open_paths(const char *const *paths)
 {
 	struct inspector *in = inspector_new(NULL);
 	struct buf why = {0};
 
-	while (*paths)
-		assert_true(inspector_open(in, *paths++, &why));
-	browser_init(b, in);
+	while (*paths && inspector_open(in, *paths, &why))
+		paths++;
+	if (*paths && strstr(buf_str(&why), "install libarchive")) {
+		inspector_free(in);
+		buf_free(&why);
+		puts("libarchive is not installed");
+		skip();
+	}
+	if (*paths)
+		fail_msg("%s", buf_str(&why));
+	return in;
+}
+
+static void begin(struct browser *b, const char *const *paths)
+{
+	browser_init(b, open_paths(paths));
 	while (!b->ready)
 		browser_work(b);
 }

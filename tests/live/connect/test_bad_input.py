@@ -1,10 +1,10 @@
 """Invalid options, Ctrl-C, and a server whose responses etcd would never send."""
 
 import signal
-import unittest
 
 from harness import Case, endpoints
 from fakes import FakeMember, response_header
+from served import main
 
 
 class BadInput(Case):
@@ -64,4 +64,4 @@ class BadInput(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -2,12 +2,12 @@
 
 import re
 import signal
-import unittest
 
 from harness import Case, Session, end_process, endpoints
 from certificates import certificate
 from proxies import DelayingRelay, Relay
 from realetcd import Unavailable, programs
+from served import main
 from wire import encode
 
 KEYS_ONLY, SERIALIZABLE_COUNT = encode({8: 1}), encode({7: 1, 9: 1})  # fields of a RangeRequest
@@ -249,4 +249,4 @@ class Flags(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,9 +1,9 @@
 """A mistyped, truncated or interrupted line causes no write that was not intended."""
 
 import signal
-import unittest
 
 from harness import Case, Session, endpoints, until
+from served import main
 
 BRANCHES = "\n\ndel /b\n\nput /c 1\n\n"
 
@@ -110,4 +110,4 @@ class Mistakes(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,8 +1,7 @@
 """Clicks on the screen of a real cluster."""
 
-import unittest
-
 from harness import Case
+from served import main
 
 
 class Mouse(Case):
@@ -19,4 +18,4 @@ class Mouse(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -5,10 +5,10 @@ import shutil
 import signal
 import threading
 import time
-import unittest
 
 from harness import Case, end_process, endpoints, freeze_process, until
 from certificates import certificate
+from served import main
 from wire import encode
 
 
@@ -187,4 +187,4 @@ class Connecting(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,9 +1,9 @@
 """`connect --user=NAME` asks for the password at a terminal."""
 
 import termios
-import unittest
 
 from harness import Case
+from served import main
 
 PASSWORD = "open: sesame"
 LOCAL_MODES = 3  # in the result of tcgetattr
@@ -44,4 +44,4 @@ class Password(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

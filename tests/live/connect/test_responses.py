@@ -4,9 +4,9 @@ import contextlib
 import select
 import socket
 import threading
-import unittest
 
 from harness import Case
+from served import main
 from wire import encode
 
 
@@ -42,4 +42,4 @@ class Responses(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -5,9 +5,9 @@ import random
 import re
 import signal
 import string
-import unittest
 
 from harness import Case, Session, endpoints, free_ports, freeze_process, until
+from served import main
 
 SECRET = "/registry/secrets/default/db"
 
@@ -261,4 +261,4 @@ class Secrets(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -3,9 +3,9 @@
 import os
 import pathlib
 import shutil
-import unittest
 
 from harness import Case, end_process, endpoints, run
+from served import main
 
 SCRIPTS = pathlib.Path("tests/conformance/etcdctl").resolve()
 SAMPLE = ("auth-status", "format-headers-and-hex", "txn-results-json", "watch-range")
@@ -94,4 +94,4 @@ class Scripts(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

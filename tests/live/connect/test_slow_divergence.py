@@ -1,9 +1,8 @@
 """The comparison of revisions and leaders, with the Status responses that real members give only now and then, under writes."""
 
-import unittest
-
 from harness import Case, until
 from fakes import ScriptedMember
+from served import main
 
 
 class Divergence(Case):
@@ -75,4 +74,4 @@ class Divergence(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

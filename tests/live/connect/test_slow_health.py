@@ -3,12 +3,12 @@
 import re
 import signal
 import time
-import unittest
 
 from harness import Case, Member, end_process, endpoints, freeze_process, until
 from certificates import certificate
 from proxies import LosingRelay, Nginx, Relay
 from realetcd import Unavailable, free_ports, programs
+from served import main
 
 
 def member_id(member):
@@ -199,4 +199,4 @@ class Reconnection(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -5,12 +5,11 @@ import re
 import shutil
 import struct
 import time
-import unittest
-import urllib.request
 
 from harness import Case, end_process, endpoints, until
 from proxies import VersionRelay
-from realetcd import Unavailable, free_ports, programs
+from realetcd import Unavailable, free_ports, programs, urlopen
+from served import main
 
 NOSPACE, CORRUPT = 1, 2
 
@@ -112,7 +111,7 @@ class OldReleases(Case):
             member.ctl(*line.split())
         for version, gets_txn in ("3.4.19", False), ("3.5.06", False), ("3.4.20", True):
             self.assertRegex(self.pipe(VersionRelay(self, member, version), "history k\n"), "(?s)2 +put k old.*3 +del k")
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(member.url + "/metrics") as page:
+            with urlopen(member.url + "/metrics") as page:
                 self.assertEqual(bool(re.search(rb'grpc_server_started_total{grpc_method="Txn".*} [1-9]', page.read())), gets_txn)
 
     def test_reading_raises_no_alarm_over_the_quota(self):
@@ -188,4 +187,4 @@ class Paths(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,10 +1,10 @@
 """A revision with many changes arrives whole, and is requested only once."""
 
 import time
-import unittest
 
 from harness import Case, SeriesCase
 from proxies import Relay
+from served import main
 
 KEYS = 60000  # etcd needs many seconds to split so many events into fragments
 
@@ -45,4 +45,4 @@ class SlowLink(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -4,11 +4,10 @@ import contextlib
 import os
 import shlex
 import signal
-import unittest
 
 from harness import ETCDSCOPE, Case, Session
 from certificates import certificate
-from served import manual_examples
+from served import main, manual_examples
 
 
 class Examples(Case):
@@ -53,4 +52,4 @@ class Examples(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

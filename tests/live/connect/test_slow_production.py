@@ -1,9 +1,9 @@
 """The screens of connect and open with the long names and large numbers of a production cluster."""
 
 import re
-import unittest
 
 from harness import Case, SeriesCase, end_process, endpoints
+from served import main
 
 SIZES = "80x24", "100x30", "200x55"
 
@@ -85,4 +85,4 @@ class Store(SeriesCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,11 +1,11 @@
 """With --rev, a command about the past waits until it has arrived, or fails."""
 
 import re
-import unittest
 
 from harness import ENVIRONMENT, Case, SeriesCase, endpoints, run
 from fakes import FakeMember, response_header
 from proxies import LosingRelay, Relay
+from served import main
 
 CHANGES = 6000  # etcd sends 1,000 revisions at a time
 MARKER = b"marker"
@@ -104,4 +104,4 @@ class PartOfThePast(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

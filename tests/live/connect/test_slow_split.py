@@ -1,11 +1,11 @@
 """Split brains on real etcd, and healthy clusters that resemble them."""
 
 import sys
-import unittest
 
 from harness import Member, SeriesCase, end_process, endpoints, until
 from proxies import Relay
 from realetcd import free_ports
+from served import main
 
 sys.path.append("tests/live/real")
 from relay import Relay as PeerRelay
@@ -137,4 +137,4 @@ class Split35(Split34):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

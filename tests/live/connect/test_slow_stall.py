@@ -4,12 +4,11 @@ import os
 import shutil
 import subprocess
 import types
-import unittest
 
 from harness import ENVIRONMENT, Case, SeriesCase, end_process, endpoints, until
 from proxies import DelayingRelay, accepts
 from realetcd import free_ports, start_etcd
-from served import Server, need_serve
+from served import Server, main
 
 STALLED = "DEGRADED: m1 does not serve linearizable reads"
 WITH_FSYNC = "--unsafe-no-fsync=false"
@@ -147,7 +146,6 @@ class Stall35(Stall34):
 class Stall36(Case):
     def test_a_login_that_hangs_names_its_member(self):
         """Status needs a login here, so no member can be polled without it."""
-        need_serve()
         script = self.directory / "stall.scope"
         script.write_text("set etcd 3.6\nuser add root:pw\nuser grant-role root root\nauth enable\n"
                           "disk S2 --delay=1h\nput k served --user=root:pw\n")
@@ -165,4 +163,4 @@ class Stall36(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

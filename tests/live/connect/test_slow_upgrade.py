@@ -1,9 +1,8 @@
 """The header during an upgrade from etcd 3.4 to 3.5."""
 
-import unittest
-
 from harness import SeriesCase, until
 from realetcd import Unavailable, programs
+from served import main
 
 
 class Upgrade(SeriesCase):
@@ -31,4 +30,4 @@ class Upgrade(SeriesCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

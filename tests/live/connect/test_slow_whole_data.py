@@ -3,9 +3,9 @@
 import json
 import shutil
 import struct
-import unittest
 
 from harness import SeriesCase, end_process, endpoints, until
+from served import main
 
 
 def frame_with(wal, text):
@@ -154,4 +154,4 @@ class WholeData35(WholeData34):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

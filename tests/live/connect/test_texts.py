@@ -8,6 +8,7 @@ import textwrap
 import unittest
 
 from harness import ETCDSCOPE, PATIENCE, Case, endpoints, run
+from served import main
 
 
 class Texts(Case):
@@ -122,4 +123,4 @@ class Texts(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -2,10 +2,9 @@
 
 import subprocess
 import tempfile
-import unittest
 
 from harness import ETCDSCOPE, PATIENCE, Case, Session, endpoints
-from served import Server
+from served import Server, main
 
 DROPPED, NOT_UNDONE = "put stores only the first word", "nothing was undone"
 LITERAL, UNFILTERED = "grep took its pattern literally", "filters do not apply"
@@ -101,4 +100,4 @@ class Warnings(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()
