@@ -188,7 +188,7 @@ static int draw_level(struct canvas *c, struct rect r, const struct lease_life *
 		      : life->left_ms > 0 && life->ttl
 			  ? (double)life->left_ms / 1000 / (double)life->ttl
 			  : 0;
-	int eighths = part >= 1 ? r.w * EIGHTHS : (int)(part * r.w * EIGHTHS + 0.999);
+	int eighths = part >= 1 ? r.w * EIGHTHS : (int)(part * (r.w * EIGHTHS) + 0.999);
 
 	canvas_fill(c, r, STYLE_HINT, GLYPH_SHADE);
 	canvas_fill(c, (struct rect){r.x, r.y, eighths / EIGHTHS, 1}, st,

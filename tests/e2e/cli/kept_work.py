@@ -165,6 +165,7 @@ class TeachersExercise(Case):
 @unittest.skipUnless(sys.platform == 'linux', 'over_quota.c needs Linux')
 class OverQuota(Case):
     REACH_QUOTA = 'export mark.txt'
+    EDQUOT = '(Disk quota|Quota) exceeded'  # glibc's message, or musl's
 
     @classmethod
     def setUpClass(cls):
@@ -186,7 +187,7 @@ class OverQuota(Case):
     def test_a_recording_and_the_journal_claim_only_what_they_have(self):
         printed = self.over_quota(f'{self.home}/*', 'record home/class.scope', 'put a 1', self.REACH_QUOTA, 'put b 2', 'put c 3')
         self.assert_kept(printed, self.tmp, 'put a 1', 'put b 2', 'put c 3')
-        self.assertIn('class.scope cannot be written: Disk quota exceeded; it holds 1 of 2 commands', printed)
+        self.assertRegex(printed, rf'class\.scope cannot be written: {self.EDQUOT}; it holds 1 of 2 commands')
         self.assertIn('it holds 1 of 3 commands', printed)
         self.assertEqual(puts(self.home / 'class.scope'), ['put a 1'])
         self.assertNotIn('the session is kept', printed)
@@ -204,7 +205,7 @@ class OverQuota(Case):
 
     def test_a_failed_fsync_of_the_journal_gives_a_warning(self):
         printed = self.over_quota('*/journal-*', self.REACH_QUOTA, 'put a 1', 'put b 2')
-        self.assertIn('(Disk quota exceeded): a crash would lose this session after its first 0 commands', printed)
+        self.assertRegex(printed, rf'\({self.EDQUOT}\): a crash would lose this session after its first 0 commands')
         self.assert_kept(printed, self.state, 'put a 1', 'put b 2')
 
     def test_a_journal_that_works_does_not_prevent_a_temporary_file(self):
@@ -214,7 +215,7 @@ class OverQuota(Case):
 
     def test_the_journal_stays_if_all_directories_fail_at_quit(self):
         printed = self.over_quota('*/work-*', 'put a 1', self.REACH_QUOTA)
-        self.assertRegex(printed, 'Your 1 command is not written: .*home.*quota.*temporary.*quota.*--restore` recovers it')
+        self.assertRegex(printed, f'Your 1 command is not written: .*home.*{self.EDQUOT}.*temporary.*{self.EDQUOT}.*--restore` recovers it')
         self.assertEqual([*self.tmp.iterdir(), *self.state.glob('work-*')], [])
         self.assert_kept(self.at_terminal(arguments=('repl', '--restore')), self.state, 'put a 1')
 
@@ -273,7 +274,7 @@ class OverQuota(Case):
 
     def test_a_failed_copy_is_not_said_to_hold_commands(self):
         printed = self.over_quota('*/r-1.scope*', 'record r.scope', 'put a 1', 'put b 1', self.REACH_QUOTA, 'back', 'put c 1')
-        self.assertIn('r-1.scope cannot be written: Disk quota exceeded; r.scope holds 2 commands', printed)
+        self.assertRegex(printed, rf'r-1\.scope cannot be written: {self.EDQUOT}; r\.scope holds 2 commands')
         self.assertEqual(puts(self.directory / 'r.scope'), ['put a 1', 'put b 1'])
 
     def test_no_recovery_is_promised_if_every_file_fails(self):
