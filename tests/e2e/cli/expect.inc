@@ -34,6 +34,13 @@ has() # file, text
 $(cat "$1")"
 }
 
+skip_without_libarchive() # call it in the top directory
+{
+	"$ETCDSCOPE" open tests/fixtures/recovery/compacted.tar.gz status 2>&1 | grep -q 'install libarchive' || return 0
+	echo 'libarchive is not installed'
+	exit 77
+}
+
 finish()
 {
 	exit $failed

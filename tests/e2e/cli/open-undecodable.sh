@@ -1,5 +1,6 @@
 # `etcdscope open`: WAL entries whose request cannot be decoded.  The fixtures' README has the facts.
 . tests/e2e/cli/expect.inc
+skip_without_libarchive
 member=tests/fixtures/recovery/undecodable.tar.gz
 
 warns() # entries that each warning names, commands, paths

@@ -1,5 +1,6 @@
 # `etcdscope open`: the commands that write snapshots, scripts and manifests say what they leave out.
 . tests/e2e/cli/expect.inc
+skip_without_libarchive
 files=tests/fixtures/recovery
 
 make_snapshot() # name; the commands are on standard input

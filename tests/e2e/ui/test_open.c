@@ -3,32 +3,19 @@
 #include "base/prng.h"
 #include "modes/open/screen/browse.h"
 #include "tui/screen/keys.h"
+#include "libarchive.h"
 #include "pty.h"
 
 #define FIXTURES "tests/fixtures/"
 
-/* Skips the test if a path needs libarchive, and that is missing. */
-static struct inspector *open_paths(const char *const *paths)
+static void begin(struct browser *b, const char *const *paths)
 {
 	struct inspector *in = inspector_new(NULL);
 	struct buf why = {0};
 
-	while (*paths && inspector_open(in, *paths, &why))
-		paths++;
-	if (*paths && strstr(buf_str(&why), "install libarchive")) {
-		inspector_free(in);
-		buf_free(&why);
-		puts("libarchive is not installed");
-		skip();
-	}
-	if (*paths)
-		fail_msg("%s", buf_str(&why));
-	return in;
-}
-
-static void begin(struct browser *b, const char *const *paths)
-{
-	browser_init(b, open_paths(paths));
+	while (*paths)
+		assert_true(inspector_open(in, *paths++, &why));
+	browser_init(b, in);
 	while (!b->ready)
 		browser_work(b);
 }
@@ -193,11 +180,13 @@ static void test_all_pasted_lines_run(void **state)
 
 static void test_all_warnings_of_a_rescue_are_shown(void **state)
 {
+	const char *archive = FIXTURES "recovery/lost-lease.tar.gz";
 	struct buf line = {0};
 	struct browser b;
 
 	(void)state;
-	begin(&b, (const char *[]){FIXTURES "recovery/lost-lease.tar.gz", NULL});
+	skip_without_libarchive(archive);
+	begin(&b, (const char *[]){archive, NULL});
 	buf_printf(&line, "snapshot save %s/rescued.db", state_dir);
 	browser_run(&b, buf_bytes(&line));
 	assert_drawn(&b, 80, 24, "/service/pg/leader");

@@ -3,6 +3,7 @@
  * The commands are the examples of the command table and the views of `show`, so a new one needs no
  * entry here.  They are also typed in `serve` and `open`.  The slow suites repeat this test on the build with sanitizers.
  */
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include "commands/whatif/command.h"
 #include "commands/simulator/show.h"
 #include "modes/open/commands/inspect.h"
+#include "libarchive.h"
 #include "pty.h"
 #include "tui/app/rows.h"
 
@@ -280,16 +282,17 @@ static void put_examples_of_open(struct buf *out, const char *path)
 static void type_examples_in_open(const char *file)
 {
 	const struct session_state state = {.name = file, .keys = "", .sign = "read only"};
-	struct buf path = {0}, examples = {0};
+	struct buf examples = {0};
 	struct bytes rest, example;
-	char line[256];
+	char path[PATH_MAX], line[256];
 
-	buf_printf(&path, "%s/%s", fixtures, file);
-	put_examples_of_open(&examples, path.p);
+	snprintf(path, sizeof path, "%s/%s", fixtures, file);
+	skip_without_libarchive(path);
+	put_examples_of_open(&examples, path);
 	for (size_t i = 0; i < command_count(); i++)
 		buf_printf(&examples, "%s\n", command_at(i)->example);
 	struct seen *s =
-	    reach(start_in_new_directory((const char *[]){"open", path.p, NULL}), &state);
+	    reach(start_in_new_directory((const char *[]){"open", path, NULL}), &state);
 
 	for (rest = buf_bytes(&examples); bytes_split(&rest, '\n', &example);) {
 		if (command_row_of(example) && may_quit(command_row_of(example)))
@@ -301,7 +304,6 @@ static void type_examples_in_open(const char *file)
 	}
 	stop(s);
 	last_line[0] = 0;
-	buf_free(&path);
 	buf_free(&examples);
 }
 

@@ -1,10 +1,10 @@
 """`open` on a real member that was started with --force-new-cluster after a crash."""
 
 import signal
+import unittest
 
 from harness import Member, SeriesCase, end_process, freeze_process, until
 from realetcd import free_ports
-from served import main
 from wire import encode
 
 NOTE = "the database has a write that the log lacks"
@@ -199,4 +199,4 @@ class Forced35(Forced34):
 
 
 if __name__ == "__main__":
-    main()
+    unittest.main()
