@@ -16,7 +16,7 @@
 
 # No test gets the user's settings for a real cluster, also if it does not use tests/run.  `make gdb ARGS=connect` needs them.
 ifeq ($(filter gdb,$(MAKECMDGOALS)),)
-unexport $(filter-out ETCD_DIR,$(filter ETCD_% ETCDCTL_%,$(.VARIABLES)))
+unexport $(filter-out ETCD_DIR ETCD_UNSUPPORTED_ARCH,$(filter ETCD_% ETCDCTL_%,$(.VARIABLES)))
 endif
 
 # --- test programs

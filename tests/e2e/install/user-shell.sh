@@ -4,7 +4,7 @@ mkdir -p "$work/tree/tests/e2e/probe" "$work/other/tests" "$work/bin"
 probe=$work/tree/tests/e2e/probe/variables.sh
 echo "env | grep -E '^(CDPATH|ETCD_|ETCDCTL_|http_proxy)' | LC_ALL=C sort | xargs >'$work/seen'" >"$probe"
 cluster='ETCDCTL_ENDPOINTS=127.0.0.1:1 ETCDCTL_USER=root:pw ETCD_WAL_DIR=wal'
-kept='ETCD_DIR=programs http_proxy=http://127.0.0.1:1'
+kept='ETCD_DIR=programs ETCD_UNSUPPORTED_ARCH=arm64 http_proxy=http://127.0.0.1:1'
 
 seen_by() # COMMAND...: prints the variables that the probe gets, or the command's output if the probe does not run
 {
@@ -24,5 +24,5 @@ is 'a recipe' "$(seen_by "$@" probe)" "$kept"
 
 printf '#!/bin/sh\nsh "%s"\n' "$probe" >"$work/bin/gdb" && chmod +x "$work/bin/gdb"
 is 'make gdb' "$(seen_by PATH="$work/bin:$PATH" "$@" -o all gdb)" \
-	'ETCDCTL_ENDPOINTS=127.0.0.1:1 ETCDCTL_USER=root:pw ETCD_DIR=programs ETCD_WAL_DIR=wal http_proxy=http://127.0.0.1:1'
+	'ETCDCTL_ENDPOINTS=127.0.0.1:1 ETCDCTL_USER=root:pw ETCD_DIR=programs ETCD_UNSUPPORTED_ARCH=arm64 ETCD_WAL_DIR=wal http_proxy=http://127.0.0.1:1'
 finish

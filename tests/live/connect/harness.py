@@ -23,7 +23,9 @@ from served import ETCD, ETCDSCOPE, run
 from realetcd import Unavailable, free_ports, member_flags, programs, start_etcd, until
 from wire import PATIENCE, Connection
 
-ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith(("ETCD_", "ETCDCTL_", "XDG_"))}
+# A member that listens on a Unix socket would connect to itself through https_proxy.
+ENVIRONMENT = {name: value for name, value in os.environ.items()
+               if not name.startswith(("ETCD_", "ETCDCTL_", "XDG_")) and name.lower() != "https_proxy"}
 
 
 def end_process(process):
