@@ -14,6 +14,6 @@ printf '%s\n' 'goto 3' 'export screen.svg --animate --size=100x34' |
 # The loop begins at the finished write, since a preview shows only the first moment.  That is the second
 # picture that stays for a second or more.
 start=$(sed -n 's/.*keyTimes="\([^"]*\)".* dur="\([0-9]*\)ms".*/\2;\1/p' screen.svg |
-	awk -F';' '{ for (i = 2; i <= NF; i++) printf "%d\n", $1 * $i + 1 }' | sort -nu |
+	LC_ALL=C awk -F';' '{ for (i = 2; i <= NF; i++) printf "%d\n", $1 * $i + 1 }' | sort -nu |
 	awk '$1 - before >= 1000 && ++stills == 2 { print before } { before = $1 }')
 sed "s/<animate /&begin=\"-${start}ms\" /g" screen.svg
