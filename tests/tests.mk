@@ -14,7 +14,7 @@
 #: make real [T=NAME]      compare with real etcd; T=list shows the names
 #: make bench [T=NAME]     run a benchmark; T=list shows the names
 
-# No test gets the user's settings for a real cluster, also if it does not use tests/run.  `make gdb ARGS=connect` needs them.
+# No test gets the user's settings for a real cluster, even if it does not use tests/run.  `make gdb ARGS=connect` needs them.
 ifeq ($(filter gdb,$(MAKECMDGOALS)),)
 unexport $(filter-out ETCD_DIR ETCD_UNSUPPORTED_ARCH,$(filter ETCD_% ETCDCTL_%,$(.VARIABLES)))
 endif
