@@ -73,6 +73,17 @@ const struct command_facts *input_facts(struct input *in)
 	return in->facts;
 }
 
+void input_forget_result(struct input *in)
+{
+	free(in->output);
+	free(in->parts);
+	in->output = NULL;
+	in->parts = NULL;
+	in->noutput = in->nparts = 0;
+	in->begun = in->done = in->new_world = in->rewinds = false;
+	in->events = 0;
+}
+
 static void input_drop(struct input *in)
 {
 	if (--in->refs)
@@ -131,6 +142,18 @@ void branch_free(struct branch *b)
 	free(b);
 }
 
+void branch_share_points(struct branch *b, const struct branch *parent, struct player_position end)
+{
+	for (size_t i = b->points.n; i < parent->points.n; i++) {
+		struct checkpoint *c = parent->points.v[i];
+
+		if (position_cmp(c->at, end) > 0)
+			break;
+		c->refs++;
+		vec_push(&b->points, c);
+	}
+}
+
 struct branch *branch_fork(const struct branch *b, const char *name, struct player_position at)
 {
 	struct branch *f = branch_new(name);
@@ -141,10 +164,7 @@ struct branch *branch_fork(const struct branch *b, const char *name, struct play
 	}
 	for (size_t i = 0; i < b->starts.n && b->starts.v[i] < at.input; i++)
 		vec_push(&f->starts, b->starts.v[i]);
-	for (size_t i = 0; i < b->points.n && position_cmp(b->points.v[i]->at, at) <= 0; i++) {
-		b->points.v[i]->refs++;
-		vec_push(&f->points, b->points.v[i]);
-	}
+	branch_share_points(f, b, at);
 	f->script = b->script;
 	f->is_whatif_run = b->is_whatif_run;
 	f->submission = b->submission;
@@ -216,13 +236,7 @@ void branch_forget(struct branch *b, size_t i)
 	for (; i < b->inputs.n; i++) {
 		struct input *in = b->inputs.v[i];
 		check_that(in->refs == 1);
-		free(in->output);
-		free(in->parts);
-		in->output = NULL;
-		in->parts = NULL;
-		in->noutput = in->nparts = 0;
-		in->begun = in->done = in->new_world = in->rewinds = false;
-		in->events = 0;
+		input_forget_result(in);
 		in->stop_at = UINT64_MAX;
 	}
 }

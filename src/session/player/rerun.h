@@ -1,0 +1,12 @@
+/* Recomputes a player's history after the results of its commands have changed. */
+#ifndef SESSION_PLAYER_RERUN_H
+#define SESSION_PLAYER_RERUN_H
+
+#include "session/player/player.h"
+
+/* Discards all outputs and checkpoints, and runs each branch again as far as it had run.  Inputs,
+ * branches and positions stay, except that a position past a command's last event moves to the end
+ * of that command. */
+void player_rerun(struct player *p);
+
+#endif
