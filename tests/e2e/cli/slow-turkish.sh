@@ -52,11 +52,51 @@ export XDG_CONFIG_HOME="$work/home/config" XDG_STATE_HOME="$work/home/state" XDG
 commands() { grep -vE '^([|#]|set etcd)' "$1"; }
 
 printf 'save %s\n' "$work/restored.scope" "--solutions $work/solutions.scope" | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
-is 'the commands of the journal' "$(commands "$work/restored.scope")" "$(sed -n 's/^> //p' "$stored/state/etcdscope/journal-1")"
+accepted=$(sed -n '/--sort-by/d; s/^> //p' "$stored/state/etcdscope/journal-1")
+is 'the commands of the journal' "$(commands "$work/restored.scope")" "$accepted"
 is 'the solutions' "$(in_turkish "$ETCDSCOPE" run --grade "$work/solutions.scope" | tail -n 1)" '3 passed, 0 failed, 0 rejected'
 echo "save $work/reopened.scope" | in_turkish "$ETCDSCOPE" repl "$XDG_STATE_HOME/etcdscope/work-4.scope" >"$work/out"
 is 'the commands of the work file' "$(commands "$work/reopened.scope")" "$(commands "$stored/state/etcdscope/work-4.scope")"
 is 'the next lesson' "$(in_turkish "$ETCDSCOPE" demo course </dev/null | head -n 1)" 'Demo 3 Compaction'
+
+# --- journals of that release whose positions depend on its wrong results
+# Beside each are the output of `branch` and the files of `save --all` from that release's own restore.
+
+put_journal() # FILE
+{
+	rm -rf "$XDG_STATE_HOME/etcdscope" "$work/saved"
+	mkdir "$XDG_STATE_HOME/etcdscope" "$work/saved"
+	cp "$1" "$XDG_STATE_HOME/etcdscope"
+}
+
+restores_as() # DIRECTORY: the same branches and commands, with the results of any other locale
+{
+	printf '%s\n' branch "save --all $work/saved/saved.scope" | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>"$work/err" ||
+		complain "the restore of $1 fails: $(cat "$work/err")"
+	is "the branches of $1" "$(grep '^[* ] ' "$work/out")" "$(cat "$1/branches")"
+	for script in "$1"/saved*.scope; do
+		is "the commands of $script" "$(commands "$work/saved/${script##*/}")" "$(commands "$script")"
+		try run --verify "$work/saved/${script##*/}"
+		is "the status of --verify for $script" $status 0
+	done
+}
+
+rewrite_journal() { in_turkish "$ETCDSCOPE" --restore demo 999 </dev/null >/dev/null 2>&1; } # it restores, fails, and keeps its own journal
+
+for session in "$stored"/interrupted/*; do
+	put_journal "$session/journal-1"
+	restores_as "$session"
+	put_journal "$session/journal-1"
+	rewrite_journal
+	is "the rules in the new journal of $session" "$(grep -h '^v ' "$XDG_STATE_HOME"/etcdscope/journal-* | xargs)" 'v 3 v 4'
+	restores_as "$session"
+done
+
+# Records after `v 4` are not replayed with the old results.
+put_journal "$stored/interrupted/rejected/journal-1"
+printf '%s\n' 'v 4' '> get d --sort-by=version' . >>"$XDG_STATE_HOME/etcdscope/journal-1"
+echo "save $work/saved/saved.scope" | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
+is 'the commands of both releases' "$(commands "$work/saved/saved.scope" | paste -s -d ';' -)" 'put a 1;put d 1;get d --sort-by=version'
 
 # --- the build
 
@@ -65,8 +105,9 @@ printf '%s\n' 'URIs: http://mirror.example/debian' 'Suites: trixie' 'Components:
 is "Debian's archive" "$(in_turkish src/tools/build/debian-archive.sh "$work/root")" http://mirror.example/debian
 
 # The functions that the page exports.  With an lto-flag, its Makefile does not try Emscripten.
+# If that is not installed, make prints an error, which LANGUAGE keeps in English.
 mkdir -p "$work/tree/build/web" && ln -s "$ROOT/src" "$work/tree" && : >"$work/tree/build/web/lto-flag"
-is_as_elsewhere 'show: ; @echo $(calls)' "${MAKE:-make}" -s -C "$work/tree" EMCC=true -f src/modes/web/Makefile -f - show
+is_as_elsewhere 'show: ; @echo $(calls)' env LANGUAGE=en "${MAKE:-make}" -s -C "$work/tree" EMCC=true -f src/modes/web/Makefile -f - show
 has "$work/out" _web_
 is_as_elsewhere "show: ; @echo 'man ./man/etcdscope-script.5' | \$(name_man_pages)" "${MAKE:-make}" -f Makefile -f - B="$work/build" SERVE=no show
 has "$work/out" 'man etcdscope-script'

@@ -7,6 +7,7 @@
  *   = members 5            a setting of the session's start
  *   v 2                    from here on, not the history rules of 0.2.0 (player/legacy.h)
  *   v 3                    nor the password rule of 0.6.0 (script/password_lines.h)
+ *   v 4                    nor the letter case of a Turkish locale, as up to 1.0.11 (restore.c)
  *   * branches             what is typed in a lesson begins a branch
  *   = reset-stepping on    from here on such a branch does not inherit `stepping on`
  *   = reset-stepping always  nor does a branch that begins in the middle of a command
@@ -69,7 +70,12 @@ void journal_close(struct journal *j, bool keep);
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
 /* The numbers of the `v` lines, named after the release that began to write each. */
-enum { JOURNAL_RULES_0_3 = 2, JOURNAL_RULES_0_7 = 3, JOURNAL_RULES_NOW = JOURNAL_RULES_0_7 };
+enum {
+	JOURNAL_RULES_0_3 = 2,
+	JOURNAL_RULES_0_7 = 3,
+	JOURNAL_RULES_1_0_12 = 4,
+	JOURNAL_RULES_NOW = JOURNAL_RULES_1_0_12
+};
 /* Writes a `v` line, which says by which rules the later records are to be restored. */
 void journal_rules(struct journal *j, unsigned rules, struct buf *err);
 /* line begins with `#`, and has no newline. */

@@ -82,6 +82,13 @@ static void read_variable(struct left_journal *l, struct bytes rest)
 	r->unset = !rest.n || !go_unquote(rest, &used, &r->text);
 }
 
+static unsigned nearest_rules(uint64_t number)
+{
+	if (number < JOURNAL_RULES_0_3)
+		return JOURNAL_RULES_0_3;
+	return number < JOURNAL_RULES_NOW ? (unsigned)number : JOURNAL_RULES_NOW;
+}
+
 static void read_record(struct left_journal *l, struct bytes line)
 {
 	struct bytes rest =
@@ -109,8 +116,7 @@ static void read_record(struct left_journal *l, struct bytes line)
 		buf_put_bytes(&add_record(l, RECORD_ANNOTATION)->text, line);
 		break;
 	case 'v':
-		add_record(l, RECORD_RULES)->rules =
-		    number_of(rest) < JOURNAL_RULES_0_7 ? JOURNAL_RULES_0_3 : JOURNAL_RULES_0_7;
+		add_record(l, RECORD_RULES)->rules = nearest_rules(number_of(rest));
 		break;
 	case '%':
 		if (last) {
