@@ -5,7 +5,7 @@
 #include "base/die.h"
 #include "session/player/branches.h"
 
-/* Returns the earliest position at which the same inputs have begun and ended as now. */
+/* Returns how far b has run.  Event 1 stands for any point in an unfinished command. */
 static struct player_position frontier(const struct branch *b)
 {
 	size_t begun = branch_fresh(b);
@@ -29,6 +29,22 @@ static void go_to(struct player *p, struct player_position target)
 		player_run_to(p, target);
 }
 
+/* Submits each of the current branch's programs again.  The old submissions stay, because their
+ * counterexamples refer to them. */
+static void resubmit(struct player *p)
+{
+	for (size_t i = 0, n = p->submissions.n; i < n; i++) {
+		if (p->submissions.v[i]->branch != p->b)
+			continue;
+		struct submission *s = xmalloc(sizeof *s);
+
+		*s = *p->submissions.v[i];
+		go_to(p, (struct player_position){s->input, 0});
+		s->search = search_all(&p->stage.attempt);
+		vec_push(&p->submissions, s);
+	}
+}
+
 /* The parent must have run again already. */
 static void rerun_branch(struct player *p, struct branch *b, struct player_position end)
 {
@@ -39,6 +55,7 @@ static void rerun_branch(struct player *p, struct branch *b, struct player_posit
 				    (struct player_position){player_shared_inputs(p, b), 0});
 	p->b = b;
 	go_to(p, end);
+	resubmit(p);
 	go_to(p, b->left_at);
 	b->left_at = p->at;
 }
@@ -49,7 +66,8 @@ void player_rerun(struct player *p)
 	struct player_position *ends = xcalloc(p->branches.n, sizeof *ends);
 
 	current->left_at = p->at;
-	/* Branches share inputs, so each loop must end before the next begins. */
+	player_forget_whatif(p);
+	/* Branches share inputs, so find all ends before forgetting any result. */
 	for (size_t i = 0; i < p->branches.n; i++)
 		ends[i] = frontier(p->branches.v[i]);
 	for (size_t i = 0; i < p->branches.n; i++)

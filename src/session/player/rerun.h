@@ -4,9 +4,9 @@
 
 #include "session/player/player.h"
 
-/* Discards all outputs and checkpoints, and runs each branch again as far as it had run.  Inputs,
- * branches and positions stay, except that a position past a command's last event moves to the end
- * of that command. */
+/* Runs each branch again as far as it had run, and recomputes its outputs, checkpoints and verdicts.
+ * The table of a typed whatif is discarded.  Inputs, branches and positions stay, except that a
+ * position past a command's last event moves to the end of that command. */
 void player_rerun(struct player *p);
 
 #endif

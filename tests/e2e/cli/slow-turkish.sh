@@ -81,22 +81,53 @@ restores_as() # DIRECTORY: the same branches and commands, with the results of a
 	done
 }
 
-rewrite_journal() { in_turkish "$ETCDSCOPE" --restore demo 999 </dev/null >/dev/null 2>&1; } # it restores, fails, and keeps its own journal
+rewrite_journal() # WRAPPER; the program restores, fails, and keeps its own journal
+{
+	"$1" "$ETCDSCOPE" --restore demo 999 </dev/null >/dev/null 2>&1
+}
 
 for session in "$stored"/interrupted/*; do
 	put_journal "$session/journal-1"
 	restores_as "$session"
 	put_journal "$session/journal-1"
-	rewrite_journal
+	rewrite_journal in_turkish
 	is "the rules in the new journal of $session" "$(grep -h '^v ' "$XDG_STATE_HOME"/etcdscope/journal-* | xargs)" 'v 3 v 4'
 	restores_as "$session"
 done
 
-# Records after `v 4` are not replayed with the old results.
-put_journal "$stored/interrupted/rejected/journal-1"
-printf '%s\n' 'v 4' '> get d --sort-by=version' . >>"$XDG_STATE_HOME/etcdscope/journal-1"
+old_journal() # RECORD...
+{
+	printf '%s\n' 'etcdscope journal 1' 'v 3' "$@" >"$work/journal-1"
+	put_journal "$work/journal-1"
+}
+
+# Only the records before `v 4` are replayed with the old results.
+old_journal '> get a --sort-by=version' . 'v 4' '> get b --sort-by=version' .
 echo "save $work/saved/saved.scope" | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
-is 'the commands of both releases' "$(commands "$work/saved/saved.scope" | paste -s -d ';' -)" 'put a 1;put d 1;get d --sort-by=version'
+is 'the commands of two releases' "$(commands "$work/saved/saved.scope")" 'get b --sort-by=version'
+
+# That release failed this right program.
+old_journal '< counter.scope' '| exercise counter' '| get /n --sort-by=version' \
+	"| txn if 'mod(\"/n\") = \"\$MOD\"' then 'put /n \$((VALUE+1))'" '| retry if $TXN = FAILURE' . '> submit' .
+in_turkish "$ETCDSCOPE" --restore repl </dev/null >"$work/out" 2>&1
+has "$work/out" 'Solved.'
+
+# A table of whatif has the old results, so its runs do not open.
+old_journal '> whatif put a 1' .
+printf '%s\n' 'whatif --open=3,2' branch | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
+is 'the number of branches after an old whatif' "$(grep -c '^[* ] [a-z]*: ' "$work/out")" 1
+
+# Interrupts of a set-up and of a typed command, and moves by keys, are the same after the history has run again.
+restore_interrupts() # WRAPPER: prints the session and its new journal
+{
+	old_journal '^ main 2 50 counted' '< lesson.scope' '| kill S2' '| kill S3' '| put a 1 --command-timeout=1000s' '| #? Is it stored?' \
+		'| get a --consistency=s' '| #? And now?' '| restart S2' . '@ main 5 0' '> wait 1000' '% 300 counted' . '@ main 4 3'
+	rewrite_journal "$1"
+	cat "$XDG_STATE_HOME"/etcdscope/journal-*
+	printf '%s\n' branch "save $work/saved/saved.scope" | "$1" "$ETCDSCOPE" --restore repl 2>/dev/null
+	cat "$work/saved/saved.scope"
+}
+is 'a session with interrupts' "$(restore_interrupts in_turkish)" "$(restore_interrupts env)"
 
 # --- the build
 

@@ -7,7 +7,7 @@
  *   = members 5            a setting of the session's start
  *   v 2                    from here on, not the history rules of 0.2.0 (player/legacy.h)
  *   v 3                    nor the password rule of 0.6.0 (script/password_lines.h)
- *   v 4                    nor the letter case of a Turkish locale, as up to 1.0.11 (restore.c)
+ *   v 4                    nor the letter case of a Turkish locale, which 1.0.11 used (restore.c)
  *   * branches             what is typed in a lesson begins a branch
  *   = reset-stepping on    from here on such a branch does not inherit `stepping on`
  *   = reset-stepping always  nor does a branch that begins in the middle of a command
