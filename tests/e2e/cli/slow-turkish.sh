@@ -121,10 +121,11 @@ is 'the number of branches after an old whatif' "$(grep -c '^[* ] [a-z]*: ' "$wo
 restore_interrupts() # WRAPPER: prints the session and its new journal
 {
 	old_journal '^ main 2 50 counted' '< lesson.scope' '| kill S2' '| kill S3' '| put a 1 --command-timeout=1000s' '| #? Is it stored?' \
-		'| get a --consistency=s' '| #? And now?' '| restart S2' . '@ main 5 0' '> wait 1000' '% 300 counted' . '@ main 4 3'
+		'| get a --consistency=s' '| #? And now?' '| restart S2' . '@ main 5 0' '> wait 1000' '% 300 counted' . '@ main 3 0'
 	rewrite_journal "$1"
 	cat "$XDG_STATE_HOME"/etcdscope/journal-*
-	printf '%s\n' branch "save $work/saved/saved.scope" | "$1" "$ETCDSCOPE" --restore repl 2>/dev/null
+	put_journal "$work/journal-1"
+	printf '%s\n' "save $work/saved/saved.scope" 'put z 1' branch | "$1" "$ETCDSCOPE" --restore repl 2>/dev/null
 	cat "$work/saved/saved.scope"
 }
 is 'a session with interrupts' "$(restore_interrupts in_turkish)" "$(restore_interrupts env)"
