@@ -5,8 +5,8 @@
 #include "session/player/player.h"
 
 /* Runs each branch again as far as it had run, and recomputes its outputs, checkpoints and verdicts.
- * The table of a typed whatif is discarded.  Inputs, branches and positions stay, except that a
- * position past a command's last event moves to the end of that command. */
+ * A counterexample keeps its verdict, and the table of a typed whatif is discarded.  Inputs, branches
+ * and positions stay, but a position past a command's last event moves to the end of that command. */
 void player_rerun(struct player *p);
 
 #endif
