@@ -36,7 +36,7 @@ static void the_screen_of_open_completes(void **state)
 	struct seen *s = start(80, 24, (const char *[]){"open", SNAPSHOT, NULL});
 
 	(void)state;
-	sync_screen(s);
+	wait_until_shown(s, "KEYS 12"); /* TAB offers keys only after the file has been read */
 	press(s, ":ge\tkey1\t--print-v\t");
 	assert_shows(s, "get key10 --print-value-only");
 	press(s, "\025scro\tpaged\t"); /* Ctrl-U, and a command that only the screen has */
