@@ -109,7 +109,7 @@ struct branch *branch_new(const char *name);
 void branch_free(struct branch *b);
 /* The same inputs and checkpoints up to a position between two inputs. */
 struct branch *branch_fork(const struct branch *b, const char *name, struct player_position at);
-/* Adds references to the parent's checkpoints up to `end`.  b must have none but its first. */
+/* Adds references to the parent's checkpoints up to `end`.  b may have only the initial one. */
 void branch_share_points(struct branch *b, const struct branch *parent, struct player_position end);
 /* Takes over the input, which becomes number i; what followed comes after it, in the steps that it
  * was in. */
