@@ -130,6 +130,13 @@ restore_interrupts() # WRAPPER: prints the session and its new journal
 }
 is 'a session with interrupts' "$(restore_interrupts in_turkish)" "$(restore_interrupts env)"
 
+# --- a journal that release 4d9b1d80 wrote in this locale, with `v 4`
+
+stored=$ROOT/tests/golden/released/4d9b1d80/turkish
+put_journal "$stored/journal-1"
+echo "save $work/saved/saved.scope" | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
+is 'the session of 4d9b1d80' "$(grep -v '^#' "$work/saved/saved.scope")" "$(grep -v '^#' "$stored/saved.scope")"
+
 # --- the build
 
 mkdir -p "$work/root/etc/apt/sources.list.d"
