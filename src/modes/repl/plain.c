@@ -10,6 +10,7 @@
 #include "tui/screen/plain_words.h"
 #include "tui/screen/stops.h"
 #include "session/player/forecast.h"
+#include "session/player/lessons.h"
 #include "session/player/live.h"
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
@@ -295,7 +296,7 @@ static void greet(struct conversation *c)
 {
 	struct plain *t = &c->t;
 
-	if (player_steps(t->p) || player_exercise(t->p)) {
+	if (player_steps(t->p) || player_exercise(t->p) || player_has_left_exercise(t->p)) {
 		advice_introduce_lesson(&c->advice, t);
 		plain_start(t);
 	} else if (t->prompts) {

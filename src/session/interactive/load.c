@@ -138,7 +138,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 		run_set_up(s, &loader.resolver.script);
 		warn_of_host_snapshot(s, &loader.resolver.script);
 		resolver_put_note(&s->warning, &loader.resolver);
-		if (player_first_exercise(s->player) && !s->restoring)
+		if (player_exercise(s->player) && !s->restoring)
 			warn_of_rejection(s, name, text);
 	}
 	player_loader_free(&loader);

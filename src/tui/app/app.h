@@ -139,7 +139,7 @@ void app_scroll(struct app *a, enum pane_number p, const char *how);
 void app_select_line(struct app *a, enum pane_number p, size_t line);
 /* How long play mode stays at the present step. */
 int app_play_interval_ms(const struct app *a);
-/* Returns true if the session has no steps, no typed commands and no exercise. */
+/* Returns true if the session has no steps, no typed commands and no exercise, open or closed. */
 bool app_is_unused(const struct app *a);
 /* Clears the revealed answer and the notice, but not the report, since the cluster has moved.  The start
  * page stays while the session is unused. */

@@ -6,6 +6,7 @@
 #include "base/split.h"
 #include "base/text.h"
 #include "session/player/forecast.h"
+#include "session/player/lessons.h"
 #include "session/player/live.h"
 #include "tui/app/app.h"
 #include "tui/panes/pane.h"
@@ -162,7 +163,8 @@ void app_show_theme(struct app *a)
 
 bool app_is_unused(const struct app *a)
 {
-	return player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p);
+	return player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p) &&
+	       !player_has_left_exercise(a->p);
 }
 
 void app_moved(struct app *a)

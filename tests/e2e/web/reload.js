@@ -374,6 +374,19 @@ async function exerciseReturnsAfterNew() {
   }
 }
 
+async function fileWithNewOpensOnItsWork() {
+  await open(page);
+  await run("exercise stale-read", "new", "put /mine 1");
+  const script = await saved();
+  await newTab();
+  await open(page);
+  for (const show of [() => value(`openFile(new File([${JSON.stringify(script)}], "mine.scope"))`), reload]) {
+    await show();
+    await shows("> put /mine 1");
+    await lacks("not allowed");
+  }
+}
+
 async function ownExerciseReturnsAfterNew() {
   exportExercise("put");
   const ways = [() => run("exercise hw"), () => open(homework), async () => (await click("My work"), click("This page's lesson"))];
@@ -392,4 +405,5 @@ check(correctedExercise, passingAttemptIsStored, passingAttemptReplacesFailingSo
   oldFileReplacesNoSolution, anotherPageReplacesNoSolution, olderPageReplacesNoSolution, visitOfOlderPageReplacesNoSolution,
   anotherVersionReplacesNoSolution, versionsOfAFileStayApart, correctedDemo,
   backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, recordingContinuesAfterAQuestion, linkRunsOnlyToItsPosition,
-  textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, ownExerciseReturnsAfterNew);
+  textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, fileWithNewOpensOnItsWork,
+  ownExerciseReturnsAfterNew);
