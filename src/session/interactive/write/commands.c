@@ -121,9 +121,6 @@ static bool write_branch(struct session *s, const char *path, struct buf *err)
 		session_wrote_file(s, path);
 		if (branch_has_password(s->player, 0))
 			session_warn_of_password(s, path, "contains");
-		size_t n = player_commands(s->player);
-		buf_clear(&s->notice);
-		buf_printf(&s->notice, "saved %zu command%s to %s", n, n == 1 ? "" : "s", path);
 	}
 	return ok;
 }
@@ -139,8 +136,10 @@ static void branch_path(struct buf *out, const char *path, const char *branch)
 	buf_printf(out, "-%s.scope", branch);
 }
 
+/* Adds the files' names to the notice.  With their directories, many of them would fill the screen. */
 static bool save_others(struct session *s, const struct typed *t, const struct to_write *w)
 {
+	const char *separator = "; other branches in the same directory: ";
 	struct buf here = {0}, other = {0};
 	bool ok = true;
 
@@ -154,6 +153,9 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 		player_switch(s->player, name);
 		ok =
 		    may_write(s, t, w, buf_str(&other)) && write_branch(s, buf_str(&other), t->err);
+		if (ok)
+			buf_printf(&s->notice, "%s%s", separator, base_name(buf_str(&other)));
+		separator = ", ";
 	}
 	player_switch(s->player, buf_str(&here));
 	buf_free(&here);
@@ -165,6 +167,10 @@ static bool save_script(struct session *s, const struct typed *t, const struct t
 {
 	if (!write_branch(s, w->path, t->err))
 		return false;
+	size_t n = player_commands(s->player);
+
+	buf_clear(&s->notice);
+	buf_printf(&s->notice, "saved %zu command%s to %s", n, n == 1 ? "" : "s", w->path);
 	session_warn_of_difference(s, w->path);
 	return !w->all || save_others(s, t, w);
 }
