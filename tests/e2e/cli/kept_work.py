@@ -121,6 +121,35 @@ class Text(Case):
         self.assertEqual((done.stderr, list(self.state.glob('work-*'))), ('', []))
 
 
+class SaveAll(Case):
+    def test_the_notice_begins_with_the_requested_file(self):
+        printed = self.at_terminal(*CORRECTED, 'save two.scope --all', arguments=['--plain'])
+        self.assertRegex(printed, r'saved 3 commands to two.scope; other branches.*\s+two-main.scope')
+
+    def test_a_file_that_was_not_written_is_not_in_the_notice(self):
+        (self.directory / 'three-b.scope').write_text('put mine 1\n')
+        printed = self.at_terminal(*CORRECTED, 'back', 'put c 5', 'save three.scope --all', arguments=['--plain'])
+        [notice] = re.findall('(?s)saved .*?(?=Error: )', printed)
+        self.assertEqual(re.findall(r'\S+\.scope', notice), ['three.scope', 'three-main.scope'])
+        self.assertEqual(puts(self.directory / 'three-b.scope'), ['put mine 1'])
+
+
+class LeftExercise(Case):
+    def test_each_prompt_opens_the_work(self):
+        [(_, path, _)] = KEPT.findall(self.at_terminal('exercise stale-read', 'new', 'put a mine'))
+        for arguments, typed in (['repl', path], []), (['--plain', path], []), (['repl'], ['demo ' + path]), (['--plain'], ['demo ' + path]):
+            with self.subTest(arguments=arguments):
+                printed = self.at_terminal(*typed, 'get a', arguments=arguments)
+                self.assertRegex(printed, r'a\r?\nmine\r?\n')
+                self.assertNotIn('not allowed', printed)
+
+    def test_plain_mode_does_not_greet_as_in_a_new_session(self):
+        greeting = 'a simulated etcd cluster'
+        printed = self.at_terminal('exercise stale-read', 'new', 'put a mine', arguments=['--plain'])
+        self.assertIn(greeting, printed)
+        self.assertNotIn(greeting, self.at_terminal(arguments=['--plain', self.state / 'work-1.scope']))
+
+
 class TeachersExercise(Case):
     def write_exercise(self, file, name):
         (self.directory / file).write_text(f'# Two keys\n#! exercise {name} make\nset etcd 3.6\n#? Put a and b.\n#! allow put\n'
