@@ -396,7 +396,7 @@ static void put_unknown_range(struct buf *out, const struct mvcc *store, struct 
 	}
 }
 
-void why_nothing(struct buf *out, const struct question *q)
+void why_nothing(struct buf *out, const struct question *q, const char *verb)
 {
 	const struct range_request *r = &q->c->req->range;
 	const struct mvcc *store = &q->m->store;
@@ -413,7 +413,7 @@ void why_nothing(struct buf *out, const struct question *q)
 
 	newest.m = why_newest_member(q);
 	if (put_deleted(out, &newest, r->range, rev) ||
-	    why_put_longer_keys(out, store, r->range, "reads") ||
+	    why_put_longer_keys(out, store, r->range, verb) ||
 	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range) ||
 	    why_put_range_mistake(out, r->range))
 		return;

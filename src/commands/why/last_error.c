@@ -185,7 +185,7 @@ static const char *explain_read(struct buf *out, const struct shell *s, const st
 	const struct call as_read = {.req = &read};
 
 	q.c = deletes ? &as_read : q.c;
-	why_nothing(out, &q);
+	why_nothing(out, &q, deletes ? "deletes" : "reads");
 	trim_spaces(out);
 	return "found nothing";
 }

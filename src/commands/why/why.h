@@ -111,8 +111,9 @@ bool why_range_has_keys(const struct mvcc *store, struct key_range r);
  * VERB them".  Returns false, and appends nothing, if there are none or r is not a single key. */
 bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
 			 const char *verb);
-/* Appends why a read found no key.  Appends nothing if the read filters by revisions. */
-void why_nothing(struct buf *out, const struct question *q);
+/* Appends why a read found no key; `verb` is that of why_put_longer_keys.  Appends nothing if the read
+ * filters by revisions. */
+void why_nothing(struct buf *out, const struct question *q, const char *verb);
 
 enum tense { PRESENT, PAST };
 /* Appends a sentence on what blocks a request, such as "S2 is down".  Returns false, and appends

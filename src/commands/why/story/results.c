@@ -220,7 +220,7 @@ static void tell_read(struct narrator *n, const struct call *c)
 		return;
 	}
 	buf_puts(n->out, " and found nothing. ");
-	why_nothing(n->out, &q);
+	why_nothing(n->out, &q, "reads");
 	buf_putc(n->out, ' ');
 }
 
