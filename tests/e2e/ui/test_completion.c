@@ -44,12 +44,38 @@ static void the_screen_of_open_completes(void **state)
 	stop(s);
 }
 
+/* The snapshot has a key that begins with "unicode/". */
+static void no_key_completes_an_argument_of_a_screen_command(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"get u\t", "get unicode/"},
+	    {"scroll u\t", "scroll up"},
+	    {"details u\t", "details undelete"},
+	    {"forward e\t", "forward end"},
+	    {"backward c\t", "backward change"},
+	    {"tab n\t", "tab next"},
+	    {"keys u\t!", "keys u!"},
+	};
+	struct seen *s = start(80, 24, (const char *[]){"open", SNAPSHOT, NULL});
+
+	(void)state;
+	wait_until_shown(s, "KEYS 12");
+	press(s, ":");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		press(s, cases[i][0]);
+		assert_shows(s, cases[i][1]);
+		press(s, "\025");
+	}
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_repl_completes),
 	    cmocka_unit_test(the_plain_prompt_of_open_completes),
 	    cmocka_unit_test(the_screen_of_open_completes),
+	    cmocka_unit_test(no_key_completes_an_argument_of_a_screen_command),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

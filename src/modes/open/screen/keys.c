@@ -321,16 +321,26 @@ static void run_command(struct browser *b, const struct screen_command *c, const
 		c->run(b, choice);
 }
 
-/* As in the simulator, the commands of keys have no abbreviations. */
-void browser_run(struct browser *b, struct bytes line)
+/* Splits the line into `cut`, which the caller frees.  Returns NULL unless the first word is a command of
+ * the screen.  As in the simulator, the commands of keys have no abbreviations. */
+static const struct screen_command *find_command(struct words *cut, struct bytes line)
 {
 	const struct screen_command *found = NULL;
-	struct words cut = {0};
+	struct buf ignored = {0};
 
-	if (words_cut(&cut, line, &b->notice) && cut.words.n)
+	if (words_cut(cut, line, &ignored) && cut->words.n)
 		for (size_t i = 0; i < COMMANDS; i++)
-			if (bytes_is(cut.words.v[0], commands[i].row.name))
+			if (bytes_is(cut->words.v[0], commands[i].row.name))
 				found = &commands[i];
+	buf_free(&ignored);
+	return found;
+}
+
+void browser_run(struct browser *b, struct bytes line)
+{
+	struct words cut = {0};
+	const struct screen_command *found = find_command(&cut, line);
+
 	buf_clear(&b->notice);
 	if (found)
 		run_command(b, found, cut.words.v + 1, cut.words.n - 1);
@@ -361,8 +371,11 @@ void browser_complete(struct browser *b, struct bytes line, size_t cursor, size_
 		      struct buf *out)
 {
 	const struct command_row *rows[COMMANDS];
+	struct words cut = {0};
 
-	inspector_complete(b->in, line, cursor, start, out);
+	if (!find_command(&cut, (struct bytes){line.p, cursor}))
+		inspector_complete(b->in, line, cursor, start, out);
+	words_free(&cut);
 	for (size_t i = 0; i < COMMANDS; i++)
 		rows[i] = &commands[i].row;
 	if (!out->n)
