@@ -76,7 +76,8 @@ static const struct field fields[] = {
     {.s = {.name = "election-timeout",
 	   .fallback = "1000",
 	   .meaning =
-	       "Election timeout in milliseconds, which must be at least five heartbeat intervals.",
+	       "Election timeout in milliseconds, which must be at least five heartbeat intervals. "
+	       "Unlike etcd, the simulator also requires a multiple of the heartbeat interval.",
 	   .values = "50..50000 milliseconds"},
      .type = UNSIGNED,
      AT(election_ms),
