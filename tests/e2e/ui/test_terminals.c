@@ -178,13 +178,17 @@ static bool writes(const char *term, const char *const *args, const char *const 
 	return yes;
 }
 
-/* An entry for a terminal with all colours, as ncurses-term has it. */
+/* An entry for a terminal with all colours, as ncurses-term has it.  Some builds of tic name its
+ * directory 78, the code of x, whereas the program's ncurses may read only x. */
 static bool add_direct_entry(const char *folder)
 {
 	char command[256];
 	FILE *f;
 
-	snprintf(command, sizeof command, "tic -x -o %s/terminfo - 2>/dev/null", folder);
+	snprintf(command, sizeof command,
+		 "cd %s && mkdir -p terminfo/x && ln -s x terminfo/78 && "
+		 "tic -x -o terminfo - 2>/dev/null",
+		 folder);
 	f = popen(command, "w");
 	if (!f)
 		return false;
