@@ -1,7 +1,7 @@
-# .ci/run ends with the failed tests of all runs and then the sum.  It runs here in a tree of stand-ins.
+# .ci/run ends with the failed tests of all runs, their output, and then the sum.  It runs here in a tree of stand-ins.
 . tests/e2e/cli/expect.inc
 mkdir "$work/.ci" && cp .ci/run "$work/.ci" && cd "$work" || exit 1
-mkdir -p bin build/test build/clang/quick/test build/gcc-14.2/quick/test tests/live src/tools/build src/tools/lint
+mkdir -p bin build tests/live src/tools/build src/tools/lint
 for script in bin/make tests/live/real-etcd.sh src/tools/build/deps src/tools/build/gcc-14.2.sh src/tools/lint/lint; do
 	echo '#!/bin/sh' >$script && chmod +x $script
 done
@@ -11,6 +11,8 @@ case $1 in
 lint) echo 'the log of the linters' ;;
 check*)
 	[ -n "${3-}" ] && build=${2#B=} || build=build
+	mkdir -p $build/test
+	[ -z "${JOB-}" ] || WORK=$PWD/$build/test SCRATCH=$PWD/scratch sh "$ROOT/tests/run" --one "job	$JOB" >/dev/null
 	printf 'ok   good\nFAIL %s: 7 cases\n' "$1" >$build/test/results
 	echo '1 passed, 1 failed' >$build/test/summary
 	exit 1 ;;
@@ -29,6 +31,32 @@ FAIL check: 7 cases
 FAIL check: 7 cases (with clang)
 FAIL check: 7 cases (with gcc-14.2)
 3 passed, 4 failed'
+
+# The real driver runs the job in each suite.
+output_of() { JOB=$1 UNBUILT=none .ci/run | sed '1,/^FAIL.*gcc-14.2/d; s/^     | //'; }
+first_output_of() { output_of "$1" | awk '/^output of / && n++ { exit } { print }'; }
+
+is 'the output in each suite' "$(output_of 'echo the cause; exit 1')" 'output of job:
+the cause
+output of job:
+the cause
+output of job (with clang):
+the cause
+output of job (with gcc-14.2):
+the cause
+4 passed, 4 failed'
+is 'the output of a test that passes' "$(output_of 'echo fine')" '4 passed, 4 failed'
+is 'long output' "$(first_output_of 'seq 30; exit 1')" "$(echo 'output of job:' && seq 9 && echo '... 12 lines left out' && seq 22 30)"
+is "unittest's output" "$(first_output_of "yes 'test_a ... ok' | head -n 30; echo the cause; exit 1")" 'output of job:
+the cause'
+
+printf '%s\t%s\n' skipped 'echo a reason; exit 77' first 'echo the cause; exit 1' second 'seq 40; exit 1' third 'seq 40; exit 1' >batch
+output_of "sh tests/run --batch $work/batch" >out
+is 'the first failure of a batch' "$(head -n 3 out)" 'output of first in job:
+the cause
+output of second in job:'
+is 'the failures with output' "$(sed -n 's/^output of \(.*\) in job:$/\1/p' out | xargs)" 'first second third first second'
+is 'the last line' "$(tail -n 1 out)" '4 passed, 4 failed'
 
 echo 'echo the reason; exit $GCC_STATUS' >>src/tools/build/gcc-14.2.sh
 is 'no GCC 14.2' "$(UNBUILT=none GCC_STATUS=77 .ci/run | sed -n '1p; $p')" 'skip make check with gcc-14.2: the reason
