@@ -50,8 +50,8 @@ is 'long output' "$(first_output_of 'seq 30; exit 1')" "$(echo 'output of job:' 
 is "unittest's output" "$(first_output_of "yes 'test_a ... ok' | head -n 30; echo the cause; exit 1")" 'output of job:
 the cause'
 
-printf '%s\t%s\n' skipped 'echo a reason; exit 77' first 'echo the cause; exit 1' second 'seq 40; exit 1' third 'seq 40; exit 1' >batch
-output_of "sh tests/run --batch $work/batch" >out
+printf '%s\t%s\n' skipped 'echo a reason; exit 77' first 'echo the cause; exit 1' second 'seq 40; exit 1' third 'seq 40; exit 1' >cases
+output_of "sh tests/run --batch $work/cases" >out
 is 'the first failure of a batch' "$(head -n 3 out)" 'output of first in job:
 the cause
 output of second in job:'
