@@ -20,7 +20,7 @@ const struct exercise *player_first_exercise(const struct player *p)
 		i++;
 	if (i < first->inputs.n && command_line_peek(&l, input_text(first->inputs.v[i])) &&
 	    l.row == &cmd_open_exercise && p->stage.catalog)
-		e = catalog_find(p->stage.catalog, l.args[0]);
+		e = catalog_named(p->stage.catalog, l.args[0]);
 	command_line_free(&l);
 	return e;
 }
