@@ -3,6 +3,7 @@
 
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #define END "\033OF"
@@ -60,6 +61,21 @@ static void work_after_an_exercise_opens_as_it_was_left(void **state)
 	}
 }
 
+static void the_exercise_may_be_named_by_its_number(void **state)
+{
+	static const char *const scripts[] = {"exercise 14\n", "exercise e14\n"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
+		create_file("numbered.scope", scripts[i]);
+		keep_work_after("numbered.scope");
+		struct seen *s = start_with(KEPT_FILE, NULL);
+
+		assert_shows_work(s);
+		stop(s);
+	}
+}
+
 static void reopened_work_is_restored(void **state)
 {
 	(void)state;
@@ -77,16 +93,23 @@ static void reopened_work_is_restored(void **state)
 	stop(s);
 }
 
+static struct seen *start_with_branches(int branches)
+{
+	struct seen *s = start_with(NULL, NULL);
+
+	press(s, ":put a 1\rput b 1\r");
+	for (int i = 1; i < branches; i++)
+		press(s, "back\rput b 2\r");
+	return s;
+}
+
 static void the_notice_names_the_files_of_20_branches(void **state)
 {
 	enum { BRANCHES = 20 };
-	struct seen *s = start_with(NULL, NULL);
+	struct seen *s = start_with_branches(BRANCHES);
 	struct buf text = {0};
 
 	(void)state;
-	press(s, ":put a 1\rput b 1\r");
-	for (int i = 1; i < BRANCHES; i++)
-		press(s, "back\rput b 2\r");
 	buf_printf(&text, "save %s/talk.scope --all\r", state_dir);
 	press(s, text.p);
 	buf_clear(&text);
@@ -102,12 +125,32 @@ static void the_notice_names_the_files_of_20_branches(void **state)
 	buf_free(&text);
 }
 
+#define LONG_STEM "a-lesson-about-stale-reads-in-the-third-week"
+
+static void the_notice_counts_the_files_that_would_fill_the_screen(void **state)
+{
+	enum { BRANCHES = 25 };
+	struct seen *s = start_with_branches(BRANCHES);
+	int named = 0;
+
+	(void)state;
+	press(s, "save " LONG_STEM ".scope --all\r");
+	assert_true(shown_row(s, "! saved 2 commands to " LONG_STEM ".scope;") >= s->rows / 2);
+	assert_shows(s, "S1>");
+	for (const char *p = screen_text(s); (p = strstr(p, LONG_STEM "-")); p++)
+		named++;
+	assert_int_equal(1 + named + (int)shown_number(s, ".scope and "), BRANCHES);
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(work_after_an_exercise_opens_as_it_was_left),
+	    cmocka_unit_test(the_exercise_may_be_named_by_its_number),
 	    cmocka_unit_test(reopened_work_is_restored),
 	    cmocka_unit_test(the_notice_names_the_files_of_20_branches),
+	    cmocka_unit_test(the_notice_counts_the_files_that_would_fill_the_screen),
 	};
 
 	return cmocka_run_group_tests(tests, enter_state_dir, remove_state_dir);

@@ -136,11 +136,12 @@ static void branch_path(struct buf *out, const char *path, const char *branch)
 	buf_printf(out, "-%s.scope", branch);
 }
 
-/* Adds the files' names to the notice.  With their directories, many of them would fill the screen. */
+/* Adds the files' names to the notice.  Once it fills five rows of 80 columns, further files are counted. */
 static bool save_others(struct session *s, const struct typed *t, const struct to_write *w)
 {
-	const char *separator = "; other branches in the same directory: ";
+	enum { NOTICE_BYTES = 5 * 80 };
 	struct buf here = {0}, other = {0};
+	size_t named = 0, unnamed = 0;
 	bool ok = true;
 
 	buf_puts(&here, player_branch_name(s->player));
@@ -153,10 +154,15 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 		player_switch(s->player, name);
 		ok =
 		    may_write(s, t, w, buf_str(&other)) && write_branch(s, buf_str(&other), t->err);
-		if (ok)
-			buf_printf(&s->notice, "%s%s", separator, base_name(buf_str(&other)));
-		separator = ", ";
+		if (ok && named && s->notice.n >= NOTICE_BYTES)
+			unnamed++;
+		else if (ok)
+			buf_printf(&s->notice, "%s%s",
+				   named++ ? ", " : "; other branches in the same directory: ",
+				   base_name(buf_str(&other)));
 	}
+	if (unnamed)
+		buf_printf(&s->notice, " and %zu more", unnamed);
 	player_switch(s->player, buf_str(&here));
 	buf_free(&here);
 	buf_free(&other);
