@@ -47,6 +47,7 @@ the cause
 4 passed, 4 failed'
 is 'the output of a test that passes' "$(output_of 'echo fine')" '4 passed, 4 failed'
 is 'long output' "$(first_output_of 'seq 30; exit 1')" "$(echo 'output of job:' && seq 9 && echo '... 12 lines left out' && seq 22 30)"
+is 'a long line' "$(first_output_of 'printf %01000d 0; exit 1' | tail -n 1)" "$(printf %0400d... 0)"
 is "unittest's output" "$(first_output_of "yes 'test_a ... ok' | head -n 30; echo the cause; exit 1")" 'output of job:
 the cause'
 
@@ -57,6 +58,32 @@ the cause
 output of second in job:'
 is 'the failures with output' "$(sed -n 's/^output of \(.*\) in job:$/\1/p' out | xargs)" 'first second third first second'
 is 'the last line' "$(tail -n 1 out)" '4 passed, 4 failed'
+
+# The format is that of cmocka 1.1.5.
+cat >cmocka.log <<'END'
+[==========] Running 3 test(s).
+[ RUN      ] unprepared
+Could not run test: Test setup failed
+[  ERROR   ] unprepared
+[ RUN      ] fine
+[       OK ] fine
+[ RUN      ] bad
+[  ERROR   ] --- 0
+[   LINE   ] --- c.c:8: error: Failure!
+[  FAILED  ] bad
+[==========] 3 test(s) run.
+[  PASSED  ] 1 test(s).
+[  FAILED  ] 1 test(s), listed below:
+[  FAILED  ] bad
+
+ 2 FAILED TEST(S)
+END
+is "cmocka's output" "$(output_of "cat $work/cmocka.log; exit 2" | head -n 6)" 'output of unprepared in job:
+Could not run test: Test setup failed
+output of bad in job:
+[  ERROR   ] --- 0
+[   LINE   ] --- c.c:8: error: Failure!
+output of unprepared in job:'
 
 echo 'echo the reason; exit $GCC_STATUS' >>src/tools/build/gcc-14.2.sh
 is 'no GCC 14.2' "$(UNBUILT=none GCC_STATUS=77 .ci/run | sed -n '1p; $p')" 'skip make check with gcc-14.2: the reason
