@@ -111,8 +111,8 @@ bool why_range_has_keys(const struct mvcc *store, struct key_range r);
  * VERB them".  Returns false, and appends nothing, if there are none or r is not a single key. */
 bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
 			 const char *verb);
-/* Appends why a read found no key; `verb` is that of why_put_longer_keys.  Appends nothing if the read
- * filters by revisions. */
+/* Appends why a read found no key, or nothing if the read filters by revisions.  `verb` says what --prefix
+ * would do in the user's command: "reads" or "deletes". */
 void why_nothing(struct buf *out, const struct question *q, const char *verb);
 
 enum tense { PRESENT, PAST };

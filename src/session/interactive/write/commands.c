@@ -136,7 +136,7 @@ static void branch_path(struct buf *out, const char *path, const char *branch)
 	buf_printf(out, "-%s.scope", branch);
 }
 
-/* Adds the files' names to the notice.  Once it fills five rows of 80 columns, further files are counted. */
+/* Saves the other branches, and lists their files in the notice.  A long list ends with "and N more". */
 static bool save_others(struct session *s, const struct typed *t, const struct to_write *w)
 {
 	enum { NOTICE_BYTES = 5 * 80 };
