@@ -239,14 +239,14 @@ void player_print_whatif_steps(struct player *p)
 	p->whatif.prints_steps = true;
 }
 
-static bool replays_run(const struct branch *b)
+bool player_replays_whatif_run(const struct player *p)
 {
-	return b->script && b->is_whatif_run;
+	return p->b->script && p->b->is_whatif_run;
 }
 
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out)
 {
-	if (!p->whatif.prints_steps || !replays_run(p->b))
+	if (!p->whatif.prints_steps || !player_replays_whatif_run(p))
 		return;
 	for (size_t i = first; i < p->at.input; i++) {
 		const struct input *in = p->b->inputs.v[i];
@@ -260,7 +260,7 @@ void player_put_whatif_steps(const struct player *p, size_t first, struct buf *o
 
 bool player_has_changed_whatif_run(const struct player *p)
 {
-	for (size_t i = p->b->from_input; replays_run(p->b) && i < p->b->inputs.n; i++) {
+	for (size_t i = p->b->from_input; player_replays_whatif_run(p) && i < p->b->inputs.n; i++) {
 		const struct input *in = p->b->inputs.v[i];
 
 		if (in->typed && in->row && !in->row->changes_no_state)

@@ -51,6 +51,8 @@ void player_put_listed_output(const struct player *p, struct buf *out);
 void player_open_any_whatif_run(struct player *p, bool on);
 /* Makes `continue` print the steps of an opened run, for a mode that shows them in no other way. */
 void player_print_whatif_steps(struct player *p);
+/* Returns true if the branch replays an opened run. */
+bool player_replays_whatif_run(const struct player *p);
 /* Appends the inputs from `first` up to the present position, if they are such steps. */
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out);
 /* Returns true if a typed command has changed the opened run that the branch replays, so that its

@@ -2,11 +2,16 @@
 #include <signal.h>
 #include <stdio.h>
 
+#include "base/split.h"
+#include "commands/whatif/script.h"
 #include "pty.h"
+#include "session/player/whatif.h"
 #include "support.h"
+#include "tui/screen/whatif_table.h"
 
 #define F4 "\033OS"
 #define F3 "\033OR"
+#define UP "\033OA"
 #define DOWN "\033OB"
 #define RIGHT "\033OC"
 #define LEFT "\033OD"
@@ -172,6 +177,91 @@ static void a_script_shows_it_in_its_step(void **state)
 	buf_free(&path);
 }
 
+static void press_until(struct seen *s, size_t from, size_t to, const char *less, const char *more)
+{
+	for (; from > to; from--)
+		press(s, less);
+	for (; from < to; from++)
+		press(s, more);
+}
+
+/* Steps through the opened run, which must have the cell's narration, and goes back to its start. */
+static void assert_replays(struct seen *s, const struct whatif *w, const struct whatif_run *cell)
+{
+	struct buf script = {0};
+	struct bytes line;
+	char narration[80];
+	size_t steps = 0;
+
+	whatif_put_steps(&script, w, cell);
+	assert_lacks(screen_text(s), "WHAT IF");
+	for (struct bytes rest = buf_bytes(&script); bytes_split(&rest, '\n', &line);) {
+		if (bytes_starts(line, BYTES("#?"))) {
+			press(s, " ");
+			steps++;
+		} else if (bytes_starts(line, BYTES("# "))) {
+			snprintf(narration, sizeof narration, "%.*s", (int)line.n - 2, line.p + 2);
+			assert_shows(s, narration);
+		}
+	}
+	assert_int_equal(steps, 3);
+	press(s, LEFT LEFT LEFT);
+	assert_lacks(screen_text(s), "WHAT IF");
+	buf_free(&script);
+}
+
+/* Opens the first cells of the table in r's lesson, which `name` opens on the screen.  Closes r. */
+static void check_cells(struct rig *r, const char *name, size_t cells)
+{
+	struct seen *s = start_with(100, 30, "demo", name);
+
+	while (!player_whatif(r->p)) {
+		assert_true(player_step(r->p));
+		press(s, " ");
+	}
+	const struct whatif *w = player_whatif(r->p);
+	struct whatif_place selected = whatif_place_of(r->p, &r->v);
+
+	for (size_t i = 0; i < cells && i < w->rows.n * w->columns.n; i++) {
+		size_t row = i / w->columns.n, column = i % w->columns.n;
+
+		press_until(s, selected.row, row, UP, DOWN);
+		press_until(s, selected.column, column, LEFT, RIGHT);
+		press(s, "\r");
+		assert_replays(s, w, whatif_cell(w, row, column));
+		press(s, "r");
+		assert_shows(s, "WHAT IF");
+	}
+	stop(s);
+	rig_close(r);
+}
+
+static void a_cell_of_a_users_demo_opens(void **state)
+{
+	static const char demo[] =
+	    "#? One?\nput k a\n#? Two?\nwhatif put k b\n\n#? Three?\nget k\n";
+	struct buf path = {0};
+	struct rig r;
+
+	(void)state;
+	buf_printf(&path, "%s/cells.scope", state_dir);
+	create_file(path.p, demo);
+	rig_open_script(&r, demo);
+	check_cells(&r, path.p, 2);
+	buf_free(&path);
+}
+
+static void slow_every_cell_of_the_lessons_opens(void **state)
+{
+	(void)state;
+	for (int demo = 6; demo <= 8; demo++) {
+		struct rig r;
+
+		rig_open_demo(&r, demo);
+		check_cells(&r, (const char[]){(char)('0' + demo), 0}, SIZE_MAX);
+	}
+}
+
 static void a_demo_says_which_faults_have_no_column(void **state)
 {
 	static const struct {
@@ -217,6 +307,8 @@ int main(void)
 	    cmocka_unit_test(a_large_table_scrolls),
 	    cmocka_unit_test(a_row_of_a_long_wait_opens),
 	    cmocka_unit_test(a_script_shows_it_in_its_step),
+	    cmocka_unit_test(a_cell_of_a_users_demo_opens),
+	    cmocka_unit_test(slow_every_cell_of_the_lessons_opens),
 	    cmocka_unit_test(a_demo_says_which_faults_have_no_column),
 	    cmocka_unit_test(an_unsolved_exercise_forbids_it),
 	};
