@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "base/go/number.h"
+#include "base/minmax.h"
 #include "base/text.h"
 #include "commands/why/why.h"
 
@@ -270,11 +271,14 @@ bool why_put_range_mistake(struct buf *out, struct key_range r)
 
 /* ---- a read that found what is old ---- */
 
-/* A key's latest row in the range, above a revision; NULL: none was found. */
-static const struct row *changed_since(const struct mvcc *m, struct key_range r, int64_t rev)
+/* The latest row in the read's range that is above `rev`, and that some member had when the read was
+ * served; NULL if none is found.  A later compaction may have left only a newer row of that key. */
+static const struct row *missed_change(const struct mvcc *m, const struct call *read, int64_t rev)
 {
+	struct key_range r = read->req->range.range;
+	int64_t last = max_i64(read->progress.cluster_revision, m->compact_rev);
 	uint64_t first = mvcc_row_at_or_after(m, (struct revision){.main = rev + 1});
-	uint64_t end = mvcc_row_count(m);
+	uint64_t end = mvcc_row_at_or_after(m, (struct revision){.main = last + 1});
 
 	for (uint64_t i = end; i > first && end - i < SEARCH_MAX; i--)
 		if (key_range_has(r, row_key(mvcc_row(m, i - 1))))
@@ -301,11 +305,12 @@ bool why_is_stale(const struct question *q, const struct response *read)
 {
 	const struct range_request *r = &q->c->req->range;
 
-	if (!r->serializable || r->revision > 0)
+	if (!r->serializable || r->revision > 0 ||
+	    q->c->progress.cluster_revision <= read->header.revision)
 		return false;
 	const struct mvcc *newest = &why_newest_member(q)->store;
 
-	return changed_since(newest, r->range, read->header.revision) ||
+	return missed_change(newest, q->c, read->header.revision) ||
 	       has_lost_keys(newest, r->range, read);
 }
 
@@ -328,8 +333,7 @@ bool why_stale(struct buf *out, const struct question *q)
 	if (!why_is_stale(q, read))
 		return false;
 	const struct mvcc *newest = &why_newest_member(q)->store;
-	const struct row *row =
-	    changed_since(newest, q->c->req->range.range, read->header.revision);
+	const struct row *row = missed_change(newest, q->c, read->header.revision);
 
 	buf_printf(out, "S%u served a stale read from its own store, at revision %" PRId64 ": ",
 		   q->m->number, read->header.revision);
@@ -363,18 +367,29 @@ static struct bytes key_put(const struct request *req, struct key_range r)
 	return found;
 }
 
-/* The latest write to the range that got into a log and is not done.  False: there is none. */
+static bool awaits_apply(const struct call_progress *p)
+{
+	return stage_is_passed(p, STAGE_COMMIT) && !stage_is_passed(p, STAGE_APPLY);
+}
+
+/* The latest write to the range that got into a log and is not applied.  False: there is none. */
 static bool put_unfinished(struct buf *out, const struct world *w, struct key_range r)
 {
 	for (size_t i = w->calls.n; i > 0 && w->calls.n - i < SEARCH_MAX; i--) {
 		const struct call *c = &w->calls.v[i - 1];
 		struct bytes key = c->progress.index ? key_put(c->req, r) : (struct bytes){0};
-		if (!key.p || why_entry_is_done(w, c))
+		bool is_committed = key.p && why_entry_is_done(w, c);
+
+		if (!key.p || (is_committed && !awaits_apply(&c->progress)))
 			continue;
 		buf_puts(out, "A write to ");
 		why_put_key(out, key);
-		buf_puts(out, " has not been committed. ");
-		why_put_entry(out, w, c);
+		if (is_committed) {
+			buf_puts(out, " is committed, but no member has applied it yet.");
+		} else {
+			buf_puts(out, " has not been committed. ");
+			why_put_entry(out, w, c);
+		}
 		return true;
 	}
 	return false;
@@ -401,9 +416,8 @@ void why_nothing(struct buf *out, const struct question *q, const char *verb)
 	const struct range_request *r = &q->c->req->range;
 	const struct mvcc *store = &q->m->store;
 	/* The store may have advanced while the response was in flight. */
-	int64_t rev = r->revision > 0  ? r->revision
-		      : q->c->response ? q->c->response->header.revision
-				       : store->current_rev;
+	int64_t rev =
+	    r->revision > 0 || !q->c->response ? r->revision : q->c->response->header.revision;
 
 	if (r->min_mod || r->max_mod || r->min_create || r->max_create)
 		return;

@@ -181,7 +181,9 @@ static const char *explain_read(struct buf *out, const struct shell *s, const st
 		return "returned stale data";
 	if (!deletes && r->range.count)
 		return NULL;
-	const struct request read = {.kind = REQ_RANGE, .range.range = q.c->req->del.range};
+	const struct request read = {
+	    .kind = REQ_RANGE,
+	    .range = {.range = q.c->req->del.range, .revision = r->header.revision}};
 	const struct call as_read = {.req = &read};
 
 	q.c = deletes ? &as_read : q.c;

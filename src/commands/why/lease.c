@@ -488,13 +488,48 @@ void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id)
 }
 
 /* The member that responded may lag, so the leases are those of the newest one. */
-static void put_missing_lease(struct buf *out, const struct question *q, int64_t id)
+static const struct lessor *newest_lessor(const struct question *q)
 {
 	const struct member *newest = most_applied_member(q->w);
-	const struct member *m = newest->cluster == q->m->cluster ? newest : q->m;
 
-	if (!why_put_former_leader(out, q))
-		put_not_found(out, q->account, &m->lessor, id);
+	return newest->cluster == q->m->cluster ? &newest->lessor : &q->m->lessor;
+}
+
+/* The first lease that n requests name and the lessor lacks; 0 if there is none. */
+static int64_t first_missing(const struct lessor *l, const struct request *requests, size_t n)
+{
+	int64_t id = 0;
+
+	for (size_t i = 0; i < n && !id; i++) {
+		const struct request *r = &requests[i];
+
+		if (r->kind == REQ_TXN) {
+			id = first_missing(l, r->txn.success, r->txn.nsuccess);
+			id = id ? id : first_missing(l, r->txn.failure, r->txn.nfailure);
+		} else if (!lessor_find(l, request_lease(r))) {
+			id = request_lease(r);
+		}
+	}
+	return id;
+}
+
+int64_t why_missing_lease(const struct question *q)
+{
+	int64_t id = first_missing(newest_lessor(q), q->c->req, 1);
+
+	return id ? id : request_lease(q->c->req);
+}
+
+static void put_missing_lease(struct buf *out, const struct question *q)
+{
+	int64_t id = why_missing_lease(q);
+
+	if (why_put_former_leader(out, q))
+		return;
+	if (lessor_find(newest_lessor(q), id))
+		buf_puts(out, "The lease exists now, but was missing when the request was served.");
+	else
+		put_not_found(out, q->account, newest_lessor(q), id);
 }
 
 void why_lease(struct buf *out, const struct question *q)
@@ -502,7 +537,7 @@ void why_lease(struct buf *out, const struct question *q)
 	int64_t id = request_lease(q->c->req);
 
 	if (q->error == ERR_LEASE_NOT_FOUND)
-		put_missing_lease(out, q, id);
+		put_missing_lease(out, q);
 	else if (q->error == ERR_LEASE_EXISTS)
 		buf_printf(out,
 			   "Lease %" PRIx64 " already exists. Omit the ID to let etcd choose one.",

@@ -23,13 +23,7 @@ struct question why_question(const struct shell *s, const struct call *c)
 
 const struct member *why_newest_member(const struct question *q)
 {
-	const struct member *newest = q->m;
-
-	for (unsigned i = 1; i <= q->w->nmembers; i++)
-		if (world_member(q->w, i)->cluster == q->m->cluster &&
-		    world_member(q->w, i)->store.current_rev > newest->store.current_rev)
-			newest = world_member(q->w, i);
-	return newest;
+	return world_newest_peer(q->w, q->m);
 }
 
 void why_end_line(struct buf *out)

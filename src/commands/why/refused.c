@@ -53,11 +53,31 @@ static void put_compacted(struct buf *out, const struct question *q)
 	buf_printf(out, "The oldest readable revision is %" PRId64 ".", compacted);
 }
 
+/* Whether the request, or an operation of it, asks for a revision above `low` and up to `high`. */
+static bool asks_between(const struct request *r, int64_t low, int64_t high)
+{
+	bool asks = asked_revision(r) > low && asked_revision(r) <= high;
+
+	for (size_t i = 0; r->kind == REQ_TXN && i < r->txn.nsuccess; i++)
+		asks = asks || asks_between(&r->txn.success[i], low, high);
+	for (size_t i = 0; r->kind == REQ_TXN && i < r->txn.nfailure; i++)
+		asks = asks || asks_between(&r->txn.failure[i], low, high);
+	return asks;
+}
+
 static void put_future(struct buf *out, const struct question *q)
 {
 	int64_t asked = asked_revision(q->c->req), now = q->m->store.current_rev;
 	int64_t newest = why_newest_member(q)->store.current_rev;
+	int64_t served = q->c->response ? q->c->response->header.revision : 0;
 
+	if (served && asks_between(q->c->req, served, now)) {
+		buf_printf(out,
+			   "The store was at revision %" PRId64
+			   " when it rejected the request, and has since reached %" PRId64 ".",
+			   served, now);
+		return;
+	}
 	buf_printf(out, "The store is at revision %" PRId64 "; ", now);
 	if (asked > 0)
 		buf_printf(out, "revision %" PRId64 " does not exist yet.", asked);

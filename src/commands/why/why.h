@@ -93,8 +93,8 @@ bool why_entry_is_done(const struct world *w, const struct call *c);
 /* Appends the first compare of a txn that failed and, if `advises`, what that means for the
  * client. */
 void why_failed_compare(struct buf *out, const struct question *q, bool advises);
-/* Whether q's call is a serializable read whose range has changed, in the store of why_newest_member,
- * since the revision of its response.  `read` is that response, which may still be in flight. */
+/* Whether q's call is a serializable read that lacks a change in its range which some member, up or
+ * down, had applied when the read was served.  `read` is its response, which may still be in flight. */
 bool why_is_stale(const struct question *q, const struct response *read);
 /* Appends that a serializable read was stale, and a newer change that it missed.  Returns false,
  * and appends nothing, if it finds no such change. */
@@ -112,7 +112,7 @@ bool why_range_has_keys(const struct mvcc *store, struct key_range r);
 bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
 			 const char *verb);
 /* Appends why a read found no key, or nothing if the read filters by revisions.  `verb` says what --prefix
- * would do in the user's command: "reads" or "deletes". */
+ * would do in the user's command: "reads" or "deletes".  A read without a response must name its revision. */
 void why_nothing(struct buf *out, const struct question *q, const char *verb);
 
 enum tense { PRESENT, PAST };
@@ -139,6 +139,8 @@ bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct
 void why_put_lease_state(struct buf *out, const struct shell *s, int64_t id);
 /* Says what a new leader does with the countdown of each lease. */
 void why_put_lease_restart(struct buf *out, const struct world *w);
+/* Returns the first lease that q's request names and the cluster lacks; request_lease if it lacks none. */
+int64_t why_missing_lease(const struct question *q);
 /* For a response that reports a missing lease, appends that the lease exists and that a former leader
  * responded.  Returns false, and appends nothing, if that is not so. */
 bool why_put_former_leader(struct buf *out, const struct question *q);

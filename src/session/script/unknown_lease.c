@@ -1,6 +1,6 @@
 #include "session/script/unknown_lease.h"
 
-#include "shell/interpreter/shell.h"
+#include "commands/why/why.h"
 
 /* A keep-alive and a time-to-live request report a missing lease without an error. */
 static bool found_no_lease(const struct call *c)
@@ -24,7 +24,8 @@ void unknown_lease_note(struct line_reader *r, const struct shell *sh)
 
 	if (!found_no_lease(c))
 		return;
-	int64_t lease = request_lease(c->req);
+	struct question q = why_question(sh, c);
+	int64_t lease = why_missing_lease(&q);
 
 	if (lease_history_end(&a->leases, lease, 0).revoke)
 		return;

@@ -106,7 +106,8 @@ static const struct word words[] = {
     {.names = {"serializable", "stale", "stale read", "serializably"},
      .brief = "a local read, which may be stale",
      .meaning = "A serializable read (get --consistency=s) is served from one member's store. It "
-		"needs no quorum, but may return stale data.",
+		"needs no quorum, but may return stale data. Such a read is stale if it lacks a "
+		"change that some member had applied when the read was served.",
      .demo = 7},
     {.names = {"snapshot", "MsgSnap", "backup", "InstallSnapshot"},
      .brief = "a copy of the whole store",

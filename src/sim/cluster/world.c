@@ -207,6 +207,17 @@ static bool knows_more(const struct world *w, const struct member *a, const stru
 	return committed(a) > committed(b);
 }
 
+const struct member *world_newest_peer(const struct world *w, const struct member *m)
+{
+	const struct member *newest = m;
+
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (world_member(w, i)->cluster == m->cluster &&
+		    world_member(w, i)->store.current_rev > newest->store.current_rev)
+			newest = world_member(w, i);
+	return newest;
+}
+
 unsigned world_counters_member(const struct world *w)
 {
 	unsigned best = world_leader(w);

@@ -432,6 +432,8 @@ unsigned world_leader(const struct world *w);
 /* The member whose numbers the counters show: the leader, else the one with the highest commit
  * index. */
 unsigned world_counters_member(const struct world *w);
+/* Returns the member of m's cluster, up or down, that has the highest revision; m if none is ahead of it. */
+const struct member *world_newest_peer(const struct world *w, const struct member *m);
 /* The member that the next request without --endpoints goes to. */
 unsigned world_default_endpoint(const struct world *w);
 /* The same, or the endpoint that replaces the members. */

@@ -165,8 +165,8 @@ static void read_rejection(const struct reader *r, const struct request *q, enum
 	int64_t revision = q->kind == REQ_RANGE ? q->range.revision : q->compaction.revision;
 
 	if (error == ERR_FUTURE_REV)
-		snprintf(r->t->remark, TOUCH_TEXT, "revision %" PRId64 " is in the future",
-			 revision);
+		snprintf(r->t->remark, TOUCH_TEXT, "revision %" PRId64 " %s in the future",
+			 revision, revision > r->store->current_rev ? "is" : "was");
 	else if (error == ERR_COMPACTED && revision == r->store->compact_rev)
 		snprintf(r->t->remark, TOUCH_TEXT, "already compacted at %" PRId64, revision);
 	else if (error == ERR_COMPACTED)
@@ -179,13 +179,9 @@ static void read_rejection(const struct reader *r, const struct request *q, enum
 static void remark_if_stale(const struct reader *r, const struct call *call,
 			    const struct response *response)
 {
-	const struct shell *sh = player_shell(r->p);
-	struct question q = why_question(sh, call);
-	/* A later command of the step may have made the change. */
-	bool is_superseded = r->store->current_rev != response->header.revision &&
-			     call->command != sh->account.command.start.number;
+	struct question q = why_question(player_shell(r->p), call);
 
-	if (is_superseded || !why_is_stale(&q, response))
+	if (!why_is_stale(&q, response))
 		return;
 	snprintf(r->t->remark, TOUCH_TEXT, "stale: the cluster is at revision %" PRId64,
 		 why_newest_member(&q)->store.current_rev);

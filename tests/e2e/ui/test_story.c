@@ -560,6 +560,18 @@ static void every_statement_agrees_with_the_members(void **state)
 	assert_true(totals.hidden * 50 < totals.screens);
 }
 
+/* STORY or `why` must have the sentence. */
+static void assert_is_told(struct rig *rig, const char *sentence)
+{
+	struct buf story = {0};
+
+	rig_draw(rig, COLUMNS, ROWS);
+	commentary_put(&rig->s, &story);
+	story_put_why(&story, player_mutable_shell(rig->p));
+	assert_contains(buf_str(&story), sentence);
+	buf_free(&story);
+}
+
 /* In each session, one command passes through a state that the members no longer show at its end. */
 static void true_sentences_about_passing_states_are_accepted(void **state)
 {
@@ -583,18 +595,57 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	totals.wrong = 0;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct session_check s = {.cause_ms = ANY_TIME};
-		struct buf story = {0};
 
 		rig_open_bare(&s.rig, cases[i].members);
 		rig_type(&s.rig, "set etcd 3.6");
 		for (const char *const *command = cases[i].commands; *command; command++)
 			type_and_check(&s, *command);
-		rig_draw(&s.rig, COLUMNS, ROWS);
-		commentary_put(&s.rig.s, &story);
-		story_put_why(&story, player_mutable_shell(s.rig.p));
-		assert_contains(buf_str(&story), cases[i].sentence);
+		assert_is_told(&s.rig, cases[i].sentence);
 		session_check_free(&s);
-		buf_free(&story);
+	}
+	assert_int_equal(totals.wrong, 0);
+}
+
+#define STOPPED(write) "stepping on; " write "; stepping off"
+
+static void a_command_is_explained_by_the_state_in_which_it_was_served(void **state)
+{
+	static const char created[] = "\"k\" was created at revision 2, after 1",
+			  reached[] = "The store was at revision 1 when it rejected the request",
+			  granted[] = "The lease exists now, but was missing";
+	static const struct {
+		const char *before, *command, *sentence;
+	} cases[] = {
+	    {STOPPED("put k a"), "get k --consistency=s", created},
+	    {STOPPED("put k a --endpoints=S2"), "del k", created},
+	    {STOPPED("put k a --endpoints=S2"), "del k --prefix", created},
+	    {STOPPED("put k a"), "get k --consistency=s --rev=2", reached},
+	    {STOPPED("put k a --endpoints=S2"), "txn then 'get k --rev=2'", reached},
+	    {STOPPED("put k a --endpoints=S2"), "compact 2", reached},
+	    {STOPPED("lease grant 9; step 2"), "lease timetolive 1", "did not have lease 1 yet"},
+	    {STOPPED("lease grant 9; step 2"), "lease timetolive 2", "The leader has no lease 2"},
+	    {STOPPED("lease grant 9; step 2"), "lease keep-alive 1 --once", granted},
+	    {STOPPED("lease grant 9 --endpoints=S2"), "put k a --lease=1", granted},
+	    {"disk S1 --delay=60ms; net S1 --delay=5ms; put k a &; wait 0.02; put j b &; wait 0.07",
+	     "get k --consistency=s", "is committed, but no member has applied it yet"},
+	    {"lease grant 50; lease grant 5; wait 6",
+	     "txn then put a 1 --lease=1 put b 1 --lease=2", "Lease 2 expired"},
+	    {"lease grant 50",
+	     "txn if 'mod(\"a\") = \"9\"' then put a 1 --lease=1 else put b 1 --lease=7",
+	     "No lease has the ID 7"},
+	};
+
+	(void)state;
+	totals.wrong = 0;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct session_check s = {.cause_ms = ANY_TIME};
+
+		rig_open_bare(&s.rig, 3);
+		rig_type(&s.rig, "set etcd 3.6");
+		rig_type_each(&s.rig, cases[i].before);
+		type_and_check(&s, cases[i].command);
+		assert_is_told(&s.rig, cases[i].sentence);
+		session_check_free(&s);
 	}
 	assert_int_equal(totals.wrong, 0);
 }
@@ -1046,6 +1097,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_statement_agrees_with_the_members),
 	    cmocka_unit_test(every_result_of_a_client_or_lease_is_told),
 	    cmocka_unit_test(true_sentences_about_passing_states_are_accepted),
+	    cmocka_unit_test(a_command_is_explained_by_the_state_in_which_it_was_served),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
 	    cmocka_unit_test(a_write_that_is_told_as_lost_stays_lost),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),

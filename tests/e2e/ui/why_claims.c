@@ -271,6 +271,57 @@ static bool waiter_met_compaction(const struct claim *c)
 		      ": Error: etcdserver: mvcc: required revision has been compacted");
 }
 
+/* ---- a request that raced a write ---- */
+
+static bool is_early_rejection(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.response->error == ERR_FUTURE_REV &&
+	       r->reply.response->header.revision == c->n[1];
+}
+
+static bool store_advanced_after_rejection(const struct claim *c)
+{
+	return c->n[1] < c->n[2] && c->n[2] <= newest(c->w)->store.current_rev &&
+	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_early_rejection);
+}
+
+static bool lacked_existing_lease(const struct claim *c, const struct trace_record *r)
+{
+	const struct response *response = r->reply.response;
+	bool lacked =
+	    response->error == ERR_LEASE_NOT_FOUND ||
+	    (response->kind == REQ_LEASE_KEEP_ALIVE && !response->keep_alive.ttl) ||
+	    (response->kind == REQ_LEASE_TIME_TO_LIVE && !response->time_to_live.granted_ttl);
+
+	return lacked && lease_in(c->w, request_lease(r->reply.req));
+}
+
+static bool a_grant_was_overtaken(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, lacked_existing_lease);
+}
+
+static bool grant_was_overtaken(const struct claim *c)
+{
+	return lease_in(c->w, hex(c, 1)) && a_grant_was_overtaken(c);
+}
+
+static bool committed_put_is_unapplied(const struct claim *c)
+{
+	for (unsigned n = 1; n <= c->w->nmembers; n++) {
+		const struct member *m = world_member(c->w, n);
+
+		for (uint64_t i = newest(c->w)->applied + 1; m->raft && i <= raft_commit(m->raft);
+		     i++) {
+			const struct entry *e = server_entry(m, i);
+
+			if (e && e->payload && puts_key(e->payload->req, c->text[1]))
+				return true;
+		}
+	}
+	return false;
+}
+
 static const struct claim_row claims[] = {
     {SECONDS ", `[^`]*` failed: (.*)", error_was_printed},
     {SECONDS ", w" N " was canceled: (.*)", watcher_was_canceled},
@@ -284,6 +335,11 @@ static const struct claim_row claims[] = {
     {"Its own key was deleted while it waited for the lock", lock_key_was_deleted},
     {"That key has no lease", lock_has_key_without_lease},
     {"A write to " KEY " has not been committed", put_is_uncommitted},
+    {"A write to " KEY " is committed, but no member has applied it", committed_put_is_unapplied},
+    {"The store was at revision " N " when it rejected the request, and has since reached " N,
+     store_advanced_after_rejection},
+    {"The leader did not have lease " ID " yet", grant_was_overtaken},
+    {"The lease exists now, but was missing", a_grant_was_overtaken},
     {"(Raft dropped the proposal|No log has the write)", proposal_was_dropped},
     {"The request was never delivered", request_was_undelivered},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},

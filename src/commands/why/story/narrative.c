@@ -168,8 +168,11 @@ static int64_t explained_lease(const struct shell *sh, const struct command_erro
 	int64_t lease = e->cause.session_lease;
 
 	if (!lease && c && c->response &&
-	    (!c->response->error || c->response->error == ERR_LEASE_NOT_FOUND))
-		lease = request_lease(c->req);
+	    (!c->response->error || c->response->error == ERR_LEASE_NOT_FOUND)) {
+		struct question q = why_question(sh, c);
+
+		lease = why_missing_lease(&q);
+	}
 	const struct lease_change *revoke = lease_history_end(&sh->account.leases, lease, 0).revoke;
 
 	return revoke && revoke->event <= sh->explanation.event ? lease : 0;

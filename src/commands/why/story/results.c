@@ -271,6 +271,10 @@ static void tell_missing_lease(struct narrator *n, const struct call *c)
 		return;
 	if (why_put_lease_end(n->out, n->account, lease, 0))
 		n->told.lease = lease;
+	else if (lessor_find(&world_member(q.w, world_counters_member(q.w))->lessor, lease))
+		buf_printf(n->out,
+			   "The leader did not have lease %" PRIx64 " yet when it responded. ",
+			   (uint64_t)lease);
 	else
 		buf_printf(n->out, "The leader has no lease %" PRIx64 ". ", (uint64_t)lease);
 }

@@ -33,6 +33,8 @@ struct call_progress {
 	uint64_t index, term;	      /* the position of its log entry; 0: it has none */
 	uint32_t cluster;	      /* in whose log that is */
 	uint64_t read_index;	      /* of a linearizable read; 0: it has none */
+	/* Of a serializable read: the highest revision of any member when it was served. */
+	int64_t cluster_revision;
 	/* The member's response to a read, which the client may never get; NULL: it has none. */
 	const struct response *result;
 	/* Valid from STAGE_APPLY on. */

@@ -21,6 +21,9 @@ void stages_note_arrival(struct world *w, uint64_t call, bool at_leader)
 	p->events[STAGE_RESULT] = 0;
 	p->at_follower = !at_leader;
 	p->awaits_ready = !world_member(w, c->at)->was_ready;
+	if (c->req->kind == REQ_RANGE && c->req->range.serializable)
+		p->cluster_revision =
+		    world_newest_peer(w, world_member(w, c->at))->store.current_rev;
 }
 
 void stages_note_lessor(struct world *w, uint64_t call)
