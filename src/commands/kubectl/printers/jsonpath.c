@@ -97,29 +97,82 @@ static int compare(const cJSON *node, struct bytes literal)
 	return order;
 }
 
-/* `@.type=="Ready"`, or a path alone, which must lead somewhere. */
+static bool is_path(struct bytes operand)
+{
+	return operand.n && strchr("@$.", operand.p[0]);
+}
+
+/* kubectl has no &&, || or =~.  It accepts these characters only in quotes and inside a name. */
+static bool check_operand(struct bytes operand, struct buf *err)
+{
+	const char *p = operand.p;
+
+	for (size_t i = 0; (i += until(slice(operand, i, operand.n), "&|~")) < operand.n; i++) {
+		if (!i || strchr(" \"']", p[i - 1]) || (!is_path(operand) && p[i - 1] == p[i])) {
+			buf_printf(err, "unrecognized character in action: U+%04X '%c'",
+				   (unsigned)p[i], p[i]);
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Appends a filter's right side as a literal.  Returns false if it is a path that selects nothing in
+ * the element, or on an error. */
+static bool put_operand(struct buf *out, struct bytes operand, const cJSON *element,
+			struct buf *err)
+{
+	jsonpath_nodes found = {0};
+
+	if (!is_path(operand)) {
+		buf_put_bytes(out, operand);
+		return true;
+	}
+	bool has_value =
+	    jsonpath_find(&found, operand, element, err) && found.n &&
+	    (found.n == 1 || refuse(err, "can only compare one element at a time", BYTES("")));
+
+	if (has_value) {
+		const char *quote = tree_is_int(found.v[0]) ? "" : "\"";
+
+		buf_puts(out, quote);
+		json_put_go_value(out, found.v[0]);
+		buf_puts(out, quote);
+	}
+	vec_free(&found);
+	return has_value;
+}
+
+static bool operator_holds(struct bytes op, int order)
+{
+	if (*op.p == '!')
+		return order != 0;
+	return memchr(op.p, order < 0 ? '<' : order ? '>' : '=', op.n) != NULL;
+}
+
+/* `@.type=="Ready"`, `@.name!=@.image`, or a path alone, which must lead somewhere. */
 static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes test, struct buf *err)
 {
 	size_t at = until(test, "=!<>"), end = at;
-	jsonpath_nodes left = {0};
+	jsonpath_nodes found = {0};
+	struct buf value = {0};
 
 	while (end < test.n && strchr("=!<>", test.p[end]))
 		end++;
-	struct bytes op = slice(test, at, end);
+	struct bytes left = trimmed(slice(test, 0, at)), op = slice(test, at, end),
+		     right = trimmed(slice(test, end, test.n));
+
+	if (!check_operand(left, err) || !check_operand(right, err))
+		return false;
 	for (const cJSON *e = tree_first(list, "");
-	     e && jsonpath_find(&left, slice(test, 0, at), e, err); e = e->next) {
-		if (!left.n)
-			continue;
-		int order = compare(left.v[0], trimmed(slice(test, end, test.n)));
-		if (!op.n || (*op.p == '!' ? order != 0
-					   : memchr(op.p,
-						    order < 0 ? '<'
-						    : order   ? '>'
-							      : '=',
-						    op.n) != NULL))
+	     e && !err->n && jsonpath_find(&found, left, e, err); e = e->next) {
+		buf_clear(&value);
+		if (found.n && put_operand(&value, right, e, err) &&
+		    (!op.n || operator_holds(op, compare(found.v[0], buf_bytes(&value)))))
 			vec_push(to, e);
 	}
-	vec_free(&left);
+	vec_free(&found);
+	buf_free(&value);
 	return !err->n;
 }
 
@@ -261,10 +314,11 @@ static bool put_template(struct buf *out, struct bytes *text, const cJSON *node,
 static bool put_action(struct buf *out, struct bytes action, struct bytes *rest, const cJSON *node,
 		       struct nesting nest, struct buf *err)
 {
-	bool range = bytes_starts(action, BYTES("range "));
+	bool range = action.n > strlen("range") && bytes_starts(action, BYTES("range")) &&
+		     strchr(" .[$@", action.p[strlen("range")]);
 	jsonpath_nodes found = {0};
 	bool ok =
-	    jsonpath_find(&found, slice(action, range ? strlen("range ") : 0, action.n), node, err);
+	    jsonpath_find(&found, slice(action, range ? strlen("range") : 0, action.n), node, err);
 
 	*nest.work += found.n + action.n;
 	if (ok && !range)
