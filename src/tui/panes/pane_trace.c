@@ -96,21 +96,18 @@ static bool is_diagram(const struct scene *s, struct rect r)
 static void draw(const struct scene *s, struct canvas *c, struct rect r, int titled)
 {
 	struct rect before = canvas_clip(c, r);
-	bool diagram = is_diagram(s, r);
+	const char *key = s->v->trace == TRACE_PANE_LADDER ? "t list" : "t close";
 	struct buf title = {0};
 
 	if (count(s) == 0)
 		canvas_puts(c, r.x + 1, r.y, STYLE_HINT, "nothing has happened yet");
-	else if (diagram)
+	else if (is_diagram(s, r))
 		draw_diagram(s, c, r, &title);
 	else
 		draw_list(s, c, r);
 	canvas_clip(c, before);
 	if (titled)
-		draw_title(s, c, &trace_pane, r.x, r.w, buf_str(&title),
-			   !s->v->live ? ""
-			   : diagram   ? "t list"
-				       : "t diagram");
+		draw_title(s, c, &trace_pane, r.x, r.w, buf_str(&title), s->v->live ? key : "");
 	buf_free(&title);
 }
 

@@ -161,14 +161,12 @@ void draw_prompt(const struct scene *s, struct canvas *c, int y)
 	const char *text =
 	    scrolled(c, v->prompt_text ? v->prompt_text : "", &cursor, c->columns - x - 1);
 	int end = canvas_puts(c, x, y, STYLE_NORMAL, text);
-	if (!text[0] && attempt_awaits_answer(player_attempt(s->p)))
+	if (s->l.hint < 0 && v->candidates && v->candidates[0])
+		draw_candidates(s, c, end + 2, y);
+	else if (!text[0] && attempt_awaits_answer(player_attempt(s->p)))
 		canvas_puts(c, x + 1, y, STYLE_HINT, "type your answer, then ENTER");
-	if (s->l.hint < 0) {
-		if (v->candidates && v->candidates[0])
-			draw_candidates(s, c, end + 2, y);
-		else if (v->hint)
-			canvas_puts(c, end + !(v->hint[0] == ' '), y, STYLE_HINT, v->hint);
-	}
+	else if (s->l.hint < 0 && v->hint)
+		canvas_puts(c, end + !(v->hint[0] == ' '), y, STYLE_HINT, v->hint);
 	c->cursor_x = x + cursor;
 	c->cursor_y = y;
 }

@@ -69,10 +69,22 @@ static void no_key_completes_an_argument_of_a_screen_command(void **state)
 	stop(s);
 }
 
+static void candidates_replace_the_request_for_an_answer(void **state)
+{
+	struct seen *s = start(80, 24, (const char *[]){"demo", "e1", NULL});
+
+	(void)state;
+	wait_until_shown(s, "type your answer");
+	press(s, "\t");
+	assert_shows(s, " put  get  del  txn  compaction ");
+	stop(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_repl_completes),
+	    cmocka_unit_test(candidates_replace_the_request_for_an_answer),
 	    cmocka_unit_test(the_plain_prompt_of_open_completes),
 	    cmocka_unit_test(the_screen_of_open_completes),
 	    cmocka_unit_test(no_key_completes_an_argument_of_a_screen_command),

@@ -112,6 +112,23 @@ static void a_stale_value_is_only_its_members_newest(void **state)
 	rig_close(&r);
 }
 
+static void the_label_of_t_names_the_next_mode(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type(&r, "put k a");
+	r.v.focus = PANE_TRACE;
+	r.v.trace = TRACE_PANE_LIST;
+	assert_contains(rig_draw(&r, 80, 24), "t close");
+	r.v.trace = TRACE_PANE_LADDER;
+	assert_contains(rig_draw(&r, 80, 24), "t list");
+	r.v.find[0] = 'k'; /* a search draws a list, but keeps the mode */
+	assert_contains(rig_draw(&r, 80, 24), "t list");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -122,6 +139,7 @@ int main(void)
 	    cmocka_unit_test(the_strip_counts_no_learner),
 	    cmocka_unit_test(an_entry_is_not_dated_by_its_command),
 	    cmocka_unit_test(a_stale_value_is_only_its_members_newest),
+	    cmocka_unit_test(the_label_of_t_names_the_next_mode),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
