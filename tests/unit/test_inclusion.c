@@ -1,4 +1,4 @@
-/* Which waits of a user's script count as kept when `save` has merged them. */
+/* Which lines of a user's script count as kept when `save` merges waits and adds bare questions. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -30,11 +30,20 @@ static void a_shorter_or_moved_wait_is_lost(void **state)
 	assert_false(keeps("wait 1000ms\n", "wait 1  # two items\n"));
 }
 
+static void a_bare_question_counts_only_if_it_is_authored(void **state)
+{
+	(void)state;
+	assert_true(script_includes(BYTES("put a 1\n"), BYTES("#?\nput a 1\n")));
+	assert_false(script_includes(BYTES("put a 1\n"), BYTES("#? Why?\nput a 1\n")));
+	assert_false(keeps("put a 1\n", "#?\nput a 1\n"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(merged_waits_are_kept),
 	    cmocka_unit_test(a_shorter_or_moved_wait_is_lost),
+	    cmocka_unit_test(a_bare_question_counts_only_if_it_is_authored),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

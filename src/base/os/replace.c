@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/die.h"
 #include "base/os/write_all.h"
 
 /* Closes fd after writing to it; NFS may report a full disk only then.  Returns false if the writing
@@ -133,5 +134,21 @@ bool append_file(const char *path, struct bytes text, struct buf *err)
 		buf_printf(err, "%s cannot be written: %s", path, strerror(errno));
 	if (!ok && length >= 0 && truncate(path, length) != 0)
 		buf_puts(err, ", and its last line may be incomplete");
+	return ok;
+}
+
+bool remove_file_suffix(const char *path, struct bytes suffix)
+{
+	int fd = open(path, O_RDWR | O_CLOEXEC);
+
+	if (fd < 0)
+		return false;
+	char *end = xmalloc(suffix.n);
+	off_t length = lseek(fd, -(off_t)suffix.n, SEEK_END);
+	bool ok = length >= 0 && read(fd, end, suffix.n) == (ssize_t)suffix.n &&
+		  bytes_eq((struct bytes){end, suffix.n}, suffix) && ftruncate(fd, length) == 0;
+
+	free(end);
+	close(fd);
 	return ok;
 }

@@ -13,5 +13,8 @@ bool replace_file(const char *path, struct bytes text, struct buf *err);
 /* Appends to an existing file, without syncing it.  False: err says why, and the file is cut back to
  * its old length. */
 bool append_file(const char *path, struct bytes text, struct buf *err);
+/* Removes `suffix` from the end of a file.  Returns false, and changes nothing, if the file does not end with
+ * it or cannot be truncated. */
+bool remove_file_suffix(const char *path, struct bytes suffix);
 
 #endif

@@ -97,6 +97,13 @@ bool append_file(const char *path, struct bytes text, struct buf *err)
 	return false;
 }
 
+bool remove_file_suffix(const char *path, struct bytes suffix)
+{
+	(void)path;
+	(void)suffix;
+	return false; /* a download cannot be changed */
+}
+
 /* ---- new --from=FILE ---- */
 
 bool database_is_there(const char *path, struct buf *why)

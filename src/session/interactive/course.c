@@ -76,13 +76,14 @@ static bool was_played(const struct session *s, struct course_lesson lesson)
 	return played;
 }
 
-/* A work file has the title of its demo, but ends at the step in which the user typed. */
+/* A work file has the title of its demo, but the steps of its typed commands have bare questions. */
 static bool has_played_whole_demo(struct session *s)
 {
 	size_t demo = session_current_demo(s);
 
 	return demo != SIZE_MAX && player_is_lesson(s->player) && *player_end_text(s->player) &&
-	       player_steps(s->player) >= s->demos.v.v[demo].steps;
+	       player_steps(s->player) >= s->demos.v.v[demo].steps &&
+	       !player_has_bare_question(s->player);
 }
 
 /* Piped input that only runs a demo leaves no mark.  If the settings cannot be written, the mark lasts

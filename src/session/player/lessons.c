@@ -154,7 +154,7 @@ struct player *player_copy_script(const struct player *p)
 	player_set_hooks(copy, hooks, p->stage.format);
 	player_set_catalog(copy, p->stage.catalog);
 	player_interrupt_on(copy, p->interrupt);
-	player_write_from(p, 0, &text);
+	player_write_from(p, 0, true, &text);
 	if (scope_parse(&scope, player_title(p), buf_bytes(&text), &err) &&
 	    player_load(copy, &scope, &err)) {
 		player_set_title(copy, player_title(p));

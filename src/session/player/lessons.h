@@ -4,7 +4,9 @@
 
 #include "session/player/player.h"
 
-/* When a typed command is preceded by `stepping off`, because the user did not turn stepping on. */
+#define STEPPING_OFF "stepping off"
+
+/* When a typed command is preceded by STEPPING_OFF, because the user did not turn stepping on. */
 enum stepping_reset {
 	RESET_NEVER,	    /* the default */
 	RESET_AFTER_LESSON, /* if the command leaves a lesson that turned it on */

@@ -459,6 +459,17 @@ bool player_is_lesson(const struct player *p)
 	return b->script && b->starts.n && b->inputs.v[b->starts.v[0]]->kind == ITEM_QUESTION;
 }
 
+bool player_has_bare_question(const struct player *p)
+{
+	for (size_t k = 0; k < p->b->starts.n; k++) {
+		const struct input *in = p->b->inputs.v[p->b->starts.v[k]];
+
+		if (in->kind == ITEM_QUESTION && !in->ntext)
+			return true;
+	}
+	return false;
+}
+
 /* A lesson that was saved with options, such as --seed, has a `new` above its heading. */
 struct heading player_heading(const struct player *p)
 {

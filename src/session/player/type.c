@@ -64,7 +64,7 @@ static bool ends_implied_stepping(const struct player *p, const struct command_r
 /* It runs no event, so a fault that follows hits this instant. */
 static void stop_stepping(struct player *p)
 {
-	player_retype(p, BYTES("stepping off"));
+	player_retype(p, BYTES(STEPPING_OFF));
 }
 
 /* --- new, where a script is shown */

@@ -68,6 +68,8 @@ size_t player_first_traced(const struct player *p);
 uint64_t player_step_record(const struct player *p, size_t k);
 /* True for a script whose steps are marked by its author, such as a demo. */
 bool player_is_lesson(const struct player *p);
+/* Returns true if a step of the branch begins with a `#?` that has no text. */
+bool player_has_bare_question(const struct player *p);
 /* Returns the heading with which the branch begins, or one of HEADING_NONE.  It points into the player. */
 struct heading player_heading(const struct player *p);
 /* Whether the latest command is one that the user has added to a script without questions.  Such a
@@ -134,8 +136,12 @@ size_t player_inputs_begun(const struct player *p);
 size_t player_step_input(const struct player *p);
 /* Returns the first input of step 1; those before it are set-up. */
 size_t player_first_step_input(const struct player *p);
-/* Appends the inputs from number `first` on, with their output, as a script. */
-void player_write_from(const struct player *p, size_t first, struct buf *out);
+/* Appends the inputs from number `first` on, with their output, as a script.  If a bare `#?` must precede
+ * the narration that was typed before that input, the text repeats that narration, and the result is it;
+ * otherwise the result is empty.  A caller that has never used player_annotate can say so, which saves a
+ * search of the earlier inputs. */
+struct bytes player_write_from(const struct player *p, size_t first, bool may_be_annotated,
+			       struct buf *out);
 
 /* --- exercises */
 

@@ -5,6 +5,7 @@
 #include "session/script/escape.h"
 #include "session/player/exercises.h"
 #include "session/player/branches.h"
+#include "session/player/detour.h"
 #include "session/script/rows.h"
 
 static bool has_flag(const struct command_line *l, const char *name)
@@ -97,12 +98,6 @@ static void write_input(const struct player *p, const struct input *in, struct b
 		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
 }
 
-static void write_annotations(const struct input *in, struct buf *out)
-{
-	if (in->annotations)
-		escape_comments(out, buf_bytes(in->annotations));
-}
-
 /* The offset of the first `#?` line; the length of the text if it has none. */
 static size_t first_question(struct bytes lines)
 {
@@ -124,12 +119,48 @@ static bool asks(const struct input *in)
 	return in->kind == ITEM_QUESTION || has_question(in->annotations);
 }
 
+/* The last of the first n inputs that is a question, or that a typed one follows; NULL if none is. */
+static const struct input *last_question(const struct branch *b, size_t n)
+{
+	while (n > 0 && !asks(b->inputs.v[n - 1]))
+		n--;
+	return n ? b->inputs.v[n - 1] : NULL;
+}
+
 bool player_has_asked(const struct player *p)
 {
-	for (size_t i = player_inputs_begun(p); i > 0; i--)
-		if (asks(p->b->inputs.v[i - 1]))
-			return true;
-	return has_question(&p->opening);
+	return last_question(p->b, player_inputs_begun(p)) || has_question(&p->opening);
+}
+
+/* A script that is being written. */
+struct writer {
+	const struct player *p;
+	struct buf *out;
+	size_t end; /* the first input that is not written */
+	bool with_output;
+	bool follows_typed_question; /* which groups the commands after it */
+};
+
+/* Writes a bare `#?` if input i needs one to begin its step.  Returns whether it did. */
+static bool write_step_start(const struct writer *w, size_t i)
+{
+	bool is_needed = i < w->end && !w->follows_typed_question && detour_begins_step(w->p, i);
+
+	if (is_needed)
+		buf_puts(w->out, "#?\n");
+	return is_needed;
+}
+
+/* Writes the lines between input i and the next.  Typed narration belongs to the next command's step. */
+static void write_after(struct writer *w, size_t i)
+{
+	const struct input *in = w->p->b->inputs.v[i];
+
+	if (asks(in))
+		w->follows_typed_question = has_question(in->annotations);
+	write_step_start(w, i + 1);
+	if (in->annotations)
+		escape_comments(w->out, buf_bytes(in->annotations));
 }
 
 /* A script's requests have numbers from its first question on, or all of them if it has none.
@@ -173,14 +204,13 @@ static int64_t key_wait_ms(const struct branch *b, size_t i)
 
 /* Writes input i, merged with the waits that keys made directly after it.  Returns the next input.
  * The last one must pass time: `wait 0ms` runs what an earlier wait has left for this instant. */
-static size_t write_merged(const struct player *p, size_t i, size_t end, struct buf *out,
-			   bool with_output)
+static size_t write_merged(struct writer *w, size_t i)
 {
-	const struct branch *b = p->b;
+	const struct branch *b = w->p->b;
 	int64_t total = 0, merged = 0;
 	size_t last = i;
 
-	for (size_t k = i; k < end && key_wait_ms(b, k) >= 0; k++) {
+	for (size_t k = i; k < w->end && key_wait_ms(b, k) >= 0; k++) {
 		total += key_wait_ms(b, k);
 		if (key_wait_ms(b, k) > 0) {
 			last = k;
@@ -191,34 +221,37 @@ static size_t write_merged(const struct player *p, size_t i, size_t end, struct 
 	}
 	const struct input *in = b->inputs.v[last];
 	if (last == i)
-		write_input(p, in, out, false);
+		write_input(w->p, in, w->out, false);
 	else
-		buf_printf(out, "wait %lldms\n", (long long)merged);
-	if (with_output)
-		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
-	write_annotations(in, out);
+		buf_printf(w->out, "wait %lldms\n", (long long)merged);
+	if (w->with_output)
+		scope_put_outputs(w->out, (struct bytes){in->output, in->noutput});
+	write_after(w, last);
 	return last + 1;
 }
 
 static void write_until(const struct player *p, size_t end, struct buf *out, bool with_output)
 {
+	struct writer w = {.p = p, .out = out, .end = end, .with_output = with_output};
 	struct bytes opening = buf_bytes(&p->opening);
-	size_t heading = first_question(opening), question_at = needs_question_at(p), i = 0;
+	size_t heading = detour_begins_step(p, 0) ? 0 : first_question(opening);
+	size_t question_at = needs_question_at(p), i = 0;
 
 	escape_comments(out, (struct bytes){opening.p, heading});
 	write_settings(p, p->b, out);
+	write_step_start(&w, 0);
 	while (i < end && p->b->inputs.v[i]->setup)
-		i = write_merged(p, i, end, out, with_output);
+		i = write_merged(&w, i);
 	if (heading < opening.n)
 		escape_comments(out, (struct bytes){opening.p + heading, opening.n - heading});
 	while (i < end) {
-		if (i == question_at)
+		if (i == question_at && !detour_begins_step(p, i))
 			buf_puts(out, "#?\n");
 		/* A `quit` would keep the commands that were added after it from running. */
 		if (input_quits(p->b->inputs.v[i]) && i + 1 < end)
-			write_annotations(p->b->inputs.v[i++], out);
+			write_after(&w, i++);
 		else
-			i = write_merged(p, i, end, out, with_output);
+			i = write_merged(&w, i);
 	}
 }
 
@@ -253,12 +286,24 @@ void player_write_so_far(const struct player *p, struct buf *out, bool with_outp
 	write_until(p, p->at.input, out, with_output);
 }
 
-void player_write_from(const struct player *p, size_t first, struct buf *out)
+struct bytes player_write_from(const struct player *p, size_t first, bool may_be_annotated,
+			       struct buf *out)
 {
-	for (size_t i = first; i < p->b->inputs.n; i++) {
-		write_input(p, p->b->inputs.v[i], out, true);
-		write_annotations(p->b->inputs.v[i], out);
+	const struct branch *b = p->b;
+	struct writer w = {.p = p, .out = out, .end = b->inputs.n};
+	const struct input *question =
+	    may_be_annotated && !p->numbering ? last_question(b, first) : NULL;
+	struct bytes repeated = BYTES("");
+
+	w.follows_typed_question = question && has_question(question->annotations);
+	if (write_step_start(&w, first) && first && b->inputs.v[first - 1]->annotations)
+		repeated = buf_bytes(b->inputs.v[first - 1]->annotations);
+	escape_comments(out, repeated);
+	for (size_t i = first; i < w.end; i++) {
+		write_input(p, b->inputs.v[i], out, true);
+		write_after(&w, i);
 	}
+	return repeated;
 }
 
 uint64_t player_rewrites(const struct player *p)

@@ -140,8 +140,10 @@ static void a_work_file_does_not_mark_its_demo_as_played(void **state)
 	(void)state;
 	assert_work_file_leaves_demo_1_unplayed("  :put a 1\rlesson\r");
 	buf_putc(&many, ':');
-	for (int i = 0; i < 20; i++) /* before the first question, each command is a step */
+	for (int i = 0; i < 20; i++) /* each command is a step */
 		buf_puts(&many, "put a 1\r");
+	assert_work_file_leaves_demo_1_unplayed(many.p);
+	buf_puts(&many, "#? And now?\rget a\r");
 	assert_work_file_leaves_demo_1_unplayed(many.p);
 	buf_free(&many);
 }

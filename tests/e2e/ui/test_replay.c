@@ -5,10 +5,12 @@
  * recorded. */
 #include "support.h"
 
+#include <glob.h>
 #include <stdio.h>
 
 #include "../../suite/seed.h"
 #include "base/prng.h"
+#include "session/player/lessons.h"
 #include "session/script/release.h"
 #include "tui/panes/story/commentary.h"
 
@@ -279,6 +281,108 @@ static void client_shows_an_added_command_as_in_free_play(void **state)
 	}
 }
 
+/* ---- commands that are typed in a lesson ---- */
+
+/* Stops at the end of a random step, or inside the next one. */
+static void open_random_lesson(struct rig *r, struct prng *prng)
+{
+	struct buf text = {0};
+	glob_t found;
+
+	assert_int_equal(glob("demos/*.scope", 0, NULL, &found), 0);
+	assert_int_equal(glob("demos/incidents/*.scope", GLOB_APPEND, NULL, &found), 0);
+	assert_int_equal(buf_read_file(&text, found.gl_pathv[prng_below(prng, found.gl_pathc)]), 0);
+	rig_open_script(r, text.p);
+	player_keep_lessons(r->p, true);
+	player_reset_stepping(r->p, RESET_AND_BRANCH);
+	player_goto(r->p, prng_below(prng, player_steps(r->p) + 1), 0);
+	while (prng_below(prng, 2))
+		player_step_event(r->p);
+	globfree(&found);
+	buf_free(&text);
+}
+
+/* A lesson has its own layout, so the panes are not compared. */
+static void put_step(struct buf *out, struct rig *r, const char *narration)
+{
+	buf_printf(out, "step %zu: %s\n# %s\n", player_step_number(r->p), player_command_text(r->p),
+		   narration);
+	buf_put_bytes(out, player_output(r->p));
+}
+
+/* Appends each step to `steps`.  A lesson's cluster may reject a command, which then makes none. */
+static void type_detour(struct rig *r, struct prng *prng, struct buf *steps)
+{
+	for (int i = 0; i < COMMANDS / 2; i++) {
+		size_t before = player_typed(r->p);
+		bool is_narrated = before && prng_below(prng, 4) == 0;
+
+		if (is_narrated)
+			player_annotate(r->p, BYTES("# This happens."));
+		type_at_prompt(r,
+			       is_narrated ? "wait 1" : random_command(prng, player_world(r->p)));
+		if (player_typed(r->p) > before)
+			put_step(steps, r, is_narrated ? "This happens." : "");
+	}
+}
+
+static void check_detour(unsigned number)
+{
+	struct prng prng = {test_seed(number)};
+	struct buf script = {0}, typed_steps = {0}, replayed_steps = {0};
+	struct rig typed, replay;
+
+	open_random_lesson(&typed, &prng);
+	size_t last_of_lesson = player_step_number(typed.p);
+
+	type_detour(&typed, &prng, &typed_steps);
+	player_write_all(typed.p, &script);
+	buf_puts(&script, RELEASE_LINE "\n");
+	rig_open_script(&replay, script.p);
+	player_goto(replay.p, last_of_lesson, 0);
+	while (player_step_number(replay.p) < player_steps(replay.p)) {
+		assert_true(player_step(replay.p));
+		put_step(&replayed_steps, &replay, player_narration(replay.p));
+	}
+	assert_string_equal(buf_str(&typed_steps), buf_str(&replayed_steps));
+	rig_close(&typed);
+	rig_close(&replay);
+	buf_free(&script);
+	buf_free(&typed_steps);
+	buf_free(&replayed_steps);
+}
+
+static void random_detours_replay_step_by_step(void **state)
+{
+	(void)state;
+	for (unsigned number = 1; number <= 4 * SESSIONS; number++)
+		check_detour(number);
+}
+
+static void a_replayed_detour_has_generated_commentary(void **state)
+{
+	struct buf script = {0};
+	struct rig r;
+
+	(void)state;
+	rig_open_demo(&r, 2);
+	player_keep_lessons(r.p, true);
+	size_t last_of_lesson = player_steps(r.p);
+
+	player_goto(r.p, last_of_lesson, 0);
+	type_at_prompt(&r, "put x 1");
+	type_at_prompt(&r, "del x");
+	player_write_all(r.p, &script);
+	rig_close(&r);
+	rig_open_script(&r, script.p);
+	player_goto(r.p, last_of_lesson + 1, 0);
+	assert_contains(rig_draw(&r, large.w, large.h), "became revision 7");
+	player_step(r.p);
+	assert_contains(rig_draw(&r, large.w, large.h), "became revision 8");
+	rig_close(&r);
+	buf_free(&script);
+}
+
 /* ---- single scripts ---- */
 
 static void open_at(struct rig *r, const char *script, size_t step, struct rect size)
@@ -392,6 +496,8 @@ int main(void)
 	    cmocka_unit_test(a_late_stepped_command_replays_whole),
 	    cmocka_unit_test(later_commands_move_no_pane_of_kubernetes),
 	    cmocka_unit_test(client_shows_an_added_command_as_in_free_play),
+	    cmocka_unit_test(random_detours_replay_step_by_step),
+	    cmocka_unit_test(a_replayed_detour_has_generated_commentary),
 	    cmocka_unit_test(a_number_or_a_named_layout_fixes_the_layout),
 	    cmocka_unit_test(story_does_not_repeat_a_title),
 	    cmocka_unit_test(story_keeps_a_sentence_that_begins_like_a_title),

@@ -357,6 +357,36 @@ async function annotationsHoldNoCommands() {
   await shows("expected annotations that begin with #");
 }
 
+// ---- commands that were typed in a lesson
+
+async function detourKeepsItsSteps() {
+  const sessions = [
+    [["demo 2", "goto 9", "put x 1", "say gone", "del x"], "#?\nput x 1\n#?\n# gone\ndel x\n"],
+    [["demo 2", "put x 1", "del x"], "#?\nput x 1\n#?\ndel x\n"],
+    [["demo 1", "goto 3", "get x", "del x"], "#?\nstepping off\nget x\n#?\ndel x\n"],
+    [["demo 2", "goto 2", "stepping on", "put x 1", "step"], "#?\nstepping on\n#?\nput x 1\n#?\nstep\n"],
+  ];
+  for (const [lines, detour] of sessions) {
+    await newTab();
+    await open(page);
+    await run(...lines);
+    const before = await saved();
+    assert.ok(before.replace(/^(\||# recorded by).*\n/gm, "").endsWith(detour), before);
+    await reload();
+    assert.strictEqual(await saved(), before);
+  }
+}
+
+async function cellOfALessonOpens() {
+  await open(page + "#demo=8&step=11");
+  await shows("WHAT IF");
+  await key("Enter");
+  await shows("replays this run");
+  await lacks("WHAT IF");
+  await key("r");
+  await shows("WHAT IF");
+}
+
 // ---- an exercise after `new`
 
 async function exerciseReturnsAfterNew() {
@@ -406,4 +436,4 @@ check(correctedExercise, passingAttemptIsStored, passingAttemptReplacesFailingSo
   anotherVersionReplacesNoSolution, versionsOfAFileStayApart, correctedDemo,
   backUndoesOneCommand, versionStays, exportedFreePlay, scriptStaysAScript, recordingContinuesAfterAQuestion, linkRunsOnlyToItsPosition,
   textSurvives, textInARunOfWhatif, textInExportedPages, annotationsHoldNoCommands, exerciseReturnsAfterNew, fileWithNewOpensOnItsWork,
-  ownExerciseReturnsAfterNew);
+  ownExerciseReturnsAfterNew, detourKeepsItsSteps, cellOfALessonOpens);

@@ -13,5 +13,7 @@ for session in "$released"/1379629d/*/ "$released"/fab84d28/*/ "$released"/4d9b1
 	"$ETCDSCOPE" run --verify "$session/saved.scope"
 	echo 'save restored.scope' | "$ETCDSCOPE" --restore repl
 	grep -v '# recorded by' "$session/saved.scope" >expected
-	grep -v '# recorded by' restored.scope | diff expected -
+	# Since 1.0.14, a bare `#?` precedes each command that was typed in a lesson.  No other line may be added, and none may be lost.
+	if grep -v '# recorded by' restored.scope | diff expected - | grep '^[<>]' | grep -vxF '> #?'; then exit 1; fi
+	"$ETCDSCOPE" run --verify restored.scope
 done

@@ -82,13 +82,18 @@ static bool skip_past(struct unmatched *u, struct bytes wanted)
 	return true;
 }
 
-static bool includes(struct bytes whole, struct bytes part, bool ignores_ms)
+static bool may_be_generated(struct bytes line)
+{
+	return wait_of(line).is_in_ms || bytes_is(line, "#?");
+}
+
+static bool includes(struct bytes whole, struct bytes part, bool ignores_generated)
 {
 	struct unmatched rest = {.text = whole};
 	struct bytes line;
 
 	while (scope_next_line(&part, &line)) {
-		bool is_ignored = !counts(line) || (ignores_ms && wait_of(line).is_in_ms);
+		bool is_ignored = !counts(line) || (ignores_generated && may_be_generated(line));
 
 		if (!is_ignored && !skip_past(&rest, line))
 			return false;

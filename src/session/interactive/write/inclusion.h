@@ -7,10 +7,11 @@
 #include "base/bytes.h"
 
 /* Returns true if `whole` has all commands and comments of `part`, in order.  A `wait` in milliseconds
- * is ignored, because keys make such lines, and a step back or a rewrite changes them. */
+ * and a bare `#?` are ignored, because the program makes such lines, and a step back or a rewrite changes
+ * them. */
 bool script_includes(struct bytes whole, struct bytes part);
 /* The same for the content of a file that a user has written, in any encoding of a script.  Every
- * `wait` counts, but consecutive ones may have been merged in `whole`. */
+ * such line counts, but consecutive waits may have been merged in `whole`. */
 bool script_includes_authored(struct bytes whole, struct bytes file);
 
 #endif

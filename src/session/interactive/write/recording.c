@@ -191,8 +191,12 @@ static bool append(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
 	struct buf text = {0};
+	struct bytes repeated = player_write_from(s->player, r->inputs, s->has_annotations, &text);
 
-	player_write_from(s->player, r->inputs, &text);
+	if (repeated.n && !remove_file_suffix(r->path.p, repeated)) {
+		buf_free(&text);
+		return rewrite(s, err);
+	}
 	bool ok = append_text(s, buf_bytes(&text), err);
 	if (ok) {
 		if (branch_has_password(s->player, r->inputs))
