@@ -338,6 +338,9 @@ bool why_stale(struct buf *out, const struct question *q)
 	buf_printf(out, "S%u served a stale read from its own store, at revision %" PRId64 ": ",
 		   q->m->number, read->header.revision);
 	if (row) {
+		const struct row *latest = store_index_find(&newest->index, row_key(row));
+
+		row = latest ? latest : row; /* the key may have changed again */
 		why_put_key(out, row_key(row));
 		buf_printf(out, " was %s at revision %" PRId64,
 			   row_is_tombstone(row) ? "deleted" : "last written", row->main);

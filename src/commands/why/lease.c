@@ -527,7 +527,7 @@ static void put_missing_lease(struct buf *out, const struct question *q)
 	if (why_put_former_leader(out, q))
 		return;
 	if (lessor_find(newest_lessor(q), id))
-		buf_puts(out, "The lease exists now, but was missing when the request was served.");
+		buf_puts(out, "The lease exists, but was missing when the request was served.");
 	else
 		put_not_found(out, q->account, newest_lessor(q), id);
 }

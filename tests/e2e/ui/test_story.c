@@ -612,13 +612,17 @@ static void a_command_is_explained_by_the_state_in_which_it_was_served(void **st
 {
 	static const char created[] = "\"k\" was created at revision 2, after 1",
 			  reached[] = "The store was at revision 1 when it rejected the request",
-			  granted[] = "The lease exists now, but was missing";
+			  granted[] = "The lease exists, but was missing";
 	static const struct {
 		const char *before, *command, *sentence;
 	} cases[] = {
 	    {STOPPED("put k a"), "get k --consistency=s", created},
 	    {STOPPED("put k a --endpoints=S2"), "del k", created},
 	    {STOPPED("put k a --endpoints=S2"), "del k --prefix", created},
+	    {"partition S3; put k a; " STOPPED("put k b"), "get k --consistency=s --endpoints=S3",
+	     "\"k\" was last written at revision 3"},
+	    {"partition S3; put k a; " STOPPED("del k"), "get k --consistency=s --endpoints=S3",
+	     "\"k\" was deleted at revision 3"},
 	    {STOPPED("put k a"), "get k --consistency=s --rev=2", reached},
 	    {STOPPED("put k a --endpoints=S2"), "txn then 'get k --rev=2'", reached},
 	    {STOPPED("put k a --endpoints=S2"), "compact 2", reached},
@@ -648,6 +652,22 @@ static void a_command_is_explained_by_the_state_in_which_it_was_served(void **st
 		session_check_free(&s);
 	}
 	assert_int_equal(totals.wrong, 0);
+}
+
+static void a_lease_of_another_cluster_is_not_a_late_grant(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type_each(
+	    &rig,
+	    "snapshot save b.db; kill S3; disk S3 --wipe; etcdutl snapshot restore b.db --name=S3 "
+	    "--initial-cluster=S3=http://127.0.0.1:32380 "
+	    "--initial-advertise-peer-urls=http://127.0.0.1:32380 --initial-cluster-token=r; start "
+	    "S3; wait 3; lease grant 60 --endpoints=S3; lease timetolive 1 --endpoints=S1");
+	assert_is_told(&rig, "The leader has no lease 1");
+	rig_close(&rig);
 }
 
 static void every_result_of_a_client_or_lease_is_told(void **state)
@@ -1098,6 +1118,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_result_of_a_client_or_lease_is_told),
 	    cmocka_unit_test(true_sentences_about_passing_states_are_accepted),
 	    cmocka_unit_test(a_command_is_explained_by_the_state_in_which_it_was_served),
+	    cmocka_unit_test(a_lease_of_another_cluster_is_not_a_late_grant),
 	    cmocka_unit_test(a_failure_names_the_only_fault),
 	    cmocka_unit_test(a_write_that_is_told_as_lost_stays_lost),
 	    cmocka_unit_test(every_stage_of_a_write_agrees_with_the_logs_and_disks),

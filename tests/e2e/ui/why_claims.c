@@ -339,7 +339,7 @@ static const struct claim_row claims[] = {
     {"The store was at revision " N " when it rejected the request, and has since reached " N,
      store_advanced_after_rejection},
     {"The leader did not have lease " ID " yet", grant_was_overtaken},
-    {"The lease exists now, but was missing", a_grant_was_overtaken},
+    {"The lease exists, but was missing", a_grant_was_overtaken},
     {"(Raft dropped the proposal|No log has the write)", proposal_was_dropped},
     {"The request was never delivered", request_was_undelivered},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},

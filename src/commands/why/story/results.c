@@ -265,13 +265,14 @@ static void tell_revoke(struct narrator *n, const struct call *c)
 static void tell_missing_lease(struct narrator *n, const struct call *c)
 {
 	struct question q = why_question(n->sh, c);
+	const struct member *leader = world_member(q.w, world_counters_member(q.w));
 	int64_t lease = request_lease(c->req);
 
 	if (why_put_former_leader(n->out, &q))
 		return;
 	if (why_put_lease_end(n->out, n->account, lease, 0))
 		n->told.lease = lease;
-	else if (lessor_find(&world_member(q.w, world_counters_member(q.w))->lessor, lease))
+	else if (leader->cluster == q.m->cluster && lessor_find(&leader->lessor, lease))
 		buf_printf(n->out,
 			   "The leader did not have lease %" PRIx64 " yet when it responded. ",
 			   (uint64_t)lease);
