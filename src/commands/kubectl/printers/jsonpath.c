@@ -102,17 +102,20 @@ static bool is_path(struct bytes operand)
 	return operand.n && strchr("@$.", operand.p[0]);
 }
 
+static bool reject_character(struct buf *err, char c)
+{
+	buf_printf(err, "unrecognized character in action: U+%04X '%c'", (unsigned)c, c);
+	return false;
+}
+
 /* kubectl has no &&, || or =~.  It accepts these characters only in quotes and inside a name. */
 static bool check_operand(struct bytes operand, struct buf *err)
 {
 	const char *p = operand.p;
 
 	for (size_t i = 0; (i += until(slice(operand, i, operand.n), "&|~")) < operand.n; i++) {
-		if (!i || strchr(" \"']", p[i - 1]) || (!is_path(operand) && p[i - 1] == p[i])) {
-			buf_printf(err, "unrecognized character in action: U+%04X '%c'",
-				   (unsigned)p[i], p[i]);
-			return false;
-		}
+		if (!i || strchr(" \"']", p[i - 1]) || (!is_path(operand) && p[i - 1] == p[i]))
+			return reject_character(err, p[i]);
 	}
 	return true;
 }
@@ -162,6 +165,8 @@ static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes tes
 	struct bytes left = trimmed(slice(test, 0, at)), op = slice(test, at, end),
 		     right = trimmed(slice(test, end, test.n));
 
+	if (!left.n && is_path(right)) /* as in `!@.args` */
+		return reject_character(err, *op.p);
 	if (!check_operand(left, err) || !check_operand(right, err))
 		return false;
 	for (const cJSON *e = tree_first(list, "");
