@@ -137,8 +137,8 @@ size_t player_step_input(const struct player *p);
 /* Returns the first input of step 1; those before it are set-up. */
 size_t player_first_step_input(const struct player *p);
 /* Appends the inputs from number `first` on, with their output, as a script.  If a bare `#?` must precede
- * the narration that was typed before that input, the text repeats that narration, and the result is it;
- * otherwise the result is empty.  A caller that has never used player_annotate can say so, which saves a
+ * the narration that was typed before that input, repeats that narration and returns it; otherwise
+ * returns an empty text.  A caller that has never used player_annotate can say so, which saves a
  * search of the earlier inputs. */
 struct bytes player_write_from(const struct player *p, size_t first, bool may_be_annotated,
 			       struct buf *out);

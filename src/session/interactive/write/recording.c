@@ -197,6 +197,8 @@ static bool append(struct session *s, struct buf *err)
 		buf_free(&text);
 		return rewrite(s, err);
 	}
+	if (repeated.n)
+		r->stamp = files_stamp(r->path.p);
 	bool ok = append_text(s, buf_bytes(&text), err);
 	if (ok) {
 		if (branch_has_password(s->player, r->inputs))
