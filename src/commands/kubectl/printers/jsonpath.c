@@ -165,7 +165,7 @@ static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes tes
 	struct bytes left = trimmed(slice(test, 0, at)), op = slice(test, at, end),
 		     right = trimmed(slice(test, end, test.n));
 
-	if (!left.n && is_path(right)) /* as in `!@.args` */
+	if (!left.n && (bytes_is(op, "!") || is_path(right))) /* as in `!@.args` */
 		return reject_character(err, *op.p);
 	if (!check_operand(left, err) || !check_operand(right, err))
 		return false;
