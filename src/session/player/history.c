@@ -189,6 +189,14 @@ void branch_insert(struct branch *b, size_t i, struct input *in, bool begins_ste
 	b->inputs.v[i] = in;
 }
 
+bool branch_has_command(const struct branch *b, size_t first, size_t end)
+{
+	for (size_t i = first; i < end; i++)
+		if (b->inputs.v[i]->kind == ITEM_COMMAND)
+			return true;
+	return false;
+}
+
 size_t branch_fresh(const struct branch *b)
 {
 	size_t i = b->inputs.n;

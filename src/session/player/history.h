@@ -124,6 +124,8 @@ void branch_remove_last(struct branch *b);
 void branch_drop_points(struct branch *b, size_t i);
 /* Input i and what follows are as if they had never run; none of them is in another branch. */
 void branch_forget(struct branch *b, size_t i);
+/* Returns true if an input in [first, end) is a command. */
+bool branch_has_command(const struct branch *b, size_t first, size_t end);
 /* The first input that has not begun. */
 size_t branch_fresh(const struct branch *b);
 /* The step that a position lies in (0: before the first): it began before, or there is an event of

@@ -513,8 +513,12 @@ bool player_is_inside_step(const struct player *p)
 		return p->at.event && p->clock == CLOCK_STOPPED;
 	size_t end = branch_step_end(p->b, player_step_number(p)).input;
 
-	for (size_t i = p->at.input; i < end; i++)
-		if (p->b->inputs.v[i]->kind == ITEM_COMMAND)
-			return true;
-	return false;
+	return branch_has_command(p->b, p->at.input, end);
+}
+
+bool player_step_has_run_nothing(const struct player *p)
+{
+	return player_is_lesson(p) &&
+	       (!player_step_number(p) ||
+		!branch_has_command(p->b, player_step_input(p), player_inputs_begun(p)));
 }

@@ -330,6 +330,14 @@ bool player_step(struct player *p)
 	return true;
 }
 
+bool player_skip_trailing_text(struct player *p)
+{
+	struct player_position end = branch_step_end(p->b, branch_step(p->b, p->at));
+
+	return p->at.input < end.input && !branch_has_command(p->b, p->at.input, end.input) &&
+	       player_seek(p, end);
+}
+
 static bool next_is_command(const struct player *p)
 {
 	return p->under_way || p->b->inputs.v[p->at.input]->kind == ITEM_COMMAND;

@@ -106,6 +106,9 @@ void player_on_leave(struct player *p, void (*leave)(void *arg), void *arg);
 
 /* Moving; each returns false if there is nothing in that direction. */
 bool player_step(struct player *p); /* to the end of the next step; free play: next instant */
+/* If only text and empty lines remain of the current step, goes to its end, so that player_step runs
+ * the next one.  Returns true if it has moved. */
+bool player_skip_trailing_text(struct player *p);
 bool player_step_event(struct player *p);
 /* Enters the next command, unless one is running, and stops before its first event.  The command must
  * have run before.  An animation starts here. */

@@ -80,6 +80,8 @@ bool player_is_after_addition(const struct player *p);
 /* True between two events of a command, and before a further command of a lesson's step.  False while
  * the clock runs in real time. */
 bool player_is_inside_step(const struct player *p);
+/* True in a lesson if no command of the current step has begun.  The set-up does not count. */
+bool player_step_has_run_nothing(const struct player *p);
 /* True in a branch of free play that left a script. */
 bool player_left_script(const struct player *p);
 /* The same, but a run that `whatif` opened in free play does not count as a script. */

@@ -24,7 +24,8 @@ static void move(struct app *a, bool (*how)(struct player *), const char *at_end
 /* The first half of a step of a quiz.  False: the step itself is next. */
 static bool ask_first(struct app *a)
 {
-	if (!a->v.quiz || a->v.asks || !player_next_question(a->p)[0])
+	if (!a->v.quiz || a->v.asks || player_is_inside_step(a->p) ||
+	    !player_next_question(a->p)[0])
 		return false;
 	app_moved(a);
 	return a->v.asks = true;
@@ -37,6 +38,7 @@ static bool step_forward(struct player *p)
 
 bool app_play_step(struct app *a)
 {
+	player_skip_trailing_text(a->p);
 	if (ask_first(a))
 		return true;
 	struct animation_start start = animation_start_here(a->p);
@@ -136,6 +138,7 @@ static void run_next_step(struct app *a)
 
 static void next_step(struct app *a, bool may_wait)
 {
+	player_skip_trailing_text(a->p);
 	struct animation_start start = animation_start_here(a->p);
 
 	if (a->v.playing) /* SPACE pauses */

@@ -10,19 +10,24 @@
 #include "tui/model/observation.h"
 #include "tui/screen/screen.h"
 
+enum { ITEM_GAP = 2 }; /* columns */
+
 static int item_width(const struct canvas *c, const struct bar_item *i)
 {
-	return canvas_width(c, bytes_of(i->key)) + 1 + (int)strlen(i->word) + 2;
+	return canvas_width(c, bytes_of(i->key)) + 1 + (int)strlen(i->word) + ITEM_GAP;
 }
 
-/* The key of an item, in its left and its right half; its word means the last of them. */
-static void add_item_spots(const struct scene *s, int x, int y, int w, const struct bar_item *i)
+/* Each key's spot reaches to the end of the item, and the next key's spot covers it from there on. */
+static void add_item_spots(const struct scene *s, const struct canvas *c, int x, int y,
+			   const struct bar_item *i)
 {
-	uint32_t first = i->press[0], last = i->press[1] ? i->press[1] : first;
+	int end = x + item_width(c, i) - ITEM_GAP;
+	struct bytes rest = bytes_of(i->key), name;
 
-	spots_add(s->spots, (struct rect){x, y, w + 1 + (int)strlen(i->word), 1}, "press %u", last);
-	if (first != last)
-		spots_add(s->spots, (struct rect){x, y, (w + 1) / 2, 1}, "press %u", first);
+	for (int k = 0; k < ITEM_KEYS_MAX && i->press[k] && bytes_split(&rest, ' ', &name); k++) {
+		spots_add(s->spots, (struct rect){x, y, end - x, 1}, "press %u", i->press[k]);
+		x += canvas_width(c, name) + 1;
+	}
 }
 
 void draw_keys(const struct scene *s, struct canvas *c, int y)
@@ -44,8 +49,8 @@ void draw_keys(const struct scene *s, struct canvas *c, int y)
 			continue;
 		int end = canvas_puts(c, x, y, STYLE_KEY, bar.items[i].key);
 
-		add_item_spots(s, x, y, end - x, &bar.items[i]);
-		x = canvas_printf(c, end, y, STYLE_NORMAL, " %s", bar.items[i].word) + 2;
+		add_item_spots(s, c, x, y, &bar.items[i]);
+		x = canvas_printf(c, end, y, STYLE_NORMAL, " %s", bar.items[i].word) + ITEM_GAP;
 	}
 }
 

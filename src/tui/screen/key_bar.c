@@ -9,12 +9,17 @@
 
 enum { CTRL_D = 4 };
 
+static void add_item(struct key_bar *bar, struct bar_item item)
+{
+	check_that(bar->n < BAR_ITEMS_MAX);
+	if (item.word)
+		bar->items[bar->n++] = item;
+}
+
 static void add_pair(struct key_bar *bar, const char *keys, const char *word, uint32_t first,
 		     uint32_t second)
 {
-	check_that(bar->n < BAR_ITEMS_MAX);
-	if (word)
-		bar->items[bar->n++] = (struct bar_item){keys, word, {first, second}};
+	add_item(bar, (struct bar_item){keys, word, {first, second}});
 }
 
 /* Adds nothing if word is NULL. */
@@ -63,7 +68,7 @@ static const char *meaning_of_space(const struct scene *s)
 		return meaning_at_end(s);
 	if (player_end_text(s->p)[0] && !player_is_held(s->p))
 		return meaning_at_end(s);
-	return v->quiz ? "next question" : "next";
+	return v->quiz && !player_is_inside_step(s->p) ? "next question" : "next";
 }
 
 static bool has_finished_lesson(const struct scene *s)
@@ -178,7 +183,7 @@ static void add_whatif_keys(struct key_bar *bar, const struct scene *s)
 	add(bar, "D", s->has_next_lesson && !s->is_at_lesson_end ? "next lesson" : NULL, 'D');
 	add(bar, "SPACE",
 	    player_step_number(s->p) < player_steps(s->p) ? "next" : meaning_at_end(s), ' ');
-	add_pair(bar, "← ↑ → ↓", "choose", K_UP, K_DOWN);
+	add_item(bar, (struct bar_item){"← ↑ → ↓", "choose", {K_LEFT, K_UP, K_RIGHT, K_DOWN}});
 	add(bar, "ENTER", s->v->clients ? NULL : "open this run", K_ENTER);
 	add(bar, "ESC", "close", K_ESC);
 	add(bar, "?", "help", '?');

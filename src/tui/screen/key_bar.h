@@ -5,11 +5,13 @@
 
 #include "tui/layout/scene.h"
 
+enum { ITEM_KEYS_MAX = 4 };
+
 struct bar_item {
 	const char *key, *word; /* static texts: the key's name and its action */
-	/* The key code that a click sends.  An item with two keys has one for its left half and one
-	 * for its right; otherwise the second is 0. */
-	uint32_t press[2];
+	/* The key codes that clicks send, one for each word of `key`.  The last one that is not 0 also
+	 * applies to the rest of the item. */
+	uint32_t press[ITEM_KEYS_MAX];
 };
 
 enum { BAR_ITEMS_MAX = 16 };

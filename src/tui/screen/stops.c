@@ -56,14 +56,23 @@ void stop_wait(struct player *p, int64_t ms)
 		step_held_command(p);
 }
 
+static bool precedes_step_without_command(const struct player *p)
+{
+	return player_is_lesson(p) && !player_is_inside_step(p) && !player_next_command(p)[0];
+}
+
 bool stop_next(struct player *p)
 {
 	if (player_is_held(p))
 		return step_held_command(p);
+	if (precedes_step_without_command(p))
+		return player_goto(p, player_step_number(p) + 1, 0);
 	if (!player_at(p).event && !player_next_text(p)[0])
 		return false;
 	while (!run_event(p))
 		continue;
+	if (player_is_lesson(p))
+		player_skip_trailing_text(p);
 	return true;
 }
 
@@ -98,10 +107,12 @@ static bool seek_in_command(struct player *p)
 
 bool stop_previous(struct player *p)
 {
+	if (player_step_has_run_nothing(p))
+		return player_back(p);
 	if (!player_back_event(p))
 		return false;
 	while (!seek_in_command(p) && player_is_inside_step(p)) {
-		if (!player_back_event(p)) /* this is the lesson's first command */
+		if (player_step_has_run_nothing(p) || !player_back_event(p))
 			return player_back(p);
 		if (run_event(p)) /* the last event of the command before */
 			break;
