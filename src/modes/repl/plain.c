@@ -61,11 +61,14 @@ static void skip_events(struct plain *t)
 /* A screen reader speaks only the rows that stay visible, so events are told only on request. */
 static void tell_step(struct plain *t)
 {
+	if (player_is_lesson(t->p))
+		t->told = player_mark(t->p).ntrace;
 	plain_step(t, player_world(t->p)->cfg.stepping);
 	skip_events(t);
 }
 
-static bool next_step(struct plain *t)
+/* Answers the open question, and moves.  Returns false, and says why, if nothing follows. */
+static bool advance(struct plain *t)
 {
 	if (t->asked)
 		tell_answer(t);
@@ -81,14 +84,28 @@ static bool next_step(struct plain *t)
 	if (!has_moved) {
 		const char *end = player_end_text(t->p);
 		plain_say(t, end[0] ? end : "This is the end. Type a command, demo N, or quit.");
-		return false;
 	}
+	return has_moved;
+}
+
+static bool next_step(struct plain *t)
+{
+	/* Piped input counts on one empty line for the text after a step's last command. */
+	bool has_moved = player_skip_trailing_text(t->p) && !t->prompts;
+
+	if (!has_moved && !advance(t))
+		return false;
 	tell_step(t);
 	plain_notes(t);
 	return true;
 }
 
 /* ---- lines ---- */
+
+static bool is_between_steps(const struct player *p)
+{
+	return player_is_lesson(p) && !player_is_inside_step(p);
+}
 
 static void tell_changes(struct plain *t, const char *undone, bool ends_back)
 {
@@ -134,6 +151,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	struct plain *t = &c->t;
 	struct buf out = {0}, err = {0}, undone = {0};
 	struct player_position before = player_at(t->p);
+	bool was_between_steps = is_between_steps(t->p);
 	unsigned loads = session_loads(t->session);
 	struct undone_log log = {0};
 
@@ -158,6 +176,8 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	plain_put(t, buf_bytes(&out));
 	if (has_loaded)
 		plain_start(t);
+	else if (is_between_steps(t->p) && !was_between_steps)
+		tell_step(t);
 	else if (has_moved || undone.n)
 		tell_changes(t, buf_str(&undone), log.ends_back);
 	if (t->prompts)

@@ -256,6 +256,18 @@ static void tell_earlier_commands(struct plain *t)
 	}
 }
 
+static void tell_commands(struct plain *t, bool events)
+{
+	if (player_is_lesson(t->p))
+		tell_earlier_commands(t);
+	tell_command(t, player_command_text(t->p));
+	if (events)
+		plain_events(t);
+	tell_output(t);
+	if (!player_narration(t->p)[0])
+		plain_error(t);
+}
+
 void plain_step(struct plain *t, bool events)
 {
 	struct player *p = t->p;
@@ -263,20 +275,16 @@ void plain_step(struct plain *t, bool events)
 	if (player_steps(p))
 		buf_printf(&t->out, "%s. Step %zu of %zu.\n", player_title(p),
 			   player_step_number(p), player_steps(p));
-	if (player_is_lesson(p) && player_step_number(p))
-		tell_earlier_commands(t);
-	tell_command(t, player_command_text(p));
-	if (events)
-		plain_events(t);
-	tell_output(t);
-	if (!player_narration(p)[0])
-		plain_error(t);
+	if (!player_step_has_run_nothing(p))
+		tell_commands(t, events);
 	plain_members(t, false);
 	tell_flights(t);
+	t->step = player_step_number(p);
+	if (player_is_inside_step(p))
+		return;
 	plain_prose(t, "", player_narration(p));
 	if (!player_narration(p)[0])
 		plain_narrative(t);
-	t->step = player_step_number(p);
 	plain_question(t);
 }
 
@@ -309,6 +317,10 @@ void plain_start(struct plain *t)
 	}
 	plain_notes(t); /* the verdict, if this is a counterexample */
 	plain_prose(t, "", player_title(t->p));
+	if (player_is_inside_step(t->p)) {
+		plain_members(t, true);
+		return;
+	}
 	plain_prose(t, "", player_narration(t->p));
 	plain_members(t, true);
 	plain_question(t);

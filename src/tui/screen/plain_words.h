@@ -49,8 +49,8 @@ void plain_prose(struct plain *t, const char *before, const char *text);
 void plain_members(struct plain *t, bool all);
 /* Says the captions of the trace records that have not been told, except the routine ones. */
 void plain_events(struct plain *t);
-/* Appends the step that has run: its commands, output, changes and narration, and the next
- * question.  If `events` is set, it includes the captions of its events. */
+/* Appends the current step: its commands, output and changes, and at its end its narration and the
+ * next question.  If `events` is set, it includes the captions of its events. */
 void plain_step(struct plain *t, bool events);
 /* Appends why the last command failed; nothing if it succeeded or has no explanation. */
 void plain_error(struct plain *t);
