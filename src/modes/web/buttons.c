@@ -5,6 +5,7 @@
 #include "modes/web/state.h"
 #include "modes/web/web.h"
 #include "session/interactive/course.h"
+#include "session/player/whatif.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/menu.h"
 
@@ -18,7 +19,7 @@ static bool can_close(const struct app *a)
 static bool has_left_lesson(const struct app *a)
 {
 	return player_left_script(a->p) || player_missing_steps(a->p) ||
-	       player_submission(a->p).is_counterexample;
+	       player_replays_whatif_run(a->p) || player_submission(a->p).is_counterexample;
 }
 
 static bool has_next_lesson(const struct app *a)
@@ -37,6 +38,11 @@ static bool has_answer(const struct app *a)
 	const struct exercise *e = player_exercise(a->p);
 
 	return e ? e->hints.n > 0 : !web_scrolls() && player_next_answer(a->p)[0];
+}
+
+static bool can_show_answer(const struct app *a)
+{
+	return player_exercise(a->p) || app_shows_next_question(a);
 }
 
 static bool needs_submit(const struct app *a)
@@ -110,7 +116,8 @@ static const struct button {
      .label = "Answer",
      .label_in_exercise = "Hint",
      .command = "reveal",
-     .is_shown = has_answer},
+     .is_shown = has_answer,
+     .is_enabled = can_show_answer},
     {.name = "help", .label = "Help", .command = "keys"},
     {.name = "close", .label = "Close", .command = "stage", .is_enabled = can_close},
     {.name = "submit", .label = "Submit", .command = "submit", .is_shown = needs_submit},
@@ -129,6 +136,8 @@ static const char *label_of(const struct button *b, const struct app *a)
 {
 	if (a->v.playing && strcmp(b->name, "play") == 0)
 		return "Pause";
+	if (player_replays_whatif_run(a->p) && strcmp(b->name, "to-lesson") == 0)
+		return "To table";
 	return b->label_in_exercise && player_exercise(a->p) ? b->label_in_exercise : b->label;
 }
 
@@ -193,14 +202,16 @@ static void run_cluster_command(struct app *a, const char *name)
 	buf_free(&command);
 }
 
-/* In the table that ends a lesson of the course, Next goes on as SPACE does. */
+/* In a table, Next continues as SPACE does if a step or a lesson of the course follows. */
 static bool scrolls(const struct button *b, const struct app *a)
 {
 	if (!b->scroll_key || a->v.typing)
 		return false;
 	if (a->v.overlay != OVERLAY_NONE)
 		return true;
-	bool goes_on = b->scroll_key == K_RIGHT && session_is_at_lesson_end(a->session);
+	bool has_next =
+	    player_step_number(a->p) < player_steps(a->p) || session_is_at_lesson_end(a->session);
+	bool goes_on = b->scroll_key == K_RIGHT && has_next;
 
 	return a->v.focus == PANE_STAGE && web_scrolls() && !goes_on;
 }

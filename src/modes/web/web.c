@@ -94,8 +94,10 @@ static void put_requested(struct buf *out, const struct app *a)
 			put_selection(out, &s);
 	} else if (hint) {
 		notes_put_hint(out, e, player_attempt(a->p), hint);
+	} else if (a->v.reveal && app_shows_next_question(a)) {
+		buf_puts(out, player_next_answer(a->p));
 	} else {
-		buf_puts(out, a->v.reveal ? player_next_answer(a->p) : a->v.said);
+		buf_puts(out, a->v.said);
 	}
 }
 

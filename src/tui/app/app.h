@@ -141,6 +141,8 @@ void app_select_line(struct app *a, enum pane_number p, size_t line);
 int app_play_interval_ms(const struct app *a);
 /* Returns true if the session has no steps, no typed commands and no exercise, open or closed. */
 bool app_is_unused(const struct app *a);
+/* Returns true if STORY asks the next step's question, so that `reveal` shows its answer. */
+bool app_shows_next_question(const struct app *a);
 /* Clears the revealed answer and the notice, but not the report, since the cluster has moved.  The start
  * page stays while the session is unused. */
 void app_moved(struct app *a);

@@ -167,6 +167,12 @@ bool app_is_unused(const struct app *a)
 	       !player_has_left_exercise(a->p);
 }
 
+bool app_shows_next_question(const struct app *a)
+{
+	return player_next_question(a->p)[0] && !player_is_inside_step(a->p) &&
+	       (!a->v.quiz || a->v.asks) && !a->v.asked[0];
+}
+
 void app_moved(struct app *a)
 {
 	a->forecast_event = 0;

@@ -28,8 +28,9 @@ const struct whatif *shown_whatif(const struct player *p, const struct view *v)
 {
 	bool is_closed = v->whatif.is_closed && v->whatif.table == player_whatif_number(p);
 
-	/* The branch of a run repeats the script's `whatif` line, which makes the table again. */
-	if (player_replays_whatif_run(p) && player_whatif_is_step(p))
+	/* The branch of a run repeats the script's `whatif` line, which makes the table again.  In a
+	 * reloaded page, that branch is free play. */
+	if ((player_replays_whatif_run(p) || player_left_script(p)) && player_whatif_is_step(p))
 		return NULL;
 	return is_closed || v->asks || v->focus != PANE_STAGE ? NULL : player_whatif(p);
 }

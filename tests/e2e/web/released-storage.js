@@ -6,7 +6,7 @@
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, check } = require("./chromium.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
+const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));

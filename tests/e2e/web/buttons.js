@@ -1,0 +1,104 @@
+// node buttons.js PAGE: see buttons.sh.
+"use strict";
+const fs = require("fs"), assert = require("assert");
+const { value, screen, words, shows, lacks, download, newTab, open, reload, resize, key, run, click, check } = require("./chromium.js");
+const page = process.argv[2];
+
+const scriptOf = (demo) => fs.readFileSync("demos/" + fs.readdirSync("demos").find((name) => parseInt(name, 10) === demo), "utf8");
+const countSteps = (script) => script.match(/^#\?/gm).length;
+
+async function openOnPhone(address) {
+  await newTab();
+  await resize(390, 664);
+  await open(address);
+}
+
+async function pressNextThrough(script) {
+  const steps = countSteps(script);
+  for (let step = 1; step <= steps; step++) {
+    await shows(` ${step - 1}/${steps} `);
+    await click("Next");
+  }
+  await shows(` ${steps}/${steps} `);
+}
+
+async function nextReachesTheEnd() {
+  for (let demo = 1; demo <= 8; demo++) {
+    await openOnPhone(`${page}#demo=${demo}`);
+    await pressNextThrough(scriptOf(demo));
+    await click("kill");
+    await run("save detour.scope");
+    await click("Close");
+    const saved = fs.readFileSync(await download("detour.scope"), "utf8");
+    assert.strictEqual(countSteps(saved), countSteps(scriptOf(demo)) + 1);
+    await value(`openFile(new File([${JSON.stringify(saved)}], "detour.scope"))`);
+    await pressNextThrough(saved);
+  }
+}
+
+async function returnToTable(button) {
+  await lacks("WHAT IF");
+  await click(button);
+  await shows("WHAT IF");
+}
+
+async function aButtonLeavesARun() {
+  for (const [demo, cell] of [[6, "ends after 12 s"], [7, "v2 (stale)"], [8, "error, lost"]]) {
+    await openOnPhone(`${page}#demo=${demo}&step=${countSteps(scriptOf(demo))}`);
+    await click(cell);
+    await returnToTable("To table");
+    await click(cell);
+    await click("Next");
+    await returnToTable("To table");
+    await click(cell);
+    await reload();
+    await returnToTable("To demo");
+  }
+}
+
+// The table selects another cell, whose put is stored.
+async function aRunIsReloadedAndShared() {
+  await openOnPhone(page + "#demo=8&step=11");
+  await click("error, lost");
+  await click("Copy link");
+  await shows("The link is copied");
+  const link = await value("navigator.clipboard.readText()");
+  for (const restore of [reload, () => openOnPhone(link)]) {
+    await restore();
+    await lacks("WHAT IF");
+    for (let presses = 0; !(await screen()).includes("> kill S2"); presses++) {
+      assert.ok(presses < 8, await screen());
+      await click("Next");
+    }
+    await returnToTable("To demo");
+  }
+}
+
+async function aButtonLeavesARunInFreePlay() {
+  await openOnPhone(page);
+  await run("whatif put a 1");
+  await click("error, lost");
+  await returnToTable("To table");
+}
+
+async function answerIsEnabledOnlyWhereItShowsOne() {
+  const answers = scriptOf(2).match(/(?<=^#= ).{20}/gm);
+  const assertAnswers = async (step) => (await click("Answer"), shows("= " + answers[step - 1]));
+  const assertSilent = async (step) => {
+    assert.ok(await value("document.querySelector('[name=answer]').disabled"));
+    await key("=");
+    assert.ok(!(await words()).includes(answers[step - 1]));
+  };
+  await openOnPhone(page + "#demo=2");
+  await assertAnswers(1);
+  await click("Event");
+  await assertSilent(2);
+  await click("Next");
+  await assertAnswers(2);
+  await key("Q");
+  await assertSilent(2);
+  await click("Next");
+  await assertAnswers(2);
+}
+
+check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne);
