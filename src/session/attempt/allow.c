@@ -55,6 +55,12 @@ static bool is_never_allowed(const struct command_line *l)
 	       names_host_file(l) || block_runs_command(l);
 }
 
+/* `resume S1` is a fault too: its resolved spelling is `resume-member S1`. */
+static bool is_basic_fault(const struct command_line *l, struct bytes command)
+{
+	return l->row->is_basic_fault || bytes_is(pattern_next_word(&command), "resume-member");
+}
+
 /* A pattern that is only a command's name, after `as NAME` if it has that, allows any arguments. */
 static bool allows(struct bytes pattern, const struct command_line *l, struct bytes command)
 {
@@ -63,7 +69,7 @@ static bool allows(struct bytes pattern, const struct command_line *l, struct by
 	struct bytes head = {command.p, at ? (size_t)(at - command.p) + name.n : 0};
 
 	if (bytes_is(pattern, "faults"))
-		return l->row->is_basic_fault && !l->client.n &&
+		return is_basic_fault(l, command) && !l->client.n &&
 		       !pattern_matches(BYTES("* --force-new-cluster *"), command, command);
 	return pattern_matches(pattern, command, command) ||
 	       (head.n <= command.n && pattern_matches(pattern, head, head));

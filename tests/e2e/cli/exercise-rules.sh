@@ -74,6 +74,11 @@ fail :: lease-expiry :: has time left :: lease grant 60 :: put /services/web up 
 fail :: kube-restore :: cache is ahead :: etcdutl snapshot restore backup.db --data-dir=r :: start S1 --data-dir=r :: wait 10
 fail :: kube-restore :: - :: etcdutl snapshot restore backup.db --data-dir=r :: start S1 --data-dir=r :: wait 200
 fail :: kube-restore :: - :: restart S1 :: wait 30
+pass :: stale-read :: - :: pause-member S3 :: partition S3 :: put /color blue :: resume S3 :: get /color --endpoints=S3 --consistency=s
+fail :: figure-8 :: Not met :: pause-member S2 S3 :: resume S2 S3
+rejected :: stale-read :: `resume w1` is not allowed :: resume w1
+rejected :: stale-read :: `as A resume S1` is not allowed :: pause-member S1 :: as A resume S1
+rejected :: two-holders :: `resume S1` is not allowed :: resume S1
 END
 
 # A script ends at `quit`, but a transcript may hold another session.
