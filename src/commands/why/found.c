@@ -8,6 +8,7 @@
 #include "base/minmax.h"
 #include "base/text.h"
 #include "commands/why/why.h"
+#include "etcd/api/bug.h"
 
 /* Every such read is explained at once, so a search stops after this many keys, rows or calls. */
 enum { SEARCH_MAX = 100 };
@@ -348,7 +349,9 @@ bool why_stale(struct buf *out, const struct question *q)
 		put_lost_key(out, newest, &read->range);
 		buf_puts(out, " was deleted at a later revision");
 	}
-	buf_puts(out, ". Without --consistency=s a read is never stale.");
+	buf_putc(out, '.');
+	if (!bug_on(q->w->cfg.bugs, BUG_INDEX_BEFORE_APPLY))
+		buf_puts(out, " Without --consistency=s a read is never stale.");
 	return true;
 }
 
@@ -375,12 +378,29 @@ static bool awaits_apply(const struct call_progress *p)
 	return stage_is_passed(p, STAGE_COMMIT) && !stage_is_passed(p, STAGE_APPLY);
 }
 
-/* The latest write to the range that got into a log and is not applied.  False: there is none. */
+/* The key of the range that a call has put, or may put; p is NULL: none. */
+static struct bytes key_put_by(const struct call *c, struct key_range r)
+{
+	if (!c->progress.index ||
+	    (stage_is_passed(&c->progress, STAGE_APPLY) && !created_revision(&c->progress)))
+		return (struct bytes){0};
+	if (c->req->kind != REQ_TXN || !c->response || c->response->error)
+		return key_put(c->req, r);
+	struct request executed = *c->req;
+
+	if (c->response->txn.succeeded)
+		executed.txn.nfailure = 0;
+	else
+		executed.txn.nsuccess = 0;
+	return key_put(&executed, r);
+}
+
+/* The latest write to the range that got into a log, but not into the store.  False: there is none. */
 static bool put_unfinished(struct buf *out, const struct world *w, struct key_range r)
 {
 	for (size_t i = w->calls.n; i > 0 && w->calls.n - i < SEARCH_MAX; i--) {
 		const struct call *c = &w->calls.v[i - 1];
-		struct bytes key = c->progress.index ? key_put(c->req, r) : (struct bytes){0};
+		struct bytes key = key_put_by(c, r);
 		bool is_committed = key.p && why_entry_is_done(w, c);
 
 		if (!key.p || (is_committed && !awaits_apply(&c->progress)))
@@ -389,6 +409,10 @@ static bool put_unfinished(struct buf *out, const struct world *w, struct key_ra
 		why_put_key(out, key);
 		if (is_committed) {
 			buf_puts(out, " is committed, but no member has applied it yet.");
+		} else if (stage_is_passed(&c->progress, STAGE_APPLY)) {
+			buf_printf(out,
+				   " was applied as entry %" PRIu64 ", but this store lacks it.",
+				   c->progress.index);
 		} else {
 			buf_puts(out, " has not been committed. ");
 			why_put_entry(out, w, c);
