@@ -280,15 +280,22 @@ static void tell_missing_lease(struct narrator *n, const struct call *c)
 		buf_printf(n->out, "The leader has no lease %" PRIx64 ". ", (uint64_t)lease);
 }
 
+/* A renewal clears the lease's checkpoint with a log entry. */
+static bool may_have_cleared_checkpoint(const struct narrator *n)
+{
+	const struct member *m = world_member(n->w, world_counters_member(n->w));
+
+	return n->w->cfg.lease_checkpoint && server_last_index(m) > n->account->command.start_index;
+}
+
 static void tell_keep_alive(struct narrator *n, const struct call *c)
 {
 	if (c->response->keep_alive.ttl <= 0)
 		tell_missing_lease(n, c);
 	else
-		buf_printf(n->out,
-			   "The keep-alive renewed lease %" PRIx64 " for %" PRId64
-			   " s, without a log entry. ",
-			   (uint64_t)c->req->keep_alive.id, c->response->keep_alive.ttl);
+		buf_printf(n->out, "The keep-alive renewed lease %" PRIx64 " for %" PRId64 " s%s. ",
+			   (uint64_t)c->req->keep_alive.id, c->response->keep_alive.ttl,
+			   may_have_cleared_checkpoint(n) ? "" : ", without a log entry");
 }
 
 static void tell_time_to_live(struct narrator *n, const struct call *c)
