@@ -74,6 +74,8 @@ void tell_resume(struct narrator *n)
 	if (!resumed || resumed->state == WATCH_IS_CANCELED || resumed->left_running_member ||
 	    resumed->number == n->account->command.start.watcher)
 		return;
+	if (resume->watch.revision && resume->watch.revision < resumed->cancel_compact)
+		return; /* an informer, which had to list again */
 
 	buf_printf(n->out, "w%" PRIu32 " resumed on %s from revision %" PRId64 ". ",
 		   resume->watch.watcher,
@@ -133,6 +135,17 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
+/* Whether k got events during the command, up to the told revision or beyond. */
+static bool got_write(const struct narrator *n, const struct watch_client *k)
+{
+	const struct deliveries *d = &n->account->command.deliveries;
+	bool got_events = d->more_watchers && k->nevents;
+
+	for (size_t i = 0; i < d->nwatchers; i++)
+		got_events |= d->watchers[i] == k->number;
+	return got_events && k->seen >= n->told.revision;
+}
+
 static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
 {
 	const struct mvcc *store = &world_member(n->w, world_counters_member(n->w))->store;
@@ -151,7 +164,7 @@ void tell_missed_events(struct narrator *n)
 
 		if (k->gone || k->actor || k->endpoint || k->state == WATCH_IS_CANCELED)
 			continue;
-		if (starts_after_write(n, k)) {
+		if (starts_after_write(n, k) && !got_write(n, k)) {
 			buf_printf(n->out,
 				   "w%" PRIu32 " got no event: it waits for revision %" PRId64 ". ",
 				   k->number, watch_next_revision(k));
