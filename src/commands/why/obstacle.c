@@ -156,6 +156,7 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 	enum { SHOWN = 4 };
 	const char *shown[SHOWN];
 	size_t count = 0;
+	bool has_label = false;
 
 	for (size_t i = 0; i < a->faults.n; i++) {
 		const struct active_fault *f = &a->faults.v[i];
@@ -173,9 +174,8 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 		buf_puts(out, f->is_remainder ? "part of `" : "`");
 		shown[count++] = f->command;
 		text_safe(out, bytes_of(f->command), false);
-		buf_puts(out, f->kind == ACTIVE_SLOW_DISK && (!i || f[-1].kind != f->kind)
-				  ? "` (a slow disk)"
-				  : "`");
+		buf_puts(out, active_fault_is_slow_disk(f) && !has_label ? "` (a slow disk)" : "`");
+		has_label |= active_fault_is_slow_disk(f);
 	}
 	buf_puts(out, count ? ". " : "");
 }

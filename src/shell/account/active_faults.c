@@ -42,6 +42,14 @@ static uint64_t member_setting(const struct world *w, enum active_kind kind, con
 	}
 }
 
+bool active_fault_is_slow_disk(const struct active_fault *f)
+{
+	enum { SLOW_FSYNC_MS = 10 };
+	uint32_t longest_ms = (uint32_t)f->setting;
+
+	return f->kind == ACTIVE_SLOW_DISK && longest_ms >= SLOW_FSYNC_MS;
+}
+
 static uint64_t link_setting(const struct world *w, enum active_kind kind, unsigned from,
 			     unsigned to)
 {

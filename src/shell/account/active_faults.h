@@ -52,6 +52,8 @@ void active_faults_update(struct active_faults *faults, const struct world *w, c
 /* Adds an ended client as the newest.  Only the last ENDED_CLIENTS are kept. */
 void active_faults_add_client(struct active_faults *faults, struct ended_client client);
 
+/* Returns true if the fault lets an fsync take 10 ms or more.  A healthy disk stays below that. */
+bool active_fault_is_slow_disk(const struct active_fault *f);
 /* Returns true if all faults are cut links or kills that `restart` can undo, so that the links and
  * the running members alone decide what the cluster can do.  Only then may an explanation promise
  * success. */
