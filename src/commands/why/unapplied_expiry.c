@@ -21,6 +21,27 @@ static bool is_of_deposed_leader(const struct world *w, const struct lease_chang
 	return leader && leader != expiry->member && world_member(w, leader)->lessor.primary;
 }
 
+static bool forwards_revoke(const struct message *msg, int64_t lease)
+{
+	const struct proposal *p = msg->type == MSG_PROP ? msg->entries[0]->payload : NULL;
+
+	return p && p->req->kind == REQ_LEASE_REVOKE && p->req->revoke.id == lease;
+}
+
+/* A leader that is deposed during an fsync forwards its revoke to the new leader afterwards. */
+static bool has_unsent_revoke(const struct member *m, int64_t lease)
+{
+	if (!m->raft || !m->cycle.busy)
+		return false;
+	for (size_t i = 0; raft_queued_message(m->raft, i); i++)
+		if (forwards_revoke(raft_queued_message(m->raft, i), lease))
+			return true;
+	for (size_t i = 0; !m->cycle.sent && i < m->cycle.messages.n; i++)
+		if (forwards_revoke(&m->cycle.messages.v[i], lease))
+			return true;
+	return false;
+}
+
 struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t lease,
 						  uint64_t since)
 {
@@ -42,7 +63,8 @@ struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t
 		idmap_set(&seen, (uint64_t)c->lease, 1);
 		if (c->kind == LEASE_CHANGE_REVOKE)
 			continue; /* the ID was granted again, or restored from a backup */
-		if (!next_leader && !is_of_deposed_leader(s->w, c))
+		if ((!next_leader && !is_of_deposed_leader(s->w, c)) ||
+		    has_unsent_revoke(world_member(s->w, c->member), c->lease))
 			add_expiry(&found.pending, c);
 		else if (next_leader || c->event > since)
 			add_expiry(&found.outlived, c);

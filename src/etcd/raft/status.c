@@ -136,6 +136,11 @@ const struct conf_state *raft_conf(const struct raft *r)
 	return &r->trk.conf;
 }
 
+const struct message *raft_queued_message(const struct raft *r, size_t i)
+{
+	return i < r->msgs.n ? &r->msgs.v[i] : NULL;
+}
+
 size_t raft_nprogress(const struct raft *r)
 {
 	return r->trk.nprogress;
