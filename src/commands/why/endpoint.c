@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "commands/why/why.h"
+#include "sim/cluster/client/endpoint.h"
 #include "sim/endpoints/proxy/proxy.h"
 
 static const char *kine_limit(enum request_kind kind)
@@ -31,6 +32,11 @@ static const char *kine_limit(enum request_kind kind)
 		       "was "
 		       "changed.";
 	}
+}
+
+bool why_endpoint_is_down(const struct world *w, unsigned address)
+{
+	return endpoint_at(w, address) && !endpoint_is_up(w, address);
 }
 
 void why_put_full_events_etcd(struct buf *out)

@@ -88,7 +88,7 @@ bool why_kubectl(struct buf *out, const struct shell *s, const struct error_caus
 	if (cause->storage || cause->kind == CAUSE_INTERRUPTED)
 		return false;
 	if (cause->kind == CAUSE_NO_API_SERVER && events && events->condition != MEMBER_UP)
-		buf_puts(out, "An API server does not start without E1. ");
+		buf_puts(out, API_SERVER_NEEDS_E1 " ");
 	buf_puts(
 	    out,
 	    meanings[cause->kind]

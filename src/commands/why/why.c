@@ -177,15 +177,25 @@ static void put_leaderless_advice(struct buf *out, const struct shell *s,
 	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
 }
 
-/* Returns the end of a sentence: `all_clear` if a running leader reaches a quorum or the store has no
- * Raft, or else a warning. */
+/* Whether work may be held up even with a quorum. */
+static bool is_impaired(const struct world *w)
+{
+	return alarms_have(&most_applied_member(w)->alarms, ALARM_CORRUPT) ||
+	       why_endpoint_is_down(w, ADDRESS_K1) || why_endpoint_is_down(w, ADDRESS_E1) ||
+	       why_kube_is_impaired(w);
+}
+
+/* Returns the end of a sentence: a warning if the store has Raft and no running leader reaches a quorum,
+ * "" if something else may hold work up, or else `all_clear`. */
 static const char *quorum_clause(const struct world *w, const char *all_clear)
 {
 	unsigned leader = world_leader(w);
 	bool has_quorum = leader && world_member(w, leader)->condition == MEMBER_UP &&
 			  !quorum_obstacle(w, leader).kind;
 
-	return has_quorum || w->sole_endpoint ? all_clear : "but no leader has a quorum";
+	if (!has_quorum && !w->sole_endpoint)
+		return ", but no leader has a quorum";
+	return is_impaired(w) ? "" : all_clear;
 }
 
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */
@@ -208,8 +218,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
-		buf_printf(out, "r%" PRIu64 " is running, %s.", n,
-			   quorum_clause(s->w, "and nothing holds it up"));
+		buf_printf(out, "r%" PRIu64 " is running%s.", n,
+			   quorum_clause(s->w, ", and nothing holds it up"));
 	}
 	why_end_line(out);
 	if (k) {
@@ -272,6 +282,16 @@ static void explain_on_real_cluster(const struct shell *s, struct buf *out)
 			   e.text.p);
 }
 
+static void put_no_error(struct buf *out, const struct shell *s)
+{
+	struct obstacle o = s->fg ? why_job_obstacle(s, s->fg) : (struct obstacle){0};
+	/* In any write, a member is behind between the commit and its apply. */
+	bool is_blocked = o.kind && o.kind != OBSTACLE_BEHIND;
+
+	buf_printf(out, "There is no error from the cluster to explain%s.\n",
+		   quorum_clause(s->w, is_blocked ? "" : ", and nothing is held up"));
+}
+
 static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct buf *out = command_out(s);
@@ -294,8 +314,7 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		put_broken_rule(out, s->w, v);
 	explain_last(s, out);
 	if (out->n == start)
-		buf_printf(out, "There is no error from the cluster to explain, %s.\n",
-			   quorum_clause(s->w, "and nothing is held up"));
+		put_no_error(out, s);
 	if (kube_last_advice(s->w) &&
 	    (!s->last_error.n || s->status_before == STATUS_OK ||
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))

@@ -47,6 +47,8 @@ bool why_endpoint(struct buf *out, const struct world *w, const struct call *c);
 /* Appends that a proxy served a successful read from a stale cache. */
 bool why_cached(struct buf *out, const struct world *w, const struct call *c);
 
+/* Whether an endpoint was started at the address, and is down now. */
+bool why_endpoint_is_down(const struct world *w, unsigned address);
 /* Explains that the separate etcd for Kubernetes' events has reached its quota. */
 void why_put_full_events_etcd(struct buf *out);
 

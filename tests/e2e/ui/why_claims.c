@@ -327,7 +327,7 @@ static const struct claim_row claims[] = {
     {SECONDS ", w" N " was canceled: (.*)", watcher_was_canceled},
     {SECONDS ", `[^`]*` found nothing", found_nothing},
     {SECONDS ", `[^`]*` returned stale data", read_stale_data},
-    {"There is no error .*, and nothing is held up", has_leader_with_quorum},
+    {"There is no error .* explain(, and nothing is held up)?$", has_leader_with_quorum},
     {"There is no error .*, but no leader has a quorum", lacks_leader_with_quorum},
     {"The key was last changed at revision " N ", not " N, compared_key_is_as_told},
     {"The key does not exist", compared_key_is_as_told},
