@@ -161,6 +161,9 @@ static void read_reply(struct account *a, const struct world *w, const struct tr
 		if (!own->nrequests)
 			own->ordinal = ++a->commands_with_requests;
 		add_request(own, keep_call(w, c, place));
+		if (c->endpoint && !reply->response->error &&
+		    response_changed_store(reply->response))
+			own->wrote_to_endpoint = true;
 	}
 }
 

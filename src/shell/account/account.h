@@ -120,6 +120,8 @@ struct command_account {
 	 * keep-alives of a lock's session are left out. */
 	const struct call *requests[ACCOUNT_REQUESTS];
 	size_t nrequests;
+	/* One of its requests changed a key at an endpoint.  K1 and E1 cause no EFFECT_OWN_COMMIT. */
+	bool wrote_to_endpoint;
 	/* The last numbered request of an earlier command that ended during this one; NULL if none
 	 * did. */
 	const struct call *background;

@@ -137,7 +137,8 @@ static void tell_program(struct narrator *n)
 		tell_revision_content(n, &m->store, commit->apply.revision_after);
 	} else if (read && read->req->kind == REQ_RANGE && read->response &&
 		   !read->response->error) {
-		tell_program_read(n, read);
+		if (!n->account->command.wrote_to_endpoint)
+			tell_program_read(n, read);
 	} else if (m->store.current_rev == n->account->command.start_revision) {
 		buf_printf(n->out, "The store stays at revision %" PRId64 ". ",
 			   m->store.current_rev);
