@@ -4,6 +4,7 @@
 #include "session/player/legacy.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
+#include "shell/interpreter/accounting.h"
 
 /* A command runs in the form in which it is saved, because its output may quote it. */
 static struct input *input_of_item(const struct scope_item *it)
@@ -150,6 +151,7 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 	bool looks = player_only_looks(l), had_error = p->line_error.text.n > 0;
 	struct shell *sh = player_copy_aside(p, looks);
 
+	accounting_explain(sh); /* an error of this instant has no explanation yet */
 	if (had_error)
 		swap_error(sh, &p->line_error);
 	bool accepted = p->legacy_history ? legacy_shell_try(sh, l) : shell_try(sh, l);
