@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "session/player/lessons.h"
 #include "tui/screen/free_play_claims.h"
 #include "tui/screen/screen.h"
 
@@ -89,6 +90,14 @@ void rig_open_demo(struct rig *r, int number)
 	assert_int_equal(buf_read_file(&r->text, found.gl_pathv[0]), 0);
 	load_text(r, found.gl_pathv[0]);
 	globfree(&found);
+}
+
+void rig_open_demo_at(struct rig *r, int number, size_t step)
+{
+	rig_open_demo(r, number);
+	player_keep_lessons(r->p, true);
+	player_reset_stepping(r->p, RESET_ALWAYS);
+	assert_true(player_goto(r->p, step, 0));
 }
 
 void rig_close(struct rig *r)

@@ -32,6 +32,8 @@ void rig_open_bare(struct rig *r, unsigned members);
 void rig_open_script(struct rig *r, const char *script);
 /* A negative number opens that incident. */
 void rig_open_demo(struct rig *r, int number);
+/* The same at the end of a step.  As on the screen, a typed command then leaves the lesson. */
+void rig_open_demo_at(struct rig *r, int number, size_t step);
 void rig_close(struct rig *r);
 void rig_type(struct rig *r, const char *command);
 /* The commands are separated by semicolons. */

@@ -2,6 +2,7 @@
  * Each session runs on etcd 3.4 and 3.6, typed and then replayed. */
 #include "support.h"
 
+#include "commands/why/story/narrative.h"
 #include "tui/panes/story/commentary.h"
 
 /* The texts are parts of what is told after the last command.  Each may be NULL. */
@@ -67,6 +68,17 @@ static bool is_told_right(const struct session *s, const char *setting)
 	is_right = is_right && tells(&rig, s, setting);
 	rig_close(&rig);
 	return is_right;
+}
+
+/* Types the session after a step of a lesson, which is numbered as for rig_open_demo. */
+static void expect_detour(int lesson, size_t step, struct session s)
+{
+	struct rig rig;
+
+	rig_open_demo_at(&rig, lesson, step);
+	rig_type_each(&rig, s.commands);
+	assert_true(tells(&rig, &s, "a detour"));
+	rig_close(&rig);
 }
 
 static void expect_sessions(const struct session *sessions, size_t count)
@@ -433,6 +445,260 @@ static void an_interrupted_command_that_waits_has_not_ended(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define UNDONE(commands)                                                                           \
+	"snapshot save b.db; " commands "; kill S1 S2 S3; disk S1 S2 S3 --wipe; "                  \
+	"etcdutl snapshot restore b.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "     \
+	"--initial-advertise-peer-urls=http://127.0.0.1:12380; start S1; wait 3; "
+#define LACKS "but this store lacks it"
+
+static void a_write_that_the_store_has_lost_was_committed(void **state)
+{
+	static const struct session sessions[] = {
+	    {UNDONE("put a 1") "get a", LACKS, LACKS, "committed"},
+	    {UNDONE("txn then 'put ab 1'") "del a --prefix", NULL, LACKS, "not been committed"},
+	    {UNDONE("put a 1 --lease=7") "get a", NULL, "Nothing was ever written", LACKS},
+	    {UNDONE("txn if 'mod(\"a\") = \"9\"' then 'put a 1' else 'put b 1'") "get a", NULL,
+	     "Nothing was ever written", LACKS},
+	    {UNDONE("partition S1; put a 1 --endpoints=S1; heal") "get a", NULL,
+	     "has not been committed", LACKS},
+	};
+
+	(void)state;
+	expect_detour(22, 5,
+		      (struct session){"get /registry/pods/default/web-3", "was applied as entry 4",
+				       LACKS, "committed"});
+	expect_detour(-17, 3, (struct session){"", NULL, LACKS, "committed"});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define CHECKPOINTED "set lease-checkpoint on; lease grant 600; wait 301; "
+#define RENEW "lease keep-alive 1 --once"
+#define NO_ENTRY "without a log entry"
+
+static void a_keep_alive_that_clears_a_checkpoint_takes_an_entry(void **state)
+{
+	static const struct session sessions[] = {
+	    {CHECKPOINTED RENEW " --endpoints=S2", "for 600 s.", NULL, NO_ENTRY},
+	    {CHECKPOINTED RENEW "; " RENEW, NO_ENTRY, NULL, NULL},
+	};
+
+	(void)state;
+	expect_detour(21, 4, (struct session){RENEW, "for 600 s.", NULL, NO_ENTRY});
+	expect_detour(21, 1, (struct session){RENEW, NO_ENTRY, NULL, NULL});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+/* Checks STORY without a limit on its length, and closes the rig. */
+static void expect_whole_story(struct rig *rig, struct session s)
+{
+	struct buf story = {0};
+
+	rig_type_each(rig, s.commands);
+	narrative_put(&story, player_shell(rig->p), &(struct narrative_display){0});
+	if (!has(&story, s.story) || has(&story, s.untold))
+		fail_msg("%s: %s", s.commands, buf_str(&story));
+	buf_free(&story);
+	rig_close(rig);
+}
+
+static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
+{
+	static const struct session sessions[] = {
+	    {"watch a; watch a; watch a; watch a; kill S1 --at=commit; put a 1 --endpoints=S2 &; "
+	     "restart S1; wait 3",
+	     "and others got events", NULL, "got no event"},
+	    {"watch a; watch a --rev=9; put a 1", "w2 got no event", NULL, "w1 got no event"},
+	};
+	struct rig rig;
+
+	(void)state;
+	rig_open_demo_at(&rig, 18, 3);
+	expect_whole_story(&rig, (struct session){"stepping off; kill S1; restart S1; wait 3",
+						  "w1 got the event", NULL, "got no event"});
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		rig_open_bare(&rig, 3);
+		rig_type(&rig, "set etcd 3.6");
+		expect_whole_story(&rig, sessions[i]);
+	}
+}
+
+static void a_fast_disk_is_not_called_slow(void **state)
+{
+	static const struct session sessions[] = {
+	    {"disk S1 --delay=9ms; kill S2 S3; put a 1", NULL, "--delay=9ms`.", "(a slow disk)"},
+	    {"disk S1 --delay=1-10ms; disk S2 --delay=1s; kill S2 S3; put a 1", NULL,
+	     "10ms` (a slow disk)", "1s` (a slow disk)"},
+	};
+
+	(void)state;
+	expect_detour(31, 2,
+		      (struct session){"", NULL, "300ms` (a slow disk)", "2ms` (a slow disk)"});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define STUCK_LEADER                                                                               \
+	"bug stuck-leader-revokes --continue; lease grant 5; put a 1 --lease=1; "                  \
+	"lease keep-alive 1 --endpoints=S2 &; disk S1 --delay=8s; put x 1 --endpoints=S1 &; "
+#define REMAINS "its key remains until the revoke is applied"
+
+static void a_revoke_that_waits_for_an_fsync_is_pending(void **state)
+{
+	static const struct session sessions[] = {
+	    {STUCK_LEADER "wait 6", REMAINS, REMAINS, "lives on"},
+	    {STUCK_LEADER "wait 9", REMAINS, REMAINS, "lives on"},
+	    {STUCK_LEADER "wait 6; kill S2; restart S2; wait 1.9", NULL, REMAINS, "lives on"},
+	    {STUCK_LEADER "wait 6; kill S1", NULL, "lives on", REMAINS},
+	    {STUCK_LEADER "partition S1; wait 6", "lives on", "lives on", REMAINS},
+	};
+
+	(void)state;
+	expect_detour(-18, 3, (struct session){"", NULL, REMAINS, "lives on"});
+	expect_detour(-18, 3, (struct session){"wait 1", NULL, REMAINS, "has not expired"});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define READ_S3 "get lock --consistency=s --endpoints=S3"
+
+static void any_read_of_a_member_that_skipped_an_entry_is_stale(void **state)
+{
+	static const struct session sessions[] = {
+	    {"bug index-before-apply --continue; kill S3 --at=apply; put lock a; restart S3; wait "
+	     "1; " READ_S3,
+	     "a stale read", "a stale read", "never stale"},
+	    {"partition S3; put lock a; " READ_S3, "never stale", "never stale", NULL},
+	};
+
+	(void)state;
+	expect_detour(-16, 2,
+		      (struct session){READ_S3, "a stale read", "a stale read", "never stale"});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define KUBE "kube on --nodes=1"
+#define KUBE_WITH_E1 KUBE " --etcd-servers-overrides=/events#E1"
+#define NO_ERROR "There is no error from the cluster to explain."
+#define ALL_CLEAR "nothing is held up"
+
+static void there_is_no_all_clear_while_a_component_is_impaired(void **state)
+{
+	static const struct session sessions[] = {
+	    {KUBE "; pause kubelet-1", NULL, NO_ERROR, ALL_CLEAR},
+	    {KUBE "; kill apiserver-1", NULL, NO_ERROR, ALL_CLEAR},
+	    {KUBE_WITH_E1 "; kill E1", NULL, NO_ERROR, ALL_CLEAR},
+	    {"set store kine; kill K1", NULL, NO_ERROR, ALL_CLEAR},
+	    {KUBE "; " UNDONE("kubectl create configmap c") "put a 1", NULL, NO_ERROR, ALL_CLEAR},
+	    {"set store kine; " KUBE "; kill scheduler-1", "No scheduler leads",
+	     "No scheduler leads", ALL_CLEAR},
+	    {KUBE " --apiservers=2; kill apiserver-1", NULL, ALL_CLEAR, NULL},
+	    {"set store kine; " KUBE, NULL, ALL_CLEAR, NULL},
+	};
+
+	(void)state;
+	expect_detour(24, 3, (struct session){"", NULL, NO_ERROR, ALL_CLEAR});
+	expect_detour(-16, 4, (struct session){"", NULL, NO_ERROR, ALL_CLEAR});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define FULL "set quota-backend-bytes 400000; " KUBE "; put b @repeat(500000,x); "
+#define IS_A_PUT "Taking the Lease is a put"
+#define TAKES_OVER "Another takes over"
+
+static void no_standby_takes_over_without_space(void **state)
+{
+	static const struct session sessions[] = {
+	    {FULL "kill scheduler-1", IS_A_PUT, IS_A_PUT, TAKES_OVER},
+	    {FULL "kill scheduler-1; alarm disarm", TAKES_OVER, TAKES_OVER, IS_A_PUT},
+	};
+
+	(void)state;
+	expect_detour(
+	    28, 3,
+	    (struct session){"restart controller-manager; wait 20", NULL, IS_A_PUT, TAKES_OVER});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define NO_E1 KUBE_WITH_E1 "; kill E1; kill scheduler-1"
+
+static void no_standby_takes_over_while_the_api_server_cannot_start(void **state)
+{
+	static const struct session sessions[] = {
+	    {NO_E1 "; kill apiserver-1; restart apiserver-1", "without E1", "without E1",
+	     TAKES_OVER},
+	    {NO_E1 "; kill apiserver-1; restart apiserver-1; restart E1", TAKES_OVER, TAKES_OVER,
+	     "without E1"},
+	    {NO_E1, TAKES_OVER, TAKES_OVER, "without E1"},
+	};
+
+	(void)state;
+	expect_detour(33, 6,
+		      (struct session){"restart apiserver-1; restart controller-manager",
+				       "without E1", "without E1", TAKES_OVER});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void a_delete_at_an_endpoint_is_not_told_as_a_read(void **state)
+{
+	static const struct session sessions[] = {
+	    {KUBE_WITH_E1 "; kubectl create deployment web --image=w --replicas=4; wait 2; "
+			  "kubectl delete events --all",
+	     NULL, NULL, "server read"},
+	};
+
+	(void)state;
+	expect_detour(34, 3,
+		      (struct session){"kubectl delete deployment web", "which deletes", NULL,
+				       "server read"});
+	expect_detour(34, 3,
+		      (struct session){"kubectl get deployment web", "server read", NULL, NULL});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define RELISTED "informer a; put b 1; put b 2; put b 3; compact 4; kill leader; wait 3"
+
+static void no_informer_resumes_from_a_compacted_revision(void **state)
+{
+	static const struct session sessions[] = {
+	    {RELISTED, "lists again", NULL, "resumed"},
+	    {RELISTED "; restart S1; put a 1; kill leader; wait 3", "w1 resumed", "w1 resumed",
+	     NULL},
+	};
+
+	(void)state;
+	expect_detour(3, 11,
+		      (struct session){"kill leader; wait 3", "lists again", NULL, "resumed"});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **state)
+{
+	static const struct session sessions[] = {
+	    {"partition S3; stepping on; get a --endpoints=S3; step 2", NULL, NO_ERROR, ALL_CLEAR},
+	    {"disk S1 --delay=2s; stepping on; put a 1; step 2", NULL, NO_ERROR, ALL_CLEAR},
+	    {"partition S3; stepping on; get a --endpoints=S2; step 2", NULL, ALL_CLEAR, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void why_is_complete_at_each_event_of_a_failing_read(void **state)
+{
+	static const struct session waiting = {"", NULL, NO_ERROR, ALL_CLEAR};
+	static const struct session failed = {"", NULL, "S3 was cut off", "failed: \n"};
+	struct rig rig;
+
+	(void)state;
+	rig_open_demo_at(&rig, 7, 6);
+	do {
+		assert_true(player_step_event(rig.p));
+		bool has_failed = player_shell(rig.p)->last_error.n > 0;
+
+		assert_true(tells(&rig, has_failed ? &failed : &waiting, "demo 7"));
+	} while (player_is_inside_step(rig.p));
+	assert_true(tells(&rig, &failed, "demo 7"));
+	rig_close(&rig);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -455,6 +721,19 @@ int main(void)
 	    cmocka_unit_test(a_denied_watch_is_not_explained_by_later_permissions),
 	    cmocka_unit_test(a_user_without_a_password_is_not_told_to_set_one),
 	    cmocka_unit_test(an_interrupted_command_that_waits_has_not_ended),
+	    cmocka_unit_test(a_write_that_the_store_has_lost_was_committed),
+	    cmocka_unit_test(a_keep_alive_that_clears_a_checkpoint_takes_an_entry),
+	    cmocka_unit_test(a_watcher_that_got_the_event_has_not_missed_it),
+	    cmocka_unit_test(a_fast_disk_is_not_called_slow),
+	    cmocka_unit_test(a_revoke_that_waits_for_an_fsync_is_pending),
+	    cmocka_unit_test(any_read_of_a_member_that_skipped_an_entry_is_stale),
+	    cmocka_unit_test(there_is_no_all_clear_while_a_component_is_impaired),
+	    cmocka_unit_test(no_standby_takes_over_without_space),
+	    cmocka_unit_test(no_standby_takes_over_while_the_api_server_cannot_start),
+	    cmocka_unit_test(a_delete_at_an_endpoint_is_not_told_as_a_read),
+	    cmocka_unit_test(no_informer_resumes_from_a_compacted_revision),
+	    cmocka_unit_test(there_is_no_all_clear_while_the_stepped_command_is_blocked),
+	    cmocka_unit_test(why_is_complete_at_each_event_of_a_failing_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
