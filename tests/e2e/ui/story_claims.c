@@ -1628,7 +1628,7 @@ const char *story_claim_error(const struct step_facts *f, const char *sentence)
 	if (!row)
 		row = claim_find_row(&c, claims, compiled, sizeof claims / sizeof *claims);
 	if (!row)
-		return "has no check";
+		return CLAIM_HAS_NO_CHECK;
 	if (row->holds && !row->holds(&c))
 		return "is false";
 	return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";

@@ -14,7 +14,9 @@ struct step_facts {
 	bool omits_one_result; /* a count may leave out the client that a heading of `why` names */
 };
 
-/* Returns NULL if the sentence is true, else why not.  A sentence of an unknown form is not true. */
+#define CLAIM_HAS_NO_CHECK "has no check"
+
+/* Returns NULL if the sentence is true, else why not: CLAIM_HAS_NO_CHECK if its form is unknown. */
 const char *story_claim_error(const struct step_facts *f, const char *sentence);
 
 enum claim_time {
