@@ -120,6 +120,14 @@ static bool check_operand(struct bytes operand, struct buf *err)
 	return true;
 }
 
+/* Returns true if one side of a comparison has exactly one value.  Several are an error. */
+static bool has_one_value(const jsonpath_nodes *side, struct buf *err)
+{
+	if (side->n > 1)
+		return refuse(err, "can only compare one element at a time", BYTES(""));
+	return side->n == 1;
+}
+
 /* Appends a filter's right side as a literal.  Returns false if it is a path that selects nothing in
  * the element, or on an error. */
 static bool put_operand(struct buf *out, struct bytes operand, const cJSON *element,
@@ -131,9 +139,7 @@ static bool put_operand(struct buf *out, struct bytes operand, const cJSON *elem
 		buf_put_bytes(out, operand);
 		return true;
 	}
-	bool has_value =
-	    jsonpath_find(&found, operand, element, err) && found.n &&
-	    (found.n == 1 || refuse(err, "can only compare one element at a time", BYTES("")));
+	bool has_value = jsonpath_find(&found, operand, element, err) && has_one_value(&found, err);
 
 	if (has_value) {
 		const char *quote = tree_is_int(found.v[0]) ? "" : "\"";
@@ -171,6 +177,8 @@ static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes tes
 		return false;
 	for (const cJSON *e = tree_first(list, "");
 	     e && !err->n && jsonpath_find(&found, left, e, err); e = e->next) {
+		if (op.n && !has_one_value(&found, err))
+			continue;
 		buf_clear(&value);
 		if (found.n && put_operand(&value, right, e, err) &&
 		    (!op.n || operator_holds(op, compare(found.v[0], buf_bytes(&value)))))

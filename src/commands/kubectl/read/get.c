@@ -5,6 +5,7 @@
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
 #include "commands/kubectl/printers/jsonpath.h"
+#include "kube/strategy/quantity.h"
 
 /* --- --sort-by */
 
@@ -13,18 +14,16 @@ struct sorted {
 	const struct target *target;
 };
 
-/* web-2 comes before web-10. */
+/* Two quantities are compared by value, and other texts by bytes: web-10 comes before web-2. */
 static int compare_texts(const char *a, const char *b)
 {
-	for (; *a && *b; a++, b++) {
-		size_t digits_a = strspn(a, "0123456789"), digits_b = strspn(b, "0123456789");
+	struct quantity parsed;
 
-		if (digits_a && digits_b && digits_a != digits_b)
-			return digits_a < digits_b ? -1 : 1;
-		if (*a != *b)
-			break;
-	}
-	return strcmp(a, b);
+	if (quantity_parse(a, &parsed) || quantity_parse(b, &parsed))
+		return strcmp(a, b);
+	double x = quantity_amount(a), y = quantity_amount(b);
+
+	return (x > y) - (x < y);
 }
 
 static int by_key(const void *left, const void *right)
