@@ -143,6 +143,57 @@ void moments_end_at(struct moments *m, uint64_t record)
 		}
 }
 
+/* A flight does not say when it was sent, so its due time tells it from later ones on its link. */
+static bool is_in_network(const struct world *w, const struct trace_record *sent)
+{
+	int64_t latest_ms = sent->ms + w->link[sent->member][sent->peer].delay_max_ms;
+
+	for (size_t i = w->net_head; i < w->net.n && w->net.v[i].due_ms <= latest_ms; i++) {
+		const struct flight *f = &w->net.v[i];
+
+		if (f->from == sent->member && f->to == sent->peer && f->m.type == sent->msg.type &&
+		    f->m.term == sent->msg.term && f->m.commit == sent->msg.commit)
+			return true;
+	}
+	return false;
+}
+
+static bool has_link_change_after(const struct trace *t, uint64_t record)
+{
+	for (uint64_t i = record; i < t->end; i++)
+		if (trace_get(t, i)->kind == TRACE_FAULT &&
+		    trace_get(t, i)->fault.kind == FAULT_NET)
+			return true;
+	return false;
+}
+
+/* The trace has no end for a heartbeat, or its response, that is lost or changes nothing, unless it
+ * confirms a read.  After a `net` command, the delay with which it was sent is unknown too. */
+static bool has_unknown_fate(const struct moment *m, const struct world *w, const struct trace *t)
+{
+	if (m->kind != MOMENT_MESSAGE || !m->routine || m->other != NO_MOMENT)
+		return false;
+	const struct trace_record *r = trace_get(t, m->record);
+
+	return (r->msg.type == MSG_HEARTBEAT || r->msg.type == MSG_HEARTBEAT_RESP) &&
+	       !r->msg.has_context && (!is_in_network(w, r) || has_link_change_after(t, m->record));
+}
+
+static void drop_stale_heartbeats(struct moments *m, const struct world *w, const struct trace *t)
+{
+	struct moment *all = m->list.v;
+	size_t kept = 0;
+
+	for (size_t i = 0; i < m->list.n; i++) {
+		if (has_unknown_fate(&all[i], w, t))
+			continue;
+		if (all[i].other != NO_MOMENT)
+			all[all[i].other].other = kept;
+		all[kept++] = all[i];
+	}
+	m->list.n = kept;
+}
+
 void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals)
 {
 	const struct trace *t = player_trace(s->p);
@@ -170,4 +221,5 @@ void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, b
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		m->line[i] = (uint8_t)line_before(s, t, first, player_step_roles(s->p, step), i);
 	moments_read(m, t, first, starts, n);
+	drop_stale_heartbeats(m, s->w, t);
 }

@@ -9,6 +9,7 @@
 /* At 80x24 this leaves the timeline two rows. */
 #define CROWDED "put a 1; put b 1; put c 1; watch a; lease grant 60; "
 #define EIGHT_KEYS "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; put g 1; put h 1; "
+#define SLOW_PUT "net --delay=150ms; put a 1; "
 
 enum { PARTS_MAX = 6 };
 
@@ -384,6 +385,55 @@ static void keys_that_give_way_are_named_with_the_way_to_see_them(void **state)
 	rig_close(&r);
 }
 
+struct heartbeats {
+	int in_flight, delivered;
+};
+
+static struct heartbeats heartbeats_to_s3(const char *commands)
+{
+	struct heartbeats count = {0};
+	struct moments all;
+	struct rig r;
+
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, commands);
+	rig_draw(&r, 100, 30);
+	moments_of_scene(&all, &r.s, MOMENTS_LOOK_BACK, false);
+	for (size_t i = 0; i < all.list.n; i++) {
+		const struct moment *m = &all.list.v[i];
+
+		if (m->other != NO_MOMENT)
+			assert_int_equal(all.list.v[m->other].other, i);
+		if (m->kind != MOMENT_MESSAGE || m->to != 3 || strcmp(m->text, "heartbeat") != 0)
+			continue;
+		count.in_flight += m->other == NO_MOMENT;
+		count.delivered += m->other != NO_MOMENT && !m->lost;
+	}
+	moments_free(&all);
+	rig_close(&r);
+	return count;
+}
+
+static void a_heartbeat_is_in_flight_only_while_the_network_has_it(void **state)
+{
+	(void)state;
+	assert_int_equal(heartbeats_to_s3(SLOW_PUT "wait 120ms").in_flight, 1);
+	assert_int_equal(
+	    heartbeats_to_s3(SLOW_PUT "wait 120ms; pause-member S3; wait 200ms").in_flight, 1);
+	assert_int_equal(heartbeats_to_s3(SLOW_PUT "wait 3").in_flight, 0);
+	assert_int_equal(heartbeats_to_s3(SLOW_PUT "wait 3; net --delay=5s").in_flight, 0);
+}
+
+static void a_heartbeat_of_unknown_fate_is_not_drawn(void **state)
+{
+	struct heartbeats cut_off = heartbeats_to_s3(SLOW_PUT "wait 120ms; partition S3; wait 1");
+
+	(void)state;
+	assert_int_equal(cut_off.in_flight, 0);
+	assert_int_equal(cut_off.delivered, 0);
+	assert_int_not_equal(heartbeats_to_s3(SLOW_PUT "get a; wait 3").delivered, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -404,6 +454,8 @@ int main(void)
 	    cmocka_unit_test(stepping_shows_the_newest_event),
 	    cmocka_unit_test(the_gap_takes_no_row_from_a_put),
 	    cmocka_unit_test(keys_that_give_way_are_named_with_the_way_to_see_them),
+	    cmocka_unit_test(a_heartbeat_is_in_flight_only_while_the_network_has_it),
+	    cmocka_unit_test(a_heartbeat_of_unknown_fate_is_not_drawn),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
