@@ -428,6 +428,11 @@ void player_branch_describe(const struct player *p, size_t i, struct buf *out)
 		describe_origin(p, b, out);
 }
 
+bool player_input_is_typed(const struct player *p, size_t i)
+{
+	return p->b->inputs.v[i]->typed;
+}
+
 struct player_input player_input_at(const struct player *p, size_t i)
 {
 	const struct input *in = p->b->inputs.v[i];

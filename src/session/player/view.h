@@ -130,6 +130,8 @@ struct player_input {
 
 /* Returns input i of the current branch; i must be below player_end(p).input. */
 struct player_input player_input_at(const struct player *p, size_t i);
+/* Returns true if input i was typed, and false if it is a line of a script. */
+bool player_input_is_typed(const struct player *p, size_t i);
 /* Returns the facts of input i, whether or not it has run, or NULL if player_input_at has no text. */
 const struct command_facts *player_input_facts(const struct player *p, size_t i);
 /* Returns the number of inputs that have run or are running. */

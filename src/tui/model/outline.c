@@ -113,6 +113,30 @@ static size_t first_input_of_free_play(const struct player *p)
 	return i;
 }
 
+/* Returns the subject of the last `layout` line, unless a `new` has been typed since. */
+static enum subject last_named_subject(const struct player *p)
+{
+	size_t end = player_inputs_begun(p);
+
+	for (size_t i = end; i > 0 && end - i < INPUTS_READ; i--) {
+		const struct command_facts *f = player_input_facts(p, i - 1);
+
+		if (names_layout(f))
+			return named_subject(f);
+		if (f && f->row == &cmd_new && player_input_is_typed(p, i - 1))
+			break;
+	}
+	return SUBJECT_AUTO;
+}
+
+/* No command implies DISK or LATENCY, so a detour inherits these from its lesson. */
+static enum subject inherited_subject(const struct player *p)
+{
+	enum subject named = player_left_lesson(p) ? last_named_subject(p) : SUBJECT_AUTO;
+
+	return named == SUBJECT_DISK || named == SUBJECT_LATENCY ? named : SUBJECT_AUTO;
+}
+
 static struct outline outline_of_inputs(const struct player *p)
 {
 	struct outline_reader r = {.outline.has_fixed_layout = needs_fixed_layout(p)};
@@ -120,8 +144,9 @@ static struct outline outline_of_inputs(const struct player *p)
 	size_t begun = player_inputs_begun(p), set_up_end = player_first_step_input(p);
 	size_t first = o->has_fixed_layout ? 0 : first_input_of_free_play(p);
 	size_t end = o->has_fixed_layout ? player_end(p).input : begun;
-	enum subject named = SUBJECT_AUTO;
+	enum subject named = inherited_subject(p);
 
+	o->inherits_subject = named != SUBJECT_AUTO;
 	for (size_t i = first; i < end && i - first < INPUTS_READ; i++) {
 		const struct command_facts *f = player_input_facts(p, i);
 

@@ -10,6 +10,8 @@ struct outline {
 	/* True for a script with a numbered heading or a `layout` line, and for a counterexample.  Other
 	 * scripts are drawn as free play, so that a recording looks as it did when it was typed. */
 	bool has_fixed_layout;
+	/* True in a detour that keeps the DISK or LATENCY pane of its lesson. */
+	bool inherits_subject;
 	enum subject subject; /* never SUBJECT_AUTO */
 	bool has_faults;      /* a command stops, cuts off, slows or replaces a member */
 	bool names_member;    /* one of them does so by name */

@@ -133,7 +133,7 @@ static enum subject subject_of(const struct scene *s)
 		return s->v->subject;
 	if (s->v->clients && leader && world_member(s->w, leader)->lock_changes[0])
 		return SUBJECT_LEASE; /* real clients type no `lock` that would select it */
-	if (s->outline.has_fixed_layout || player_exercise(s->p))
+	if (s->outline.has_fixed_layout || s->outline.inherits_subject || player_exercise(s->p))
 		return s->outline.subject;
 	return subject_of_free_play(s);
 }

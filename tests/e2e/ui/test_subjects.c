@@ -351,6 +351,43 @@ static void a_canceled_watch_has_no_http_status(void **state)
 	rig_close(&r);
 }
 
+/* Types both commands at the end of a lesson, as the prompt does. */
+static bool detour_shows(int demo, const char *first, const char *second, const char *title)
+{
+	struct buf out = {0};
+	struct rig r;
+
+	rig_open_demo(&r, demo);
+	player_keep_lessons(r.p, true);
+	assert_true(player_goto(r.p, player_steps(r.p), 0));
+	for (int i = 0; i < 2; i++) {
+		struct command_line line = {0};
+
+		assert_true(command_line_read(&line, bytes_of(i ? second : first), &out));
+		assert_int_equal(player_line(r.p, &line, &out, &out), SHELL_OK);
+		command_line_free(&line);
+	}
+	assert_true(player_left_lesson(r.p));
+	bool shows = strstr(rig_draw(&r, 100, 30), title) != NULL;
+
+	buf_free(&out);
+	rig_close(&r);
+	return shows;
+}
+
+static void a_detour_keeps_the_pane_of_its_lesson(void **state)
+{
+	(void)state;
+	assert_true(detour_shows(30, "put d 4", "get d", "DISK"));
+	assert_true(detour_shows(31, "kill S1", "wait 3", "LATENCY"));
+	/* These two have a `new` of their own after their `layout`. */
+	assert_true(detour_shows(-16, "lease grant 2", "wait 3", "DISK"));
+	assert_true(detour_shows(-17, "put d 4", "del d", "DISK"));
+	assert_false(detour_shows(30, "put d 4", "new", "DISK"));
+	assert_false(detour_shows(30, "put d 4", "set layout raft", "DISK"));
+	assert_true(detour_shows(1, "put d 4", "get d", "STORE"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -366,6 +403,7 @@ int main(void)
 	    cmocka_unit_test(every_listed_view_prints),
 	    cmocka_unit_test(every_demo_has_a_topic),
 	    cmocka_unit_test(a_table_omits_columns_by_priority),
+	    cmocka_unit_test(a_detour_keeps_the_pane_of_its_lesson),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
