@@ -141,7 +141,7 @@ static void slow_space_follows_the_arrows_at_every_step(void **state)
 
 static void keys_move_on_after_the_last_command_of_a_step(void **state)
 {
-	static const char *const keys[] = {"] ", "]" RIGHT, "G4.1\r ", "G4.1\r\r"};
+	static const char *const keys[] = {"] ", "]l", "G4.1\r ", "G4.1\r\r"};
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "1", NULL});
 
 	(void)state;
