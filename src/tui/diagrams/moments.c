@@ -112,6 +112,8 @@ static void read_fault(struct moment_reader *a)
 					[FAULT_STARTS] = LIFELINE_FOLLOWS};
 	const struct fault_row *f = fault_row(a->r->fault.kind);
 
+	if (f->cuts || f->effect == FAULT_STARTS)
+		moments_forget_overdue_heartbeats(a);
 	if (f->cuts) {
 		read_wall(a);
 		return;
@@ -306,10 +308,10 @@ static void read_record(struct moment_reader *a)
 	a->first_half[a->r->member] = 0;
 }
 
-void moments_read(struct moments *m, const struct trace *t, uint64_t first,
+void moments_read(struct moments *m, const struct world *w, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts)
 {
-	struct moment_reader a = {.m = m, .trace = t};
+	struct moment_reader a = {.m = m, .w = w, .trace = t};
 	size_t k = 0;
 
 	for (int i = 0; i < LANES_MAX; i++)

@@ -78,9 +78,10 @@ struct moments {
 	uint16_t walls;		 /* likewise; the caller's, where none of them is another */
 };
 
+struct world;
 /* Reads the records from `first` to the newest; `line` and the filters are the caller's.  starts: the
  * steps among them, at least the one that `first` lies in. */
-void moments_read(struct moments *m, const struct trace *t, uint64_t first,
+void moments_read(struct moments *m, const struct world *w, const struct trace *t, uint64_t first,
 		  const struct step_start *starts, size_t nstarts);
 struct scene;
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "etcd/raft/raft.h"
+#include "sim/cluster/world.h"
 #include "tui/diagrams/moments_reader.h"
 #include "tui/model/caption/caption.h"
 
@@ -132,7 +133,7 @@ static bool is_routine(const struct trace_msg *m)
 void moments_read_send(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
-	struct sent_message f = {r->msg, r->member, r->peer, NO_MOMENT};
+	struct sent_message f = {r->msg, r->member, r->peer, NO_MOMENT, r->ms};
 
 	if (!is_quiet(a, r)) {
 		f.moment = a->m->list.n;
@@ -148,6 +149,25 @@ void moments_read_send(struct moment_reader *a)
 		a->first_half[r->member] = 0;
 	}
 	vec_push(&a->flights, f);
+}
+
+bool moments_is_periodic_heartbeat(const struct trace_msg *m)
+{
+	return (m->type == MSG_HEARTBEAT || m->type == MSG_HEARTBEAT_RESP) && !m->has_context;
+}
+
+void moments_forget_overdue_heartbeats(struct moment_reader *a)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < a->flights.n; i++) {
+		const struct sent_message *f = &a->flights.v[i];
+
+		if (!moments_is_periodic_heartbeat(&f->msg) ||
+		    f->ms + a->w->link[f->from][f->to].delay_max_ms > a->r->ms)
+			a->flights.v[kept++] = *f;
+	}
+	a->flights.n = kept;
 }
 
 /* The oldest message on its way that is this one; SIZE_MAX: none, its sending is too long ago. */

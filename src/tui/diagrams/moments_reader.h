@@ -9,11 +9,13 @@ struct sent_message {
 	struct trace_msg msg;
 	uint8_t from, to;
 	size_t moment; /* the index of its moment, or NO_MOMENT if it is not shown */
+	int64_t ms;
 };
 
 struct moment_reader {
 	const struct trace_record *unfollowed; /* the last request, if `follow` leaves it out */
 	struct moments *m;		       /* the result */
+	const struct world *w;
 	const struct trace *trace;
 	const struct trace_record *r; /* the record that is being read */
 	uint64_t record;	      /* its number in the trace */
@@ -46,5 +48,12 @@ void moments_read_request(struct moment_reader *a);
 void moments_read_reply(struct moment_reader *a);
 void moments_read_event(struct moment_reader *a);
 void moments_read_watch(struct moment_reader *a);
+
+/* Returns true for a heartbeat, or its response, that confirms no read.  The trace has no end for
+ * one that is lost or changes nothing. */
+bool moments_is_periodic_heartbeat(const struct trace_msg *m);
+/* Stops waiting for those that should have arrived by the current record.  Otherwise an equal one that
+ * arrives after a repair would be taken for one that the fault has dropped. */
+void moments_forget_overdue_heartbeats(struct moment_reader *a);
 
 #endif

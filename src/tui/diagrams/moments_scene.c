@@ -1,7 +1,7 @@
 /* Which records of a scene's trace become moments, and the members' states before them (moments.h). */
 #include "etcd/raft/raft.h"
 #include "session/player/roles.h"
-#include "tui/diagrams/moments.h"
+#include "tui/diagrams/moments_reader.h"
 #include "tui/layout/scene.h"
 #include "tui/model/entry.h"
 
@@ -158,7 +158,7 @@ static bool is_in_network(const struct world *w, const struct trace_record *sent
 	return false;
 }
 
-static bool has_link_change_after(const struct trace *t, uint64_t record)
+static bool has_net_command_after(const struct trace *t, uint64_t record)
 {
 	for (uint64_t i = record; i < t->end; i++)
 		if (trace_get(t, i)->kind == TRACE_FAULT &&
@@ -167,16 +167,15 @@ static bool has_link_change_after(const struct trace *t, uint64_t record)
 	return false;
 }
 
-/* The trace has no end for a heartbeat, or its response, that is lost or changes nothing, unless it
- * confirms a read.  After a `net` command, the delay with which it was sent is unknown too. */
+/* After a `net` command, the delay with which a heartbeat was sent is unknown. */
 static bool has_unknown_fate(const struct moment *m, const struct world *w, const struct trace *t)
 {
 	if (m->kind != MOMENT_MESSAGE || !m->routine || m->other != NO_MOMENT)
 		return false;
 	const struct trace_record *r = trace_get(t, m->record);
 
-	return (r->msg.type == MSG_HEARTBEAT || r->msg.type == MSG_HEARTBEAT_RESP) &&
-	       !r->msg.has_context && (!is_in_network(w, r) || has_link_change_after(t, m->record));
+	return moments_is_periodic_heartbeat(&r->msg) &&
+	       (!is_in_network(w, r) || has_net_command_after(t, m->record));
 }
 
 static void drop_stale_heartbeats(struct moments *m, const struct world *w, const struct trace *t)
@@ -220,6 +219,6 @@ void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, b
 		step = starts[k].step;
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
 		m->line[i] = (uint8_t)line_before(s, t, first, player_step_roles(s->p, step), i);
-	moments_read(m, t, first, starts, n);
+	moments_read(m, s->w, t, first, starts, n);
 	drop_stale_heartbeats(m, s->w, t);
 }

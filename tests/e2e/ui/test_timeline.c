@@ -387,6 +387,7 @@ static void keys_that_give_way_are_named_with_the_way_to_see_them(void **state)
 
 struct heartbeats {
 	int in_flight, delivered;
+	int64_t longest_ms;
 };
 
 static struct heartbeats heartbeats_to_s3(const char *commands)
@@ -408,6 +409,8 @@ static struct heartbeats heartbeats_to_s3(const char *commands)
 			continue;
 		count.in_flight += m->other == NO_MOMENT;
 		count.delivered += m->other != NO_MOMENT && !m->lost;
+		if (m->other != NO_MOMENT && all.list.v[m->other].ms - m->ms > count.longest_ms)
+			count.longest_ms = all.list.v[m->other].ms - m->ms;
 	}
 	moments_free(&all);
 	rig_close(&r);
@@ -434,6 +437,20 @@ static void a_heartbeat_of_unknown_fate_is_not_drawn(void **state)
 	assert_int_not_equal(heartbeats_to_s3(SLOW_PUT "get a; wait 3").delivered, 0);
 }
 
+static void a_dropped_heartbeat_does_not_arrive_after_the_repair(void **state)
+{
+	static const char *const sessions[] = {
+	    SLOW_PUT "wait 120ms; partition S3; wait 500ms; heal; wait 1",
+	    SLOW_PUT "wait 120ms; cut S1 S3; wait 300ms; heal; wait 1",
+	    SLOW_PUT "wait 120ms; partition S3; wait 500ms; heal; partition S2; wait 1",
+	    SLOW_PUT "wait 120ms; kill S3; wait 3; restart S3; wait 1",
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++)
+		assert_int_equal(heartbeats_to_s3(sessions[i]).longest_ms, 150);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -456,6 +473,7 @@ int main(void)
 	    cmocka_unit_test(keys_that_give_way_are_named_with_the_way_to_see_them),
 	    cmocka_unit_test(a_heartbeat_is_in_flight_only_while_the_network_has_it),
 	    cmocka_unit_test(a_heartbeat_of_unknown_fate_is_not_drawn),
+	    cmocka_unit_test(a_dropped_heartbeat_does_not_arrive_after_the_repair),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
