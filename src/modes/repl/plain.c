@@ -152,6 +152,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	struct buf out = {0}, err = {0}, undone = {0};
 	struct player_position before = player_at(t->p);
 	bool was_between_steps = is_between_steps(t->p);
+	size_t branches = player_branches(t->p); /* a new one may cut a step short */
 	unsigned loads = session_loads(t->session);
 	struct undone_log log = {0};
 
@@ -176,7 +177,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	plain_put(t, buf_bytes(&out));
 	if (has_loaded)
 		plain_start(t);
-	else if (is_between_steps(t->p) && !was_between_steps)
+	else if (is_between_steps(t->p) && !was_between_steps && player_branches(t->p) == branches)
 		tell_step(t);
 	else if (has_moved || undone.n)
 		tell_changes(t, buf_str(&undone), log.ends_back);

@@ -63,6 +63,10 @@ class Quick(Lesson):
         self.assert_tells(step, 'put x 1', 'branch main')
         self.assert_tells(step, 'put y 1', 'goto 2', 'branch main')
 
+    def test_setting_does_not_conclude_a_step(self):
+        self.start('demo', '2')
+        self.assertNotRegex(self.type('goto 2.2', 'set keys a'), 'Command: |mod_revision is now')
+
     def test_session_that_is_restored_inside_a_step(self):
         self.start('demo', '7')
         self.type('put x 1', 'branch main', 'goto 4.3')
