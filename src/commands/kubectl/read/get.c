@@ -17,10 +17,12 @@ struct sorted {
 /* Two quantities are compared by value, and other texts by bytes: web-10 comes before web-2. */
 static int compare_texts(const char *a, const char *b)
 {
-	struct quantity parsed;
+	struct quantity qa, qb;
 
-	if (quantity_parse(a, &parsed) || quantity_parse(b, &parsed))
+	if (quantity_parse(a, &qa) || quantity_parse(b, &qb))
 		return strcmp(a, b);
+	if (qa.scale == qb.scale) /* a double would round 64-bit IDs */
+		return (qa.value > qb.value) - (qa.value < qb.value);
 	double x = quantity_amount(a), y = quantity_amount(b);
 
 	return (x > y) - (x < y);
