@@ -37,11 +37,11 @@ shows 'still disconnected' 'drop w1; del /pod; compact 3'
 omits 'still disconnected' 'drop w1; del /pdo; resume w1' 'drop w1; del /pod; compact 3; stepping on; resume w1; step; step'
 
 exercise=endless-lease
-shows 'a quorum, and a member that answers' 'kill S2 S3' 'cut client S1'
+shows 'a quorum, and a member that responds' 'kill S2 S3' 'cut client S1'
 omits 'Bring the cluster back' 'cut client S1'
 
 exercise=two-holders
-shows 'without a keep-alive' 'wait 6'
+shows 'without a keep-alive' 'wait 6' 'wait 6; cut client S3'
 omits 'still reach' 'wait 6; cut client S3'
 
 exercise=stale-read
@@ -50,6 +50,10 @@ for member in S1 S2 S3; do
 	get="get /color --endpoints=$member"
 	shows 'is linearizable' "partition $member; $get"
 	omits 'is linearizable' "kill $member; $put; $get --consistency=s" "$get; kill $member; $get"
+	dead_read="kill $member; $get --consistency=s"
+	shows 'A serializable read' "$dead_read"
+	omits 'A serializable read' "$dead_read; restart $member; wait 3"
+	shows 'is linearizable' "$dead_read; restart $member; wait 3; partition $member; $get"
 done
 omits 'is linearizable' 'pause-member S1 S2; get /color'
 shows 'A serializable read' "kill S3; $put; get /color --endpoints=S3 --consistency=s"
@@ -90,6 +94,6 @@ for order in AB BA; do
 done
 
 exercise=lease-expiry
-shows 'did not exist' 'put /services/web up --lease=1'
+shows 'did not exist' 'put /services/web up --lease=1' 'put /services/web up --lease=1; lease grant 5'
 omits 'does not exist' 'put /services/web up --lease=1; lease grant 5'
 finish
