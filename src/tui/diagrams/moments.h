@@ -91,8 +91,8 @@ struct record_span {
 /* The trace records of the steps that the timeline is about: the current one, or those that made the
  * newest entry of the user's selection.  `end` is 0 if the trace does not reach back to that. */
 struct record_span timeline_span(const struct scene *s);
-/* Reads at most so many of the scene's newest records, and omits heartbeats that have no recorded
- * end and are not known to be in flight.  Free the result with moments_free. */
+/* Reads at most so many of the scene's newest records, and omits heartbeats whose fate is
+ * unknown.  Free the result with moments_free. */
 void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, bool hides_renewals);
 /* Drops the moments from that record on. */
 void moments_end_at(struct moments *m, uint64_t record);

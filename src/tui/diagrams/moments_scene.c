@@ -167,15 +167,20 @@ static bool has_net_command_after(const struct trace *t, uint64_t record)
 	return false;
 }
 
-/* After a `net` command, the delay with which a heartbeat was sent is unknown. */
-static bool has_unknown_fate(const struct moment *m, const struct world *w, const struct trace *t)
+/* Only its delay tells a heartbeat from equal ones, and a later `net` command makes that unknown. */
+static bool has_unknown_fate(const struct moment *all, size_t i, const struct world *w,
+			     const struct trace *t)
 {
-	if (m->kind != MOMENT_MESSAGE || !m->routine || m->other != NO_MOMENT)
-		return false;
-	const struct trace_record *r = trace_get(t, m->record);
+	const struct moment *m = &all[i];
 
-	return moments_is_periodic_heartbeat(&r->msg) &&
-	       (!is_in_network(w, r) || has_net_command_after(t, m->record));
+	if (m->kind == MOMENT_ARRIVAL)
+		return m->other == NO_MOMENT; /* its message has been dropped */
+	if (m->kind != MOMENT_MESSAGE || !m->routine ||
+	    !moments_is_periodic_heartbeat(&trace_get(t, m->record)->msg))
+		return false;
+	if (m->other != NO_MOMENT)
+		return all[m->other].ms > m->ms && has_net_command_after(t, m->record);
+	return !is_in_network(w, trace_get(t, m->record)) || has_net_command_after(t, m->record);
 }
 
 static void drop_stale_heartbeats(struct moments *m, const struct world *w, const struct trace *t)
@@ -184,11 +189,12 @@ static void drop_stale_heartbeats(struct moments *m, const struct world *w, cons
 	size_t kept = 0;
 
 	for (size_t i = 0; i < m->list.n; i++) {
-		if (has_unknown_fate(&all[i], w, t))
-			continue;
+		bool drops = has_unknown_fate(all, i, w, t);
+
 		if (all[i].other != NO_MOMENT)
-			all[all[i].other].other = kept;
-		all[kept++] = all[i];
+			all[all[i].other].other = drops ? NO_MOMENT : kept;
+		if (!drops)
+			all[kept++] = all[i];
 	}
 	m->list.n = kept;
 }

@@ -434,6 +434,9 @@ static void a_heartbeat_of_unknown_fate_is_not_drawn(void **state)
 	(void)state;
 	assert_int_equal(cut_off.in_flight, 0);
 	assert_int_equal(cut_off.delivered, 0);
+	cut_off = heartbeats_to_s3(
+	    SLOW_PUT "wait 120ms; partition S3; wait 500ms; heal; wait 1; net --delay=2s");
+	assert_int_equal(cut_off.delivered, 0);
 	assert_int_not_equal(heartbeats_to_s3(SLOW_PUT "get a; wait 3").delivered, 0);
 }
 
