@@ -164,7 +164,7 @@ void moments_forget_overdue_heartbeats(struct moment_reader *a)
 		const struct sent_message *f = &a->flights.v[i];
 
 		if (!moments_is_periodic_heartbeat(&f->msg) ||
-		    f->ms + a->w->link[f->from][f->to].delay_max_ms > a->r->ms)
+		    f->ms + a->w->link[f->from][f->to].delay_ms > a->r->ms)
 			a->flights.v[kept++] = *f;
 	}
 	a->flights.n = kept;

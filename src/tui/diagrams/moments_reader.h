@@ -52,7 +52,7 @@ void moments_read_watch(struct moment_reader *a);
 /* Returns true for a heartbeat, or its response, that confirms no read.  The trace has no end for
  * one that is lost or changes nothing. */
 bool moments_is_periodic_heartbeat(const struct trace_msg *m);
-/* Stops waiting for those that should have arrived by the current record.  Otherwise an equal one that
+/* Stops waiting for those that may have been due by the current record.  Otherwise an equal one that
  * arrives after a repair would be taken for one that the fault has dropped. */
 void moments_forget_overdue_heartbeats(struct moment_reader *a);
 

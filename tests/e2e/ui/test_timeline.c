@@ -452,6 +452,10 @@ static void a_dropped_heartbeat_does_not_arrive_after_the_repair(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++)
 		assert_int_equal(heartbeats_to_s3(sessions[i]).longest_ms, 150);
+	struct heartbeats varying = heartbeats_to_s3(
+	    "net --delay=20-300ms; put a 1; wait 120ms; partition S3; wait 200ms; heal; wait 1");
+
+	assert_in_range(varying.longest_ms, 20, 300);
 }
 
 int main(void)
