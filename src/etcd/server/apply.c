@@ -364,12 +364,10 @@ static const struct response *carry_out(struct member *m, struct server_env *env
 					const struct proposal *p)
 {
 	bool takes_room = server_cost(m, p->req) > 0;
+	enum error e = m->alarms.n ? server_alarm_error(m, p->req) : ERR_NONE;
 
-	if (m->alarms.n && server_rejects_as_corrupt(m, p->req))
-		return failed(server_response(m, p->req->kind), ERR_CORRUPT);
-	if (takes_room && m->alarms.n && server_is_capped(m))
-		return failed(server_response(m, p->req->kind), ERR_NO_SPACE);
-	enum error e = m->unguarded ? ERR_NONE : server_check_entry(m, p, server_is_heard(m));
+	if (!e && !m->unguarded)
+		e = server_check_entry(m, p, server_is_heard(m));
 	if (e)
 		return failed(server_response(m, p->req->kind), e);
 	if (p->req->kind == REQ_LEASE_REVOKE && p->req->revoke.by_stuck_leader)

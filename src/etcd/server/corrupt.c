@@ -39,8 +39,3 @@ const char *server_check_corruption(struct member *m, struct server_env *env,
 	}
 	return NULL;
 }
-
-bool server_rejects_as_corrupt(const struct member *m, const struct request *req)
-{
-	return request_changes_store(req) && alarms_have(&m->alarms, ALARM_CORRUPT);
-}

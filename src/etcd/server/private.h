@@ -87,9 +87,6 @@ void server_batch_entry(struct member *m, struct server_env *env, const struct e
 /* A crash: the store returns to the last commit. */
 void server_lose_batch(struct member *m);
 
-/* corrupt.c: does the CORRUPT alarm reject this entry's request? */
-bool server_rejects_as_corrupt(const struct member *m, const struct request *req);
-
 /* downgrade.c */
 /* The cluster version, or the member's own while none is set. */
 unsigned server_cluster_version(const struct member *m);

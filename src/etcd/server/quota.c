@@ -95,6 +95,13 @@ bool server_is_capped(const struct member *m)
 	return m->alarms.n && alarms_have(&m->alarms, ALARM_NO_SPACE);
 }
 
+enum error server_alarm_error(const struct member *m, const struct request *req)
+{
+	if (request_changes_store(req) && alarms_have(&m->alarms, ALARM_CORRUPT))
+		return ERR_CORRUPT;
+	return server_cost(m, req) > 0 && server_is_capped(m) ? ERR_NO_SPACE : ERR_NONE;
+}
+
 void server_raise_no_space(struct member *m, struct server_env *env, struct waiting *w)
 {
 	struct request *req = heap_alloc(m->heap, sizeof *req);

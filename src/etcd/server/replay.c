@@ -25,8 +25,8 @@ void server_replay(struct member *m, const struct request *req, uint64_t auth_re
 	struct server_env env = {.set = &settings};
 
 	heap_clear(m->unheard);
-	if (server_check_request(req, &env) || (server_cost(m, req) > 0 && server_is_capped(m)) ||
-	    server_rejects_as_corrupt(m, req) || server_check_entry(m, &p, false))
+	if (server_check_request(req, &env) || server_alarm_error(m, req) ||
+	    server_check_entry(m, &p, false))
 		return;
 	server_execute(m, &env, req, NULL);
 }

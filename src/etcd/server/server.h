@@ -533,6 +533,8 @@ uint64_t server_committed(const struct member *m);
 int64_t server_file_size(int64_t row_bytes);
 /* Bytes that the request may add to the file, as etcd estimates them; 0: it writes nothing. */
 int64_t server_cost(const struct member *m, const struct request *req);
+/* Returns the error with which one of m's alarms rejects a request in the log, or ERR_NONE. */
+enum error server_alarm_error(const struct member *m, const struct request *req);
 struct response_header server_header(const struct member *m);
 
 #endif
