@@ -1,7 +1,9 @@
 /* What to type after a failure, and the demo on its subject.  Unlike the cause, this depends on the
  * present state. */
 #include "base/text.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/why/why.h"
+#include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/sides.h"
 
@@ -35,6 +37,21 @@ static unsigned promised_member(const struct shell *s, const struct call *c)
 	return info && !info->is_learner ? member : 0;
 }
 
+/* Whether an alarm would fail c's command.  c may be only its login, or the read of a health check. */
+static bool is_rejected_by_alarm(const struct shell *s, const struct call *c)
+{
+	const struct member *m = most_applied_member(s->w);
+	const struct command_row *row =
+	    s->last_error_command == c->command ? s->last_error_row : NULL;
+
+	if (row == &cmd_endpoint_health)
+		return m->alarms.n &&
+		       etcd_has(s->w->cfg.etcd_version, ETCDCTL_HEALTH_CHECKS_ALARMS);
+	if (row == &cmd_put || row == &cmd_lease_grant || row == &cmd_lock)
+		return m->alarms.n > 0;
+	return request_is_write(c->req) && server_alarm_error(m, c->req);
+}
+
 static bool is_removed(const struct world *w, unsigned member)
 {
 	return membership_is_removed(&most_applied_member(w)->membership,
@@ -55,7 +72,7 @@ static bool is_about_to_step_down(const struct world *w, const struct member *le
 	return is_removed(w, leader->number);
 }
 
-bool why_can_succeed_now(const struct shell *s, const struct call *c)
+bool why_has_leader_again(const struct shell *s, const struct call *c)
 {
 	const struct world *w = s->w;
 	unsigned member = promised_member(s, c);
@@ -159,9 +176,14 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 		return; /* nothing is left to retry, and the faults may be later ones */
 	if (c && !c->follows_leader && why_put_removed_endpoint(out, s->w, c->at))
 		return;
-	if (why_can_succeed_now(s, c)) {
-		buf_printf(out, "S%u leads now, so a new request can succeed. ",
-			   world_leader(s->w));
+	if (why_has_leader_again(s, c)) {
+		buf_printf(out, "S%u leads now, %s. ", world_leader(s->w),
+			   is_rejected_by_alarm(s, c)
+			       ? "but a new request fails while an alarm is set"
+			       : "so a new request can succeed");
+	} else if (promised_member(s, c) && is_rejected_by_alarm(s, c)) {
+		buf_puts(out, "A new request fails while an alarm is set. ");
+		why_put_undo(out, s);
 	} else if (promised_member(s, c)) {
 		why_put_recovery(out, s);
 		buf_puts(out, "a new request can succeed. ");
@@ -244,6 +266,19 @@ static struct advice_subject subject_of(enum error error)
 	return (struct advice_subject){0};
 }
 
+/* Whether the last command failed to promote a learner that only needs time.  A login adds an entry
+ * before each attempt, so with one the learner may be behind again. */
+static bool learner_will_catch_up(const struct question *q)
+{
+	if (q->error != ERR_LEARNER_NOT_READY || q->c->req->user.n ||
+	    q->c->command != q->account->command.start.number ||
+	    has_relevant_fault(&q->account->faults))
+		return false;
+	unsigned learner = world_member_with_id(q->w, q->c->req->member.id);
+
+	return count_starting(q->w, (uint16_t)(1U << learner)) > 0;
+}
+
 void why_put_check(struct buf *out, const struct question *q)
 {
 	const struct request *r = q->c->req;
@@ -263,6 +298,9 @@ void why_put_check(struct buf *out, const struct question *q)
 			" -w fields` shows what a txn can compare.");
 	else if (!q->error && r->kind == REQ_RANGE)
 		buf_puts(out, "`show store` lists the keys and their revisions.");
+	else if (learner_will_catch_up(q))
+		buf_printf(out, "After `wait %d`, repeat the command.",
+			   (int)(q->w->cfg.election_ms + 999) / 1000);
 	else if (subject_of(q->error).check)
 		buf_puts(out, subject_of(q->error).check);
 }

@@ -327,6 +327,12 @@ static void put_lost_key(struct buf *out, const struct mvcc *m, const struct ran
 	buf_puts(out, "a key in the read's range");
 }
 
+/* Only these bugs cannot make a linearizable read stale. */
+static const uint32_t lease_and_watch_bugs =
+    1U << BUG_LEASE_BY_FOLLOWER | 1U << BUG_LEASE_BY_OLD_LEADER | 1U << BUG_LEASE_KEPT |
+    1U << BUG_STUCK_LEADER_REVOKES | 1U << BUG_WATCH_FROM_LAST_SEEN | 1U << BUG_WATCH_TOO_EARLY |
+    1U << BUG_WATCH_AFTER_SNAPSHOT;
+
 bool why_stale(struct buf *out, const struct question *q)
 {
 	const struct response *read = q->c->response;
@@ -350,7 +356,7 @@ bool why_stale(struct buf *out, const struct question *q)
 		buf_puts(out, " was deleted at a later revision");
 	}
 	buf_putc(out, '.');
-	if (!bug_on(q->w->cfg.bugs, BUG_INDEX_BEFORE_APPLY))
+	if (!(q->w->cfg.bugs & ~lease_and_watch_bugs))
 		buf_puts(out, " Without --consistency=s a read is never stale.");
 	return true;
 }

@@ -33,6 +33,15 @@ static void put_learner(struct buf *out, const struct question *q)
 		if (p.id == q->c->req->member.id)
 			has = p.match;
 	}
+	if (10 * has >= 9 * last) {
+		buf_printf(out,
+			   "S%u had less than 90 percent of the leader's entries when the leader "
+			   "checked, and has caught up since.",
+			   m);
+		if (q->c->req->user.n)
+			buf_puts(out, " The login adds an entry just before that check.");
+		return;
+	}
 	buf_printf(out,
 		   "S%u has %" PRIu64 " of the leader's %" PRIu64
 		   " entries, and needs 90 percent of them. ",

@@ -76,6 +76,9 @@ static void put_advice(const struct shell *s, struct buf *out, bool is_older)
 	put_line(out, is_older ? "Now: " : "", &text);
 	if (c && is_of_last_command(s))
 		why_put_retry_rule(&text, &q);
+	if (c && !c->endpoint && q.error == ERR_LEARNER_RPC && c->req->kind == REQ_AUTHENTICATE)
+		buf_puts(&text, "The learner rejected the login of --user, so the command's "
+				"request was never sent.");
 	put_line(out, "", &text);
 	if (e->is_outage)
 		why_put_outage_advice(&text, s, s->last_error_cause.watcher, c);

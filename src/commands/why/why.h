@@ -74,11 +74,11 @@ bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned m
 /* Begins a sentence with the commands that bring a leader back: "After `heal` and `wait 3`, ".
  * Requires active_faults_are_simple. */
 void why_put_recovery(struct buf *out, const struct shell *s);
-/* Whether a failed request only has to be sent again, because its member has a leader again. */
-bool why_can_succeed_now(const struct shell *s, const struct call *c);
+/* Whether the outage of a failed request is over, because its member has a leader again. */
+bool why_has_leader_again(const struct shell *s, const struct call *c);
 /* Appends when a retry is safe, if the request is a put, delete or txn that is in doubt. */
 void why_put_retry_rule(struct buf *out, const struct question *q);
-/* Suggests a command that shows the state behind the result. */
+/* Suggests a command that shows the state behind the result, or a `wait` for a new learner. */
 void why_put_check(struct buf *out, const struct question *q);
 /* Names the demo that teaches the subject of the result. */
 void why_put_demo(struct buf *out, const struct question *q);

@@ -32,7 +32,19 @@ void rig_type(struct rig *r, const char *command)
 	buf_free(&err);
 }
 
-void rig_type_each(struct rig *rig, const char *commands)
+static void enter(struct rig *r, const char *command)
+{
+	struct command_line line = {0};
+	struct buf out = {0};
+
+	if (!command_line_read(&line, bytes_of(command), &out) ||
+	    player_line(r->p, &line, &out, &out) != SHELL_OK)
+		fail_msg("%s: %s", command, buf_str(&out));
+	command_line_free(&line);
+	buf_free(&out);
+}
+
+static void run_each(struct rig *rig, const char *commands, void (*run)(struct rig *, const char *))
 {
 	struct buf command = {0};
 
@@ -41,10 +53,20 @@ void rig_type_each(struct rig *rig, const char *commands)
 
 		buf_clear(&command);
 		buf_add(&command, rest, n);
-		rig_type(rig, buf_str(&command));
+		run(rig, buf_str(&command));
 		rest += n;
 	}
 	buf_free(&command);
+}
+
+void rig_type_each(struct rig *rig, const char *commands)
+{
+	run_each(rig, commands, rig_type);
+}
+
+void rig_enter_each(struct rig *rig, const char *commands)
+{
+	run_each(rig, commands, enter);
 }
 
 void rig_open_bare(struct rig *r, unsigned members)

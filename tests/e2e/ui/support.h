@@ -32,12 +32,14 @@ void rig_open_bare(struct rig *r, unsigned members);
 void rig_open_script(struct rig *r, const char *script);
 /* A negative number opens that incident. */
 void rig_open_demo(struct rig *r, int number);
-/* The same at the end of a step.  As on the screen, a typed command then leaves the lesson. */
+/* The same at the end of a step.  As on the screen, rig_enter_each then leaves the lesson. */
 void rig_open_demo_at(struct rig *r, int number, size_t step);
 void rig_close(struct rig *r);
 void rig_type(struct rig *r, const char *command);
 /* The commands are separated by semicolons. */
 void rig_type_each(struct rig *rig, const char *commands);
+/* The same, but as at the prompt: a command may begin a branch, and turn stepping off. */
+void rig_enter_each(struct rig *rig, const char *commands);
 /* Draws the whole screen; the text is in picture. */
 const char *rig_draw(struct rig *r, int columns, int rows);
 /* Row y of the last picture, in a buffer that the next call uses again. */

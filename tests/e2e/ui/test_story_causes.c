@@ -3,6 +3,7 @@
 #include "support.h"
 
 #include "commands/why/story/narrative.h"
+#include "etcd/api/bug.h"
 #include "tui/panes/story/commentary.h"
 
 /* The texts are parts of what is told after the last command.  Each may be NULL. */
@@ -76,7 +77,7 @@ static void expect_detour(int lesson, size_t step, struct session s)
 	struct rig rig;
 
 	rig_open_demo_at(&rig, lesson, step);
-	rig_type_each(&rig, s.commands);
+	rig_enter_each(&rig, s.commands);
 	assert_true(tells(&rig, &s, "a detour"));
 	rig_close(&rig);
 }
@@ -459,6 +460,8 @@ static void a_write_that_the_store_has_lost_was_committed(void **state)
 	    {UNDONE("put a 1 --lease=7") "get a", NULL, "Nothing was ever written", LACKS},
 	    {UNDONE("txn if 'mod(\"a\") = \"9\"' then 'put a 1' else 'put b 1'") "get a", NULL,
 	     "Nothing was ever written", LACKS},
+	    {UNDONE("txn then 'put b 1' else 'put a 1'") "get a", NULL, "Nothing was ever written",
+	     LACKS},
 	    {UNDONE("partition S1; put a 1 --endpoints=S1; heal") "get a", NULL,
 	     "has not been committed", LACKS},
 	};
@@ -493,7 +496,7 @@ static void expect_whole_story(struct rig *rig, struct session s)
 {
 	struct buf story = {0};
 
-	rig_type_each(rig, s.commands);
+	rig_enter_each(rig, s.commands);
 	narrative_put(&story, player_shell(rig->p), &(struct narrative_display){0});
 	if (!has(&story, s.story) || has(&story, s.untold))
 		fail_msg("%s: %s", s.commands, buf_str(&story));
@@ -699,6 +702,199 @@ static void why_is_complete_at_each_event_of_a_failing_read(void **state)
 	rig_close(&rig);
 }
 
+static void a_healthy_write_is_never_held_up(void **state)
+{
+	static const struct session healthy = {"", NULL, ALL_CLEAR, NULL};
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type(&rig, "put a 1 --endpoints=S2");
+	assert_true(player_back_event(rig.p));
+	do
+		assert_true(tells(&rig, &healthy, "a put at S2"));
+	while (player_back_event(rig.p) && player_is_inside_step(rig.p));
+	rig_close(&rig);
+}
+
+#define FORWARDED(write) "stepping on; " write " --endpoints=S2; step until send; stepping off; "
+#define UNCOMMITTED "has not been committed"
+
+static void an_interrupted_write_has_one_outcome(void **state)
+{
+	static const struct session sessions[] = {
+	    {FORWARDED("put a 1") "kill r1", "committed after all", "applied anyway", UNCOMMITTED},
+	    {FORWARDED("lease grant 9") "kill r1", "committed after all", NULL, UNCOMMITTED},
+	    {FORWARDED("txn then 'put a 1'") "interrupt r1", NULL, "applied anyway", UNCOMMITTED},
+	    {"kill S1 S3; wait 3; put a 1 --endpoints=S2 &; kill r1", UNCOMMITTED, UNCOMMITTED,
+	     "after all"},
+	};
+
+	(void)state;
+	expect_detour(
+	    18, 1,
+	    (struct session){"kill r1", "committed after all", "applied anyway", UNCOMMITTED});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define NO_EVENT "w1 got no event"
+
+static void an_event_of_an_earlier_command_was_not_missed(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_demo_at(&rig, 18, 3);
+	expect_whole_story(&rig,
+			   (struct session){"partition S1; wait 3", "r1 finished", NULL, NO_EVENT});
+	rig_open_bare(&rig, 3);
+	expect_whole_story(&rig,
+			   (struct session){"set etcd 3.6; watch a; net client S3 --delay=2s; "
+					    "put a 1 --endpoints=S3 &; wait 2.1; kill S1; wait 3",
+					    "r1 finished", NULL, NO_EVENT});
+}
+
+#define LOST_PUT "watch a; put a 1; kill S1 --power; restart S1; wait leader; wait 3; "
+
+static void a_watcher_misses_a_revision_that_is_used_again(void **state)
+{
+	static const char *const commands[] = {
+	    LOST_PUT "put a 2", LOST_PUT "net client S1 --delay=1s; put a 2 &; wait 1.5; wait 3"};
+	struct rig rig;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+		rig_open_demo_at(&rig, -17, 0);
+		expect_whole_story(&rig,
+				   (struct session){commands[i], NO_EVENT, NULL, "got the event"});
+	}
+	rig_open_demo_at(&rig, 22, 5);
+	expect_whole_story(
+	    &rig, (struct session){"put /registry/pods/a 1", NO_EVENT, NULL, "got the event"});
+}
+
+#define NO_SPACE "set quota-backend-bytes 100000; put a @repeat(200000,x); "
+#define AUTH "user add root:r; user grant-role root root; auth enable; "
+#define SUCCEEDS "new request can succeed"
+#define ALARM "new request fails while an alarm is set"
+
+static void success_is_promised_only_if_no_alarm_rejects_the_request(void **state)
+{
+	static const struct session sessions[] = {
+	    {NO_SPACE "partition S1; put a 1", NULL, ALARM, SUCCEEDS},
+	    {NO_SPACE "kill S2 S3; txn then 'put a 1'", NULL, ALARM, SUCCEEDS},
+	    {NO_SPACE "kill S2 S3; lease grant 5 &; wait 6", NULL, ALARM, SUCCEEDS},
+	    {NO_SPACE AUTH "kill S3; put a 1 --endpoints=S3" ROOT, ALARM, ALARM, SUCCEEDS},
+	    {NO_SPACE AUTH "kill S3; get a --endpoints=S3" ROOT, SUCCEEDS, SUCCEEDS, ALARM},
+	    {NO_SPACE "kill S2 S3; del a", NULL, SUCCEEDS, ALARM},
+	    {NO_SPACE "kill S2 S3; alarm disarm", NULL, SUCCEEDS, ALARM},
+	    {NO_SPACE "partition S1; put a 1; alarm disarm", NULL, SUCCEEDS, ALARM},
+	};
+	static const struct session under_corrupt[] = {
+	    {"kill S2; del a --endpoints=S2", NULL, ALARM, SUCCEEDS},
+	    {"kill S2; compact 2 --endpoints=S2", NULL, ALARM, SUCCEEDS},
+	    {"kill S2; txn then 'get a' --endpoints=S2", NULL, SUCCEEDS, ALARM},
+	};
+	static const char health[] = NO_SPACE "kill S3; endpoint health --endpoints=S3";
+
+	(void)state;
+	expect_detour(10, 3, (struct session){"partition S1; put c v", NULL, ALARM, SUCCEEDS});
+	/* Recordings compare this last line. */
+	expect_detour(10, 3,
+		      (struct session){"partition S1; put c v", NULL, "Also: The simulator", NULL});
+	for (size_t i = 0; i < sizeof under_corrupt / sizeof *under_corrupt; i++)
+		expect_detour(-16, 5, under_corrupt[i]);
+	assert_true(
+	    is_told_right(&(struct session){health, NULL, SUCCEEDS, ALARM}, "set etcd 3.4"));
+	assert_true(
+	    is_told_right(&(struct session){health, NULL, ALARM, SUCCEEDS}, "set etcd 3.6"));
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void only_bugs_of_leases_and_watches_leave_reads_linearizable(void **state)
+{
+	(void)state;
+	for (enum bug b = 0; b < BUG_COUNT; b++) {
+		const struct bug_row *bug = bug_row(b);
+		bool is_safe = strstr(bug->rule, "Lease") || strstr(bug->rule, "Watch");
+		struct buf commands = {0};
+
+		buf_printf(&commands, "bug %s --continue; partition S3; put lock a; " READ_S3,
+			   bug->name);
+		expect_sessions(&(struct session){commands.p, "a stale read",
+						  is_safe ? "never stale" : NULL,
+						  is_safe ? NULL : "never stale"},
+				1);
+		buf_free(&commands);
+	}
+}
+
+#define QUEUED_LOCK "disk S1 S2 S3 --delay=100ms; lock m &; put m/x v; "
+#define BLOCKED "is blocked by the key m/x"
+
+static void a_deleted_key_blocks_no_lock(void **state)
+{
+	static const struct session sessions[] = {
+	    {QUEUED_LOCK "del m --prefix", NULL, NULL, BLOCKED},
+	    {QUEUED_LOCK "txn then 'del m/1' 'del m/x'", NULL, NULL, BLOCKED},
+	    {QUEUED_LOCK "del a", NULL, BLOCKED, NULL},
+	};
+
+	(void)state;
+	expect_detour(31, 4,
+		      (struct session){"lock m &; put m/x v; del a --from-key", "deletes 2 keys",
+				       NULL, BLOCKED});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define ADD_LEARNER "member add S4 --learner --peer-urls=http://127.0.0.1:42380; "
+#define LEARNER ADD_LEARNER "start S4; "
+#define PROMOTE "member promote S4"
+#define SLOW_TIMERS "set election-timeout 10000; set heartbeat-interval 2000; "
+#define REPEAT "repeat the command"
+
+static void a_new_learner_only_needs_time(void **state)
+{
+	static const struct session sessions[] = {
+	    {LEARNER PROMOTE, "S4 has 0 of", "After `wait 1`, " REPEAT, NULL},
+	    {LEARNER PROMOTE "; wait 1; " PROMOTE, "was committed", NULL, REPEAT},
+	    {SLOW_TIMERS LEARNER PROMOTE, NULL, "After `wait 10`, " REPEAT, NULL},
+	    {SLOW_TIMERS LEARNER PROMOTE "; wait 10; " PROMOTE, "was committed", NULL, REPEAT},
+	    {ADD_LEARNER PROMOTE, NULL, "`start S4`", REPEAT},
+	    {LEARNER "partition S4; " PROMOTE, NULL, "`heal`", REPEAT},
+	    {ADD_LEARNER AUTH "start S4; " PROMOTE ROOT, "90 percent", NULL, REPEAT},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void a_login_can_leave_a_learner_behind(void **state)
+{
+	static const struct session session = {
+	    "set members 1; " AUTH "member add S2 --learner --peer-urls=http://127.0.0.1:22380" ROOT
+	    "; start S2; wait 4; member promote S2" ROOT,
+	    "when the leader checked", "The login adds an entry", "needs 90 percent"};
+
+	(void)state;
+	expect_sessions(&session, 1);
+}
+
+#define READ_S4 "wait 1; get k --endpoints=S4"
+#define NO_LOGIN "rejected the login"
+
+static void a_learner_rejects_the_login_of_a_read(void **state)
+{
+	static const struct session sessions[] = {
+	    {LEARNER AUTH READ_S4 " --consistency=s" ROOT, "is a learner", NO_LOGIN, NULL},
+	    {LEARNER READ_S4 " --consistency=s" ROOT "; wait 1", NULL, NO_LOGIN, NULL},
+	    {LEARNER READ_S4, "is a learner", "is a learner", NO_LOGIN},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -734,6 +930,16 @@ int main(void)
 	    cmocka_unit_test(no_informer_resumes_from_a_compacted_revision),
 	    cmocka_unit_test(there_is_no_all_clear_while_the_stepped_command_is_blocked),
 	    cmocka_unit_test(why_is_complete_at_each_event_of_a_failing_read),
+	    cmocka_unit_test(a_healthy_write_is_never_held_up),
+	    cmocka_unit_test(an_interrupted_write_has_one_outcome),
+	    cmocka_unit_test(an_event_of_an_earlier_command_was_not_missed),
+	    cmocka_unit_test(a_watcher_misses_a_revision_that_is_used_again),
+	    cmocka_unit_test(success_is_promised_only_if_no_alarm_rejects_the_request),
+	    cmocka_unit_test(only_bugs_of_leases_and_watches_leave_reads_linearizable),
+	    cmocka_unit_test(a_deleted_key_blocks_no_lock),
+	    cmocka_unit_test(a_new_learner_only_needs_time),
+	    cmocka_unit_test(a_login_can_leave_a_learner_behind),
+	    cmocka_unit_test(a_learner_rejects_the_login_of_a_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

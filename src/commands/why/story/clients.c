@@ -60,12 +60,13 @@ static void put_name(struct buf *out, const struct client_result *r)
 
 const struct lock_change *new_lock_change(const struct narrator *n)
 {
-	const struct lock_change *change =
-	    world_member(n->w, world_counters_member(n->w))->lock_changes[0];
+	const struct member *m = world_member(n->w, world_counters_member(n->w));
+	const struct lock_change *change = m->lock_changes[0];
 
-	return !n->told.lock && change && change->revision > n->account->command.start_revision
-		   ? change
-		   : NULL;
+	if (n->told.lock || !change || change->revision <= n->account->command.start_revision)
+		return NULL;
+	/* The deletion of a blocker is recorded as a change only if a contender remains. */
+	return change->to.foreign && !mvcc_get(&m->store, change->to.key, 0) ? NULL : change;
 }
 
 static void put_predicate(struct buf *out, const struct client_result *r, bool is_plural)
@@ -244,7 +245,8 @@ static void tell_ended_request(struct narrator *n)
 	if (failure && failure->command == c->command && failure->done_event > c->done_event)
 		c = failure;
 	if (c->ending == ENDED_BY_INTERRUPT) {
-		struct question q = why_question(n->sh, c);
+		const struct call *present = why_find_call(n->sh, c->id);
+		struct question q = why_question(n->sh, present ? present : c);
 
 		buf_puts(n->out, " was interrupted before its response. ");
 		why_put_write_outcome(n->out, &q);

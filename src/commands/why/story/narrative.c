@@ -215,7 +215,7 @@ static void tell_own_outcome(struct narrator *n)
 		buf_putc(n->out, ' ');
 		n->told.lock = start->row == &cmd_lock || start->row == &cmd_elect;
 		n->told.leader = n->account->command.error.is_outage && !start->program &&
-				 why_can_succeed_now(n->sh, c);
+				 why_has_leader_again(n->sh, c);
 		n->told.lease = explained_lease(n->sh, &n->account->command.error);
 		note_unanswered(n, n->account->command.error.call);
 	} else if (j && tell_waiting(n, j, c)) {

@@ -51,7 +51,8 @@ bool narrator_offer(struct narrator *n);
 bool narrator_has_room(const struct narrator *n);
 
 /* clients.c */
-/* Returns the latest change of a lock during the command; NULL if there is none, or its outcome tells it. */
+/* Returns the latest change of a lock during the command; NULL if there is none, its outcome tells it,
+ * or the key that blocked the lock is gone. */
 const struct lock_change *new_lock_change(const struct narrator *n);
 /* Accepts a sentence for each kind of result that watchers and background commands have had. */
 void tell_client_results(struct narrator *n);

@@ -135,15 +135,19 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
-/* Whether k got events during the command, up to the told revision or beyond. */
+/* Whether k, which now starts after the told revision, got that write before it reconnected.  Events of earlier
+ * commands count only if the write has reached a watcher, because the revision of a lost write is used again. */
 static bool got_write(const struct narrator *n, const struct watch_client *k)
 {
 	const struct deliveries *d = &n->account->command.deliveries;
-	bool got_events = d->more_watchers && k->nevents;
+	const struct call *earlier = n->account->command.background;
+	bool was_delivered = earlier && created_revision(&earlier->progress) == n->told.revision &&
+			     stage_is_passed(&earlier->progress, STAGE_WATCH_EVENT);
+	bool got_events = (d->more_watchers || was_delivered) && k->nevents;
 
 	for (size_t i = 0; i < d->nwatchers; i++)
 		got_events |= d->watchers[i] == k->number;
-	return got_events && k->seen >= n->told.revision;
+	return got_events;
 }
 
 static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
