@@ -87,6 +87,13 @@ int64_t tree_int(const cJSON *tree, const char *path)
 				      : (int64_t)node->valuedouble;
 }
 
+double tree_number(const cJSON *tree, const char *path)
+{
+	const cJSON *node = tree_get(tree, path);
+
+	return node && cJSON_IsNumber(node) ? node->valuedouble : (double)tree_int(node, "");
+}
+
 bool tree_bool(const cJSON *tree, const char *path)
 {
 	return cJSON_IsTrue(tree_get(tree, path));

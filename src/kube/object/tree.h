@@ -26,6 +26,8 @@ cJSON *tree_get(const cJSON *tree, const char *path);
 cJSON *tree_first(const cJSON *tree, const char *path);
 const char *tree_text(const cJSON *tree, const char *path);
 int64_t tree_int(const cJSON *tree, const char *path);
+/* Returns any number, also a fraction.  An integer beyond 2^53 is rounded. */
+double tree_number(const cJSON *tree, const char *path);
 bool tree_bool(const cJSON *tree, const char *path);
 int tree_count(const cJSON *tree, const char *path);
 bool tree_is(const cJSON *tree, const char *path, const char *text);

@@ -83,13 +83,31 @@ static void add_field(jsonpath_nodes *to, const cJSON *node, struct bytes name)
 	buf_free(&key);
 }
 
-static int compare(const cJSON *node, struct bytes literal)
+static bool is_number(const cJSON *node)
 {
+	return cJSON_IsNumber(node) || tree_is_int(node);
+}
+
+/* Unlike strtod alone, this rejects "nan", "inf" and hexadecimal numbers. */
+static bool parse_real(const char *text, double *real)
+{
+	char *end;
+
+	*real = strtod(text, &end);
+	return end > text && !*end && !text[strspn(text, "+-.0123456789e")];
+}
+
+static int compare(const cJSON *node, const struct buf *operand)
+{
+	struct bytes literal = buf_bytes(operand);
 	struct buf text = {0};
 	int64_t number;
+	double real;
 
 	if (tree_is_int(node) && go_parse_int(literal, 10, &number, NULL))
 		return (tree_int(node, "") > number) - (tree_int(node, "") < number);
+	if (is_number(node) && parse_real(buf_str(operand), &real))
+		return (tree_number(node, "") > real) - (tree_number(node, "") < real);
 	json_put_go_value(&text, node);
 	int order = bytes_cmp(buf_bytes(&text),
 			      is_quoted(literal) ? slice(literal, 1, literal.n - 1) : literal);
@@ -128,10 +146,18 @@ static bool has_one_value(const jsonpath_nodes *side, struct buf *err)
 	return side->n == 1;
 }
 
+/* A null has no order.  kubectl also rejects == and != of one, which released scripts may use. */
+static bool check_comparable(const cJSON *node, struct bytes op, struct buf *err)
+{
+	if (cJSON_IsNull(node) && until(op, "<>") < op.n)
+		return refuse(err, "invalid type for comparison", BYTES(""));
+	return true;
+}
+
 /* Appends a filter's right side as a literal.  Returns false if it is a path that selects nothing in
  * the element, or on an error. */
-static bool put_operand(struct buf *out, struct bytes operand, const cJSON *element,
-			struct buf *err)
+static bool put_operand(struct buf *out, struct bytes op, struct bytes operand,
+			const cJSON *element, struct buf *err)
 {
 	jsonpath_nodes found = {0};
 
@@ -139,10 +165,11 @@ static bool put_operand(struct buf *out, struct bytes operand, const cJSON *elem
 		buf_put_bytes(out, operand);
 		return true;
 	}
-	bool has_value = jsonpath_find(&found, operand, element, err) && has_one_value(&found, err);
+	bool has_value = jsonpath_find(&found, operand, element, err) &&
+			 has_one_value(&found, err) && check_comparable(found.v[0], op, err);
 
 	if (has_value) {
-		const char *quote = tree_is_int(found.v[0]) ? "" : "\"";
+		const char *quote = is_number(found.v[0]) ? "" : "\"";
 
 		buf_puts(out, quote);
 		json_put_go_value(out, found.v[0]);
@@ -180,8 +207,9 @@ static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes tes
 		if (op.n && !has_one_value(&found, err))
 			continue;
 		buf_clear(&value);
-		if (found.n && put_operand(&value, right, e, err) &&
-		    (!op.n || operator_holds(op, compare(found.v[0], buf_bytes(&value)))))
+		if (found.n && put_operand(&value, op, right, e, err) &&
+		    check_comparable(found.v[0], op, err) &&
+		    (!op.n || operator_holds(op, compare(found.v[0], &value))))
 			vec_push(to, e);
 	}
 	vec_free(&found);

@@ -28,12 +28,24 @@ static int compare_texts(const char *a, const char *b)
 	return (x > y) - (x < y);
 }
 
+/* A missing key, which is NULL, comes before a null, and a null before any value. */
+static int compare_keys(const cJSON *a, const cJSON *b)
+{
+	if (!a || !b)
+		return !b - !a;
+	if (cJSON_IsNull(a) || cJSON_IsNull(b))
+		return cJSON_IsNull(b) - cJSON_IsNull(a);
+	if (tree_number(a, "") != tree_number(b, ""))
+		return tree_number(a, "") < tree_number(b, "") ? -1 : 1;
+	int64_t x = tree_int(a, ""), y = tree_int(b, ""); /* a double rounds large integers */
+
+	return x != y ? (x > y) - (x < y) : compare_texts(tree_text(a, ""), tree_text(b, ""));
+}
+
 static int by_key(const void *left, const void *right)
 {
 	const struct sorted *a = left, *b = right;
-	int64_t x = tree_int(a->key, ""), y = tree_int(b->key, "");
-	int order = x != y ? (x > y) - (x < y)
-			   : compare_texts(tree_text(a->key, ""), tree_text(b->key, ""));
+	int order = compare_keys(a->key, b->key);
 
 	if (!a->key && !b->key) /* kubectl turns those without the field round */
 		return (a->target < b->target) - (a->target > b->target);
