@@ -107,6 +107,13 @@ static bool is_between_steps(const struct player *p)
 	return player_is_lesson(p) && !player_is_inside_step(p);
 }
 
+/* Whether a move has run a command on to its end, where a script without questions tells its narration. */
+static bool has_reached_narration(const struct player *p, struct player_position before)
+{
+	return before.event && player_at(p).input > before.input && !player_is_inside_step(p) &&
+	       player_narration(p)[0];
+}
+
 static void tell_changes(struct plain *t, const char *undone, bool ends_back)
 {
 	if (player_steps(t->p) && player_step_number(t->p) != t->step) {
@@ -170,6 +177,8 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	    is_rejected || (player_at(t->p).input < before.input && player_left_lesson(t->p));
 	t->asked = t->asked && !has_moved;
 	bool has_loaded = session_loads(t->session) != loads;
+	bool has_ended_step =
+	    (is_between_steps(t->p) && !was_between_steps) || has_reached_narration(t->p, before);
 	if (r != SESSION_ERROR)
 		plain_prose(t, "", buf_str(&err));
 	if (has_loaded)
@@ -177,7 +186,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	plain_put(t, buf_bytes(&out));
 	if (has_loaded)
 		plain_start(t);
-	else if (is_between_steps(t->p) && !was_between_steps && player_branches(t->p) == branches)
+	else if (has_ended_step && player_branches(t->p) == branches)
 		tell_step(t);
 	else if (has_moved || undone.n)
 		tell_changes(t, buf_str(&undone), log.ends_back);

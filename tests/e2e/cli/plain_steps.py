@@ -75,6 +75,16 @@ class Quick(Lesson):
         self.assertNotRegex(self.start('--restore'), 'Question: |The put succeeds')
         self.assertIn('The put succeeds', self.type(''))
 
+    def test_recording_without_questions(self):
+        (self.home / 'r.scope').write_text('put a 1\nput b 2\n# This is the third put.\nput c 3\nput d 4\n')
+        self.start('demo', 'r.scope')
+        step = told(self.type('goto 3.2', ''))
+        self.assertIn('This is the third put.', step)
+        for move in 'next', 'goto 3':
+            self.assert_tells(step, 'goto 3.2', move)
+        for moves in ('goto 3.2', 'goto 3.3'), ('goto 3.1', 'back event'), ('goto 2.2', 'next'), ('goto 3.2', 'get a'):
+            self.assertNotRegex(self.type(*moves), 'third put|Command: ', moves)
+
     def test_pipe_takes_a_line_for_the_rest_of_a_step(self):
         said = subprocess.run([PROGRAM, '--plain', 'demo', '1'], input='goto 4.1\n\n\n', env=self.environment,
                               capture_output=True, text=True, check=True).stdout
