@@ -13,6 +13,14 @@ is 'the status of --verify' "$status" 0
 try demo course
 has "$work/out" 'Exercise 17 '
 
+# The exercise has no file, so the advice on exit names only the kept work.
+cp -R . "$work/copy"
+in_copy() { XDG_STATE_HOME="$work/copy/state" XDG_DATA_HOME="$work/copy/data" XDG_CONFIG_HOME="$work/copy/config" "$ETCDSCOPE" "$@" >"$work/out" 2>&1; }
+in_copy --restore repl </dev/null
+has "$work/out" "\`etcdscope $work/copy/state/etcdscope/work-1.scope\` opens them again"
+printf '%s\n' heal 'wait 1' | in_copy --plain "$work/copy/state/etcdscope/work-1.scope"
+has "$work/out" 'Solved with 5 commands'
+
 printf '%s\n' heal 'wait 1' 'save restored.scope' 'save --solutions again.scope' | "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
 has "$work/out" 'Solved with 5 commands'
 is 'the restored session' "$(without_comments restored.scope | grep -v '^| note')" "$(without_comments saved.scope | grep -v '^| note')"

@@ -14,6 +14,7 @@
 
 #include "base/os/message.h"
 #include "base/path.h"
+#include "session/interactive/builtin.h"
 #include "session/interactive/course.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
@@ -295,12 +296,18 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 	return ok;
 }
 
+/* An earlier release's text of a built-in exercise has no number, but keeps the name of the built-in file. */
+static bool is_built_in(const struct exercise *e)
+{
+	return e->number || (builtin_solution(e->path) && !files_is_file(e->path));
+}
+
 /* The file only names its exercise, which the next session may not know unless it is built in. */
 static void put_how_to_reopen(struct buf *out, const struct kept *k, const struct player *p)
 {
 	const struct exercise *e = player_first_exercise(p);
 
-	if (!e || e->number) {
+	if (!e || is_built_in(e)) {
 		buf_puts(out, "`etcdscope ");
 		path_put_for_shell(out, k->path.p);
 		buf_printf(out, "` opens %s again", pronoun(k->commands));
