@@ -318,19 +318,30 @@ static bool is_in_quotes(struct bytes text, const char *at)
 	return c > at;
 }
 
-/* Splits a text at the word `->`.  False: it has none.  Commands have quotes, but patterns do not. */
+/* Word processors replace `->` with one of these. */
+static bool is_typographic_arrow(struct bytes word)
+{
+	return bytes_is(word, "→") || bytes_is(word, "–>") || bytes_is(word, "—>");
+}
+
+/* Splits a text at the word `->`, or else at the first typographic arrow that an output follows.  Returns
+ * false if it has neither.  Commands have quotes, but patterns do not. */
 static bool split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output)
 {
-	*output = *text;
-	for (struct bytes word; (word = pattern_next_word(output)).n;) {
-		struct bytes before = {text->p, (size_t)(word.p - text->p)};
+	struct bytes rest = *text, arrow = {0};
 
-		if (bytes_is(word, "->") && !(has_quotes && is_in_quotes(*text, word.p))) {
-			*text = before;
-			return true;
+	for (struct bytes word; !bytes_is(arrow, "->") && (word = pattern_next_word(&rest)).n;) {
+		bool is_arrow = bytes_is(word, "->") || (!arrow.n && is_typographic_arrow(word) &&
+							 without_outer_whitespace(rest).n);
+
+		if (is_arrow && !(has_quotes && is_in_quotes(*text, word.p))) {
+			arrow = word;
+			*output = rest;
 		}
 	}
-	return false;
+	if (arrow.n)
+		text->n = (size_t)(arrow.p - text->p);
+	return arrow.n > 0;
 }
 
 static bool only_reads(const struct exercise *e, struct index_range commands)
