@@ -225,6 +225,15 @@ class WebPages(Case):
         self.assertNotIn("Access-Control", text)
         self.assertEqual(self.connect().put("b"), 4)
 
+    def test_a_malformed_header_is_rejected_with_a_reason(self):
+        s = self.serve()
+        # Since version 9, llhttp rejects the space itself.
+        space = "(a header's name must not contain a space|Invalid header)"
+        for header, reason in ("Bad Name: x", space), ("Name : x", space), ("Bad(Name: x", "Invalid header token"):
+            with socket.create_connection(("127.0.0.1", s.ports[0]), PATIENCE) as c, c.makefile() as response:
+                c.sendall(f"GET /version HTTP/1.1\r\nHost: localhost\r\n{header}\r\n\r\n".encode())
+                self.assertRegex(response.read(), "(?s)^HTTP/1.1 400 .*malformed HTTP request: " + reason)
+
     def test_a_closed_socket_ends_its_watch(self):
         s = self.serve()
         c = gateway.connect(s.ports[0])

@@ -48,8 +48,10 @@ static int collect(struct http1 *h, struct buf *to, const char *at, size_t n)
 
 static int on_name(llhttp_t *parser, const char *at, size_t n)
 {
-	if (memchr(at, ' ', n)) /* llhttp 8 accepts it */
+	if (memchr(at, ' ', n)) { /* llhttp 8 accepts it */
+		llhttp_set_error_reason(parser, "a header's name must not contain a space");
 		return HPE_USER;
+	}
 	return collect(state_of(parser), &state_of(parser)->name, at, n);
 }
 
