@@ -50,14 +50,17 @@ static bool membership_has_changed(const struct trial *t)
 	return old->n != now->n || old->nremoved != now->nremoved;
 }
 
-/* A write with the failed command's endpoint. */
-static bool write_succeeds(const struct trial *t)
+/* Probes the failed command's endpoint with a put.  An alarm rejects that, so under one the probe is a read,
+ * unless a put had failed. */
+static bool request_succeeds(const struct trial *t)
 {
 	const char *endpoints = strstr(t->failed, " --endpoints=");
-	char put[64];
+	bool writes = !most_applied_member(t->before)->alarms.n || strstr(t->failed, "put ");
+	char probe[64];
 
-	snprintf(put, sizeof put, "put probe 1%.15s", endpoints ? endpoints : "");
-	return type(t->sh, bytes_of(put)) || membership_has_changed(t);
+	snprintf(probe, sizeof probe, "%s%.15s", writes ? "put probe 1" : "get probe",
+		 endpoints ? endpoints : "");
+	return type(t->sh, bytes_of(probe)) || membership_has_changed(t);
 }
 
 static bool write_fails(const struct trial *t)
@@ -113,7 +116,8 @@ static const struct {
 	bool (*result)(
 	    const struct trial *t); /* after the sentence's commands; NULL: they succeed */
 } promises[] = {
-    {"a new request can succeed", write_succeeds},
+    {"a new request can succeed", request_succeeds},
+    {"but a new request fails", write_fails},
     {"starts the watch again", watch_lives},
     {"renews it again", NULL},
     {"Undo the faults with ", has_no_fault},

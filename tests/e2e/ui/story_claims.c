@@ -97,11 +97,12 @@ static bool describes_revision(const struct world *w, int64_t revision, const ch
 
 /* Captures: entry, revision, description. */
 /* In these sessions, a put fails only for want of its lease. */
+/* Only a missing lease or an alarm rejects a put in the log. */
 static bool entry_could_change_nothing(const struct claim *c)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
 
-	return req && (req->kind != REQ_PUT || req->put.lease);
+	return req && (req->kind != REQ_PUT || req->put.lease || newest(c->w)->alarms.n);
 }
 
 static bool several_writes_were_applied(const struct claim *c)
@@ -981,12 +982,15 @@ static bool was_in_later_term(const struct claim *c)
 	return false;
 }
 
+/* A member that has died during the command has no role. */
 static bool keeps_its_term_and_role(const struct claim *c)
 {
 	const struct member *before = world_member(c->f->before, (unsigned)c->n[1]);
 
-	return server_term(before) == server_term(member(c, 1)) &&
-	       raft_role(before->raft) == raft_role(member(c, 1)->raft);
+	if (server_term(before) != server_term(member(c, 1)))
+		return false;
+	return !member(c, 1)->raft ||
+	       (before->raft && raft_role(before->raft) == raft_role(member(c, 1)->raft));
 }
 
 static bool has_removed_a_member(const struct claim *c)
@@ -1424,7 +1428,7 @@ static const struct claim_row claims[] = {
     {"S. forwarded the write to S" N ", which ((is|was|then went) down|ha. no power)", is_down},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
-    {"S" N " leads now, so a new request can succeed", leads},
+    {"S" N " leads now, (so a new request can succeed|but a new request fails)", leads},
     {"S" N " reports that (it|S" N ") leads( in term [0-9]+)?$", reported_leader},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},

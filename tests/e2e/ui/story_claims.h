@@ -14,7 +14,7 @@ struct step_facts {
 	bool omits_one_result; /* a count may leave out the client that a heading of `why` names */
 };
 
-#define CLAIM_HAS_NO_CHECK "has no check"
+#define CLAIM_HAS_NO_CHECK "has no check: add one to claims[] in tests/e2e/ui/why_claims.c"
 
 /* Returns NULL if the sentence is true, else why not: CLAIM_HAS_NO_CHECK if its form is unknown. */
 const char *story_claim_error(const struct step_facts *f, const char *sentence);

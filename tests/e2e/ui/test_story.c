@@ -211,7 +211,7 @@ static void check_past_claims(struct session_check *s, const struct step_facts *
 {
 	for (size_t i = 0; i < s->past.n; i++)
 		if (!was_true(s->rig.p, *facts, &s->past.v[i]))
-			report(s, s->past.v[i].sentence, "was never true, or has no check");
+			report(s, s->past.v[i].sentence, "was never true, or " CLAIM_HAS_NO_CHECK);
 	s->past.n = 0;
 }
 
@@ -239,11 +239,6 @@ static void check_claim(struct session_check *s, const struct step_facts *facts,
 		vec_push(&s->past, claim);
 }
 
-static bool has_alarm(const struct session_check *s)
-{
-	return newest(player_world(s->rig.p))->alarms.n > 0;
-}
-
 /* facts NULL: only the advice is checked. */
 static void check_sentences(struct session_check *s, struct buf *text,
 			    const struct step_facts *facts, const char *failed)
@@ -264,7 +259,7 @@ static void check_sentences(struct session_check *s, struct buf *text,
 		const char *problem = story_advice_error(player_mutable_shell(s->rig.p), sentence,
 							 failed, &totals.advice);
 
-		if (problem && !(has_alarm(s) && strstr(sentence, "a new request can succeed")))
+		if (problem)
 			report(s, sentence, problem);
 		if (!bytes_starts(bytes_of(sentence), BYTES("After a start")))
 			previous = sentence; /* that one is the first half of an obstacle */
@@ -486,12 +481,13 @@ static void check_results(struct session_check *s, const struct step_facts *fact
 	buf_free(&problems);
 }
 
-/* Only lessons have alarms and informers: see tests/README.md. */
+/* Only lessons have informers and the CORRUPT alarm: see tests/README.md. */
 static bool can_check_results(const struct session_check *s, const char *command)
 {
 	bool may_list_again = s->is_in_lesson && bytes_starts(bytes_of(command), BYTES("resume w"));
 
-	return !may_list_again && !has_alarm(s);
+	return !may_list_again &&
+	       !alarms_have(&newest(player_world(s->rig.p))->alarms, ALARM_CORRUPT);
 }
 
 static void type_and_check(struct session_check *s, const char *command)
@@ -605,12 +601,10 @@ static void skip_earlier_causes(struct session_check *s)
 	buf_free(&why);
 }
 
-/* These are explained wrongly while a lesson holds a command: see tests/README.md. */
+/* This is explained wrongly while a lesson holds a command: see tests/README.md. */
 static bool races_held_command(const struct session_check *s, struct bytes command)
 {
-	return player_shell(s->rig.p)->held && (bytes_starts(command, BYTES("kill r")) ||
-						bytes_starts(command, BYTES("interrupt r")) ||
-						bytes_is(command, "endpoint status"));
+	return player_shell(s->rig.p)->held && bytes_is(command, "endpoint status");
 }
 
 /* `lesson` is as for rig_open_demo. */

@@ -65,6 +65,35 @@ static bool has_leader_with_quorum(const struct claim *c)
 	return !lacks_leader_with_quorum(c);
 }
 
+static bool is_connected(const struct world *w, unsigned a, unsigned b)
+{
+	return !w->cut[a][b] && !w->cut[b][a];
+}
+
+/* Whether the member runs, and is connected to the client and the leader. */
+static bool can_serve(const struct world *w, unsigned number)
+{
+	return world_member(w, number)->condition == MEMBER_UP &&
+	       is_connected(w, LINK_CLIENT, number) && is_connected(w, number, world_leader(w));
+}
+
+static bool nothing_is_held_up(const struct claim *c)
+{
+	if (lacks_leader_with_quorum(c) || alarms_have(&newest(c->w)->alarms, ALARM_CORRUPT))
+		return false;
+	for (size_t i = 0; i < c->w->calls.n; i++) {
+		const struct call *call = &c->w->calls.v[i];
+
+		if (call->state == CALL_OPEN && call->at && !call->replied &&
+		    !can_serve(c->w, call->at))
+			return false;
+	}
+	for (size_t i = 0; i < c->w->watches.n; i++)
+		if (!c->w->watches.v[i].gone && c->w->watches.v[i].state == WATCH_IS_CUT)
+			return false;
+	return true;
+}
+
 /* ---- keys ---- */
 
 /* Captures: the key's mod revision and the compared number, or none if the key does not exist. */
@@ -124,6 +153,11 @@ static bool lock_has_key_without_lease(const struct claim *c)
 }
 
 /* ---- requests ---- */
+
+static bool has_alarm(const struct claim *c)
+{
+	return newest(c->w)->alarms.n > 0;
+}
 
 static bool puts_key(const struct request *req, const char *key)
 {
@@ -327,7 +361,8 @@ static const struct claim_row claims[] = {
     {SECONDS ", w" N " was canceled: (.*)", watcher_was_canceled},
     {SECONDS ", `[^`]*` found nothing", found_nothing},
     {SECONDS ", `[^`]*` returned stale data", read_stale_data},
-    {"There is no error .* explain(, and nothing is held up)?$", has_leader_with_quorum},
+    {"There is no error .* explain$", has_leader_with_quorum},
+    {"There is no error .*, and nothing is held up$", nothing_is_held_up},
     {"There is no error .*, but no leader has a quorum", lacks_leader_with_quorum},
     {"The key was last changed at revision " N ", not " N, compared_key_is_as_told},
     {"The key does not exist", compared_key_is_as_told},
@@ -341,6 +376,7 @@ static const struct claim_row claims[] = {
     {"The leader did not have lease " ID " yet", grant_was_overtaken},
     {"The lease exists, but was missing", a_grant_was_overtaken},
     {"(Raft dropped the proposal|No log has the write)", proposal_was_dropped},
+    {"A new request fails while an alarm is set", has_alarm},
     {"The request was never delivered", request_was_undelivered},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},
     {"The lease( and its key)?(s)? remains? until a leader", such_a_lease_remains},
