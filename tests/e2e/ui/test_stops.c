@@ -389,7 +389,25 @@ static void check_captions(const regex_t *raw, const struct trace *t)
 struct visit {
 	struct player_position at;
 	struct buf story;
+	uint64_t answered_call; /* 0: no client gets a response at this stop */
 };
+
+static uint64_t call_answered_now(const struct player *p)
+{
+	const struct trace *t = player_trace(p);
+
+	for (uint64_t i = t->end;
+	     i-- > t->first && trace_get(t, i)->event == player_world(p)->events;)
+		if (trace_get(t, i)->kind == TRACE_REPLY)
+			return trace_get(t, i)->reply.call;
+	return 0;
+}
+
+/* Unnamed clients that get equal responses look the same. */
+static bool answer_different_calls(const struct visit *a, const struct visit *b)
+{
+	return a->answered_call && b->answered_call && a->answered_call != b->answered_call;
+}
 
 /* The header is left out, because it counts the events. */
 static void assert_screen_has_changed(struct rig *r, struct buf *before)
@@ -465,13 +483,16 @@ static void check_stops(struct checker *c, struct rig *r)
 	struct buf screen = {0};
 
 	while (!player_is_held(r->p) && stop_next(r->p)) {
-		struct visit visit = {.at = player_at(r->p)};
+		struct visit visit = {.at = player_at(r->p),
+				      .answered_call = call_answered_now(r->p)};
 
 		write_story(r, &visit.story);
 		if (player_is_inside_step(r->p) || !player_is_lesson(r->p))
 			assert_is_prose(&c->raw, buf_str(&visit.story));
 		if (visit.at.event)
 			assert_lacks(buf_str(&visit.story), "is routine");
+		if (visits.n && answer_different_calls(&visits.v[visits.n - 1], &visit))
+			buf_clear(&screen);
 		assert_screen_has_changed(r, &screen);
 		if (c->session)
 			check_picture(c, r);

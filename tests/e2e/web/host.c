@@ -8,9 +8,11 @@
 #include <cjson/cJSON.h>
 
 #include "base/die.h"
+#include "base/go/quote.h"
 #include "base/os/monotonic.h"
 #include "base/split.h"
 #include "modes/web/web.h"
+#include "session/script/scope.h"
 #include "tui/canvas/canvas.h"
 
 enum { TURNS_BEFORE_STOP = 20 };
@@ -124,24 +126,64 @@ static void take_history(const char *name, struct bytes text)
 	web_add_history();
 }
 
-static const cJSON *next_script(const cJSON **branch)
+static void put_script(struct buf *out, const cJSON *branch)
 {
-	const cJSON *script = cJSON_GetObjectItem(*branch, "script");
-
-	*branch = (*branch)->next;
-	return script;
+	check_that(go_read_base64(out, bytes_of(cJSON_GetObjectItem(branch, "script")->valuestring),
+				  NULL));
 }
 
-static bool has_same_scripts(const char *lesson, const char *other)
+/* Apart from main, only a run of `whatif` has questions in its script.  A reload makes it free play,
+ * without these and its narration. */
+static void strip_text_of_run(struct buf *script)
 {
-	cJSON *a = cJSON_Parse(lesson), *b = cJSON_Parse(other);
-	const cJSON *x = cJSON_GetObjectItem(a, "branches")->child;
-	const cJSON *y = cJSON_GetObjectItem(b, "branches")->child;
-	bool is_same = true;
+	struct buf commands = {0}, err = {0};
+	struct scope scope;
+	bool is_run = false;
 
-	while (is_same && x && y)
-		is_same = cJSON_Compare(next_script(&x), next_script(&y), true);
-	is_same = is_same && !x && !y;
+	check_that(scope_parse(&scope, "branch", buf_bytes(script), &err));
+	for (size_t i = 0; i < scope.items.n; i++) {
+		const struct scope_item *it = &scope.items.v[i];
+
+		is_run |= it->kind == ITEM_QUESTION;
+		if (it->kind == ITEM_COMMAND)
+			buf_printf(&commands, "%.*s\n", (int)it->text.n, it->text.p);
+	}
+	scope_free(&scope);
+	if (is_run) {
+		buf_clear(script);
+		buf_put_bytes(script, buf_bytes(&commands));
+	}
+	buf_free(&commands);
+	buf_free(&err);
+}
+
+static bool has_same_script(const cJSON *stored, const cJSON *reopened, bool is_main)
+{
+	struct buf expected = {0}, actual = {0};
+
+	put_script(&expected, stored);
+	put_script(&actual, reopened);
+	if (!is_main)
+		strip_text_of_run(&expected);
+	bool is_same = bytes_eq(buf_bytes(&expected), buf_bytes(&actual));
+
+	buf_free(&expected);
+	buf_free(&actual);
+	return is_same;
+}
+
+static bool has_same_scripts(const char *stored, const char *reopened)
+{
+	cJSON *a = cJSON_Parse(stored), *b = cJSON_Parse(reopened);
+	const cJSON *main_branch = cJSON_GetObjectItem(a, "branches")->child, *x = main_branch;
+	const cJSON *y = cJSON_GetObjectItem(b, "branches")->child;
+
+	while (x && y && has_same_script(x, y, x == main_branch)) {
+		x = x->next;
+		y = y->next;
+	}
+	bool is_same = !x && !y;
+
 	cJSON_Delete(a);
 	cJSON_Delete(b);
 	return is_same;
