@@ -38,11 +38,11 @@ omits 'still disconnected' 'drop w1; del /pdo; resume w1' 'drop w1; del /pod; co
 
 exercise=endless-lease
 shows 'a quorum, and a member that responds' 'kill S2 S3' 'cut client S1'
-omits 'Bring the cluster back' 'cut client S1'
+shows 'Undo the faults' 'cut client S1'
+omits 'Undo the faults' 'cut client S1; heal'
 
 exercise=two-holders
-shows 'without a keep-alive' 'wait 6' 'wait 6; cut client S3'
-omits 'still reach' 'wait 6; cut client S3'
+shows "two-holders: A's lease expires only when the leader counts 5 s without a keep-alive." 'wait 6' 'wait 6; cut client S3'
 
 exercise=stale-read
 put='put /color blue'
@@ -70,7 +70,7 @@ shows 'keeps the entry' 'partition S1; put /x new' 'partition S1; wait 1; put /x
 omits 'keeps the entry' 'kill S1 --at=send; put /x new; restart S1; wait 3' 'kill S1 --at=fsync; put /x new --endpoints=S2' \
 	'cut client S1; put /x new --endpoints=S1; heal; partition S1; put /x new --endpoints=S1 & wait 2; heal; wait 1'
 shows 'no entry to discard' 'partition S3; put /x new --endpoints=S3'
-omits 'never reached' 'kill S1 --at=append; put /x new' 'kill S1 --at=append; put /x new --endpoints=S2'
+shows 'No leader has appended the put' 'kill S1 --at=append; put /x new --endpoints=S2'
 shows 'not a timeout' 'kill S1 --at=append; put /x new'
 omits 'not a timeout' 'partition S1; put /x new --command-timeout=20s'
 
@@ -94,6 +94,5 @@ for order in AB BA; do
 done
 
 exercise=lease-expiry
-shows 'did not exist' 'put /services/web up --lease=1' 'put /services/web up --lease=1; lease grant 5'
-omits 'does not exist' 'put /services/web up --lease=1; lease grant 5'
+shows "lease-expiry: That put's lease did not exist, or had expired." 'put /services/web up --lease=1' 'put /services/web up --lease=1; lease grant 5'
 finish

@@ -154,6 +154,25 @@ static void keys_move_on_after_the_last_command_of_a_step(void **state)
 	stop(s);
 }
 
+/* No command follows, so playing moves without a delay. */
+static void playing_moves_on_after_the_last_command_of_a_step(void **state)
+{
+	struct buf path = {0};
+
+	(void)state;
+	buf_printf(&path, "%s/lesson.scope", state_dir);
+	create_file(path.p, "#? First?\nput a 1\n\n#? Second?\n# It has no command.\n");
+	struct seen *s = start(80, 24, (const char *const[]){"demo", path.p, NULL});
+
+	sync_screen(s);
+	press(s, "]");
+	assert_shows(s, "step 1 of 2");
+	press(s, "a");
+	assert_shows(s, "step 2 of 2");
+	stop(s);
+	buf_free(&path);
+}
+
 /* Each label is the rest of the hint, from one arrow on. */
 static void check_arrows(const char *option, const char *const labels[4])
 {
@@ -190,6 +209,7 @@ int main(void)
 	    cmocka_unit_test(space_follows_the_arrows_in_demo_5),
 	    cmocka_unit_test(slow_space_follows_the_arrows_at_every_step),
 	    cmocka_unit_test(keys_move_on_after_the_last_command_of_a_step),
+	    cmocka_unit_test(playing_moves_on_after_the_last_command_of_a_step),
 	    cmocka_unit_test(a_click_on_an_arrow_presses_it),
 	};
 

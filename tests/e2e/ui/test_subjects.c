@@ -354,23 +354,16 @@ static void a_canceled_watch_has_no_http_status(void **state)
 /* Types both commands at the end of a lesson, as the prompt does. */
 static bool detour_shows(int demo, const char *first, const char *second, const char *title)
 {
-	struct buf out = {0};
 	struct rig r;
 
 	rig_open_demo(&r, demo);
 	player_keep_lessons(r.p, true);
 	assert_true(player_goto(r.p, player_steps(r.p), 0));
-	for (int i = 0; i < 2; i++) {
-		struct command_line line = {0};
-
-		assert_true(command_line_read(&line, bytes_of(i ? second : first), &out));
-		assert_int_equal(player_line(r.p, &line, &out, &out), SHELL_OK);
-		command_line_free(&line);
-	}
+	rig_enter_each(&r, first);
+	rig_enter_each(&r, second);
 	assert_true(player_left_lesson(r.p));
 	bool shows = strstr(rig_draw(&r, 100, 30), title) != NULL;
 
-	buf_free(&out);
 	rig_close(&r);
 	return shows;
 }
@@ -386,6 +379,22 @@ static void a_detour_keeps_the_pane_of_its_lesson(void **state)
 	assert_false(detour_shows(30, "put d 4", "new", "DISK"));
 	assert_false(detour_shows(30, "put d 4", "set layout raft", "DISK"));
 	assert_true(detour_shows(1, "put d 4", "get d", "STORE"));
+}
+
+/* Demo 22 names the layout `store`. */
+static void a_detour_from_another_layout_follows_its_commands(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo_at(&r, 22, 1);
+	rig_draw(&r, 100, 30);
+	assert_int_equal(r.s.subject, SUBJECT_STORE);
+	rig_enter_each(&r, "lease grant 5");
+	assert_true(player_left_lesson(r.p));
+	rig_draw(&r, 100, 30);
+	assert_int_equal(r.s.subject, SUBJECT_LEASE);
+	rig_close(&r);
 }
 
 int main(void)
@@ -404,6 +413,7 @@ int main(void)
 	    cmocka_unit_test(every_demo_has_a_topic),
 	    cmocka_unit_test(a_table_omits_columns_by_priority),
 	    cmocka_unit_test(a_detour_keeps_the_pane_of_its_lesson),
+	    cmocka_unit_test(a_detour_from_another_layout_follows_its_commands),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

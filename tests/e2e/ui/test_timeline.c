@@ -390,6 +390,18 @@ struct heartbeats {
 	int64_t longest_ms;
 };
 
+static bool network_has(const struct world *w, const struct trace_record *sent)
+{
+	for (size_t i = w->net_head; i < w->net.n; i++) {
+		const struct flight *f = &w->net.v[i];
+
+		if (f->to == sent->peer && f->m.type == MSG_HEARTBEAT &&
+		    f->m.term == sent->msg.term && f->m.commit == sent->msg.commit)
+			return true;
+	}
+	return false;
+}
+
 static struct heartbeats heartbeats_to_s3(const char *commands)
 {
 	struct heartbeats count = {0};
@@ -407,6 +419,9 @@ static struct heartbeats heartbeats_to_s3(const char *commands)
 			assert_int_equal(all.list.v[m->other].other, i);
 		if (m->kind != MOMENT_MESSAGE || m->to != 3 || strcmp(m->text, "heartbeat") != 0)
 			continue;
+		if (m->other == NO_MOMENT)
+			assert_true(network_has(player_world(r.p),
+						trace_get(player_trace(r.p), m->record)));
 		count.in_flight += m->other == NO_MOMENT;
 		count.delivered += m->other != NO_MOMENT && !m->lost;
 		if (m->other != NO_MOMENT && all.list.v[m->other].ms - m->ms > count.longest_ms)
@@ -425,6 +440,12 @@ static void a_heartbeat_is_in_flight_only_while_the_network_has_it(void **state)
 	    heartbeats_to_s3(SLOW_PUT "wait 120ms; pause-member S3; wait 200ms").in_flight, 1);
 	assert_int_equal(heartbeats_to_s3(SLOW_PUT "wait 3").in_flight, 0);
 	assert_int_equal(heartbeats_to_s3(SLOW_PUT "wait 3; net --delay=5s").in_flight, 0);
+	/* One has arrived early, and a later one with another commit index is due within its longest delay. */
+	assert_int_equal(
+	    heartbeats_to_s3(
+		"net --delay=20-300ms; put a 1; wait 120ms; move-leader S2; move-leader S1")
+		.in_flight,
+	    2);
 }
 
 static void a_heartbeat_of_unknown_fate_is_not_drawn(void **state)
