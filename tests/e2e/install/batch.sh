@@ -7,5 +7,5 @@ skip dir/skips: not here
 ok   dir/reads
 ok   dir/passes'
 has "$work/out" '| the reason'
-has "$work/out" "| to repeat: TEST_SEED=7 tests/run -b $work dir/"
+is 'to repeat' "$(sed -n 's/^ *| to repeat: //p' "$work/out")" "TEST_SEED=7 tests/run -b $work dir/fails"
 finish
