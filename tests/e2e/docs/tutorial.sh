@@ -5,6 +5,9 @@ page=$PWD/man/etcdscope-tutorial.7 course=$PWD/src/session/interactive/course.de
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir"
+export HOME="$dir/home"
+mkdir "$HOME"
+unset XDG_DATA_HOME
 
 awk '
 BEGIN { file[">"] = "session"; file["$"] = "shell"; file["#"] = "losing-quorum.scope" }
@@ -36,9 +39,7 @@ grep -q corrected quorum.svg
 grep -q corrected sheet.html
 
 # In the directory of demos, the reader's demo is listed with its title, and opens by its file name.
-export XDG_DATA_HOME="$dir/data"
-mkdir -p data/etcdscope/demos
-mv losing-quorum.scope data/etcdscope/demos
+rm losing-quorum.scope
 "$ETCDSCOPE" demo list | grep -q 'losing-quorum.scope Losing quorum$'
 [ "$("$ETCDSCOPE" demo losing-quorum.scope </dev/null | sed -n 1p)" = 'Losing quorum' ]
 
