@@ -41,13 +41,13 @@ static unsigned promised_member(const struct shell *s, const struct call *c)
 static bool is_rejected_by_alarm(const struct shell *s, const struct call *c)
 {
 	const struct member *m = most_applied_member(s->w);
-	const struct command_row *row =
-	    s->last_error_command == c->command ? s->last_error_row : NULL;
+	const struct command_row *row = s->last_error_call == c->id ? s->last_error_row : NULL;
 
 	if (row == &cmd_endpoint_health)
 		return m->alarms.n &&
 		       etcd_has(s->w->cfg.etcd_version, ETCDCTL_HEALTH_CHECKS_ALARMS);
-	if (row == &cmd_put || row == &cmd_lease_grant || row == &cmd_lock)
+	if (row == &cmd_put || row == &cmd_lease_grant || row == &cmd_lock ||
+	    row == &cmd_check_perf)
 		return m->alarms.n > 0;
 	return request_is_write(c->req) && server_alarm_error(m, c->req);
 }
@@ -169,6 +169,18 @@ bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned m
 	return true;
 }
 
+static void put_alarm(struct buf *out, const struct shell *s, const struct call *c)
+{
+	bool is_corrupt = alarms_have(&most_applied_member(s->w)->alarms, ALARM_CORRUPT);
+
+	if (why_has_leader_again(s, c))
+		buf_printf(out, "S%u leads now. ", world_leader(s->w));
+	else
+		why_put_undo(out, s);
+	buf_printf(out, "The command will still fail while alarm %s is set. ",
+		   is_corrupt ? "CORRUPT" : "NOSPACE");
+}
+
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c)
 {
 	if (c && c->progress.index && why_entry_is_done(s->w, c) &&
@@ -176,14 +188,11 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 		return; /* nothing is left to retry, and the faults may be later ones */
 	if (c && !c->follows_leader && why_put_removed_endpoint(out, s->w, c->at))
 		return;
-	if (why_has_leader_again(s, c)) {
-		buf_printf(out, "S%u leads now, %s. ", world_leader(s->w),
-			   is_rejected_by_alarm(s, c)
-			       ? "but a new request fails while an alarm is set"
-			       : "so a new request can succeed");
-	} else if (promised_member(s, c) && is_rejected_by_alarm(s, c)) {
-		buf_puts(out, "A new request fails while an alarm is set. ");
-		why_put_undo(out, s);
+	if (promised_member(s, c) && is_rejected_by_alarm(s, c)) {
+		put_alarm(out, s, c);
+	} else if (why_has_leader_again(s, c)) {
+		buf_printf(out, "S%u leads now, so a new request can succeed. ",
+			   world_leader(s->w));
 	} else if (promised_member(s, c)) {
 		why_put_recovery(out, s);
 		buf_puts(out, "a new request can succeed. ");

@@ -117,7 +117,6 @@ static const struct {
 	    const struct trial *t); /* after the sentence's commands; NULL: they succeed */
 } promises[] = {
     {"a new request can succeed", request_succeeds},
-    {"but a new request fails", write_fails},
     {"starts the watch again", watch_lives},
     {"renews it again", NULL},
     {"Undo the faults with ", has_no_fault},

@@ -96,7 +96,6 @@ static bool describes_revision(const struct world *w, int64_t revision, const ch
 }
 
 /* Captures: entry, revision, description. */
-/* In these sessions, a put fails only for want of its lease. */
 /* Only a missing lease or an alarm rejects a put in the log. */
 static bool entry_could_change_nothing(const struct claim *c)
 {
@@ -1428,7 +1427,7 @@ static const struct claim_row claims[] = {
     {"S. forwarded the write to S" N ", which ((is|was|then went) down|ha. no power)", is_down},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
-    {"S" N " leads now, (so a new request can succeed|but a new request fails)", leads},
+    {"S" N " leads now", leads},
     {"S" N " reports that (it|S" N ") leads( in term [0-9]+)?$", reported_leader},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},

@@ -511,6 +511,9 @@ static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
 	     "restart S1; wait 3",
 	     "and others got events", NULL, "got no event"},
 	    {"watch a; watch a --rev=9; put a 1", "w2 got no event", NULL, "w1 got no event"},
+	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; watch a "
+	     "--rev=3; put a 2; wait 3",
+	     "w2 got no event", NULL, "w1 got no event"},
 	};
 	struct rig rig;
 
@@ -726,6 +729,8 @@ static void an_interrupted_write_has_one_outcome(void **state)
 	    {FORWARDED("put a 1") "kill r1", "committed after all", "applied anyway", UNCOMMITTED},
 	    {FORWARDED("lease grant 9") "kill r1", "committed after all", NULL, UNCOMMITTED},
 	    {FORWARDED("txn then 'put a 1'") "interrupt r1", NULL, "applied anyway", UNCOMMITTED},
+	    {"stepping on; put a 1 --endpoints=S2; step until commit; stepping off; kill r1", NULL,
+	     "Entry 2 is committed", UNCOMMITTED},
 	    {"kill S1 S3; wait 3; put a 1 --endpoints=S2 &; kill r1", UNCOMMITTED, UNCOMMITTED,
 	     "after all"},
 	};
@@ -759,7 +764,11 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 {
 	static const char *const commands[] = {
-	    LOST_PUT "put a 2", LOST_PUT "net client S1 --delay=1s; put a 2 &; wait 1.5; wait 3"};
+	    LOST_PUT "put a 2",
+	    LOST_PUT "net client S1 --delay=1s; put a 2 &; wait 1.5; wait 3",
+	    LOST_PUT "member add S2 --peer-urls=http://127.0.0.1:22380; start S2; wait 3; watch a; "
+		     "net client S2 --delay=2s; put a 2 --endpoints=S2 &; wait 3; wait 3",
+	};
 	struct rig rig;
 
 	(void)state;
@@ -776,22 +785,25 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 #define NO_SPACE "set quota-backend-bytes 100000; put a @repeat(200000,x); "
 #define AUTH "user add root:r; user grant-role root root; auth enable; "
 #define SUCCEEDS "new request can succeed"
-#define ALARM "new request fails while an alarm is set"
+#define ALARM "will still fail while alarm "
 
 static void success_is_promised_only_if_no_alarm_rejects_the_request(void **state)
 {
 	static const struct session sessions[] = {
-	    {NO_SPACE "partition S1; put a 1", NULL, ALARM, SUCCEEDS},
+	    {NO_SPACE "partition S1; put a 1", NULL, ALARM "NOSPACE", SUCCEEDS},
 	    {NO_SPACE "kill S2 S3; txn then 'put a 1'", NULL, ALARM, SUCCEEDS},
 	    {NO_SPACE "kill S2 S3; lease grant 5 &; wait 6", NULL, ALARM, SUCCEEDS},
 	    {NO_SPACE AUTH "kill S3; put a 1 --endpoints=S3" ROOT, ALARM, ALARM, SUCCEEDS},
+	    {NO_SPACE AUTH "kill S3; put a 1 --endpoints=S3" ROOT " &; wait 6", NULL, ALARM,
+	     SUCCEEDS},
+	    {NO_SPACE "kill S3; check perf --endpoints=S3", NULL, ALARM, SUCCEEDS},
 	    {NO_SPACE AUTH "kill S3; get a --endpoints=S3" ROOT, SUCCEEDS, SUCCEEDS, ALARM},
 	    {NO_SPACE "kill S2 S3; del a", NULL, SUCCEEDS, ALARM},
 	    {NO_SPACE "kill S2 S3; alarm disarm", NULL, SUCCEEDS, ALARM},
 	    {NO_SPACE "partition S1; put a 1; alarm disarm", NULL, SUCCEEDS, ALARM},
 	};
 	static const struct session under_corrupt[] = {
-	    {"kill S2; del a --endpoints=S2", NULL, ALARM, SUCCEEDS},
+	    {"kill S2; del a --endpoints=S2", NULL, ALARM "CORRUPT", SUCCEEDS},
 	    {"kill S2; compact 2 --endpoints=S2", NULL, ALARM, SUCCEEDS},
 	    {"kill S2; txn then 'get a' --endpoints=S2", NULL, SUCCEEDS, ALARM},
 	};

@@ -158,7 +158,8 @@ static bool lock_has_key_without_lease(const struct claim *c)
 
 static bool has_alarm(const struct claim *c)
 {
-	return newest(c->w)->alarms.n > 0;
+	return alarms_have(&newest(c->w)->alarms,
+			   strcmp(c->text[1], "CORRUPT") == 0 ? ALARM_CORRUPT : ALARM_NO_SPACE);
 }
 
 static bool puts_key(const struct request *req, const char *key)
@@ -378,7 +379,7 @@ static const struct claim_row claims[] = {
     {"The leader did not have lease " ID " yet", grant_was_overtaken},
     {"The lease exists, but was missing", a_grant_was_overtaken},
     {"(Raft dropped the proposal|No log has the write)", proposal_was_dropped},
-    {"A new request fails while an alarm is set", has_alarm},
+    {"The command will still fail while alarm (NOSPACE|CORRUPT) is set", has_alarm},
     {"The request was never delivered", request_was_undelivered},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},
     {"The lease( and its key)?(s)? remains? until a leader", such_a_lease_remains},

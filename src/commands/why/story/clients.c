@@ -246,7 +246,10 @@ static void tell_ended_request(struct narrator *n)
 		c = failure;
 	if (c->ending == ENDED_BY_INTERRUPT) {
 		const struct call *present = why_find_call(n->sh, c->id);
-		struct question q = why_question(n->sh, present ? present : c);
+		/* c is a copy from the interruption, when the write may not have had its entry. */
+		bool is_outdated = !c->progress.index && present &&
+				   stage_is_passed(&present->progress, STAGE_COMMIT);
+		struct question q = why_question(n->sh, is_outdated ? present : c);
 
 		buf_puts(n->out, " was interrupted before its response. ");
 		why_put_write_outcome(n->out, &q);

@@ -135,15 +135,23 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
-/* Whether k, which now starts after the told revision, got that write before it reconnected.  Events of earlier
- * commands count only if the write has reached a watcher, because the revision of a lost write is used again. */
+/* Whether an earlier command's write has reached a watcher, and k has reconnected since it was applied.
+ * k's last revision does not tell, because the revision of a lost write is used again. */
+static bool reconnected_after_event(const struct narrator *n, const struct watch_client *k)
+{
+	const struct call *c = n->account->command.background;
+
+	return c && created_revision(&c->progress) == n->told.revision &&
+	       stage_is_passed(&c->progress, STAGE_WATCH_EVENT) &&
+	       k->connection.opened_ms >= c->progress.applied_ms &&
+	       k->asked_rev <= n->told.revision;
+}
+
+/* Whether k, which now starts after the told revision, may have got its event. */
 static bool got_write(const struct narrator *n, const struct watch_client *k)
 {
 	const struct deliveries *d = &n->account->command.deliveries;
-	const struct call *earlier = n->account->command.background;
-	bool was_delivered = earlier && created_revision(&earlier->progress) == n->told.revision &&
-			     stage_is_passed(&earlier->progress, STAGE_WATCH_EVENT);
-	bool got_events = (d->more_watchers || was_delivered) && k->nevents;
+	bool got_events = k->nevents && (d->more_watchers || reconnected_after_event(n, k));
 
 	for (size_t i = 0; i < d->nwatchers; i++)
 		got_events |= d->watchers[i] == k->number;
