@@ -111,7 +111,7 @@ static bool is_between_steps(const struct player *p)
 static bool has_reached_narration(const struct player *p, struct player_position before)
 {
 	return before.event && player_at(p).input > before.input && !player_is_inside_step(p) &&
-	       player_narration(p)[0];
+	       !player_is_lesson(p) && !player_continues_script(p) && player_narration(p)[0];
 }
 
 static void tell_changes(struct plain *t, const char *undone, bool ends_back)

@@ -84,6 +84,7 @@ class Quick(Lesson):
             self.assert_tells(step, 'goto 3.2', move)
         for moves in ('goto 3.2', 'goto 3.3'), ('goto 3.1', 'back event'), ('goto 2.2', 'next'), ('goto 3.2', 'get a'):
             self.assertNotRegex(self.type(*moves), 'third put|Command: ', moves)
+        self.assertNotIn('Command: ', self.type('branch main', 'goto 3.2', 'next; get a'))
 
     def test_pipe_takes_a_line_for_the_rest_of_a_step(self):
         said = subprocess.run([PROGRAM, '--plain', 'demo', '1'], input='goto 4.1\n\n\n', env=self.environment,
