@@ -94,7 +94,7 @@ static bool parse_real(const char *text, double *real)
 	char *end;
 
 	*real = strtod(text, &end);
-	return end > text && !*end && !text[strspn(text, "+-.0123456789e")];
+	return end > text && !*end && !text[strspn(text, "+-.0123456789eE")];
 }
 
 static int compare(const cJSON *node, const struct buf *operand)
