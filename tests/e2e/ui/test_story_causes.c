@@ -511,6 +511,12 @@ static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
 	     "restart S1; wait 3",
 	     "and others got events", NULL, "got no event"},
 	    {"watch a; watch a --rev=9; put a 1", "w2 got no event", NULL, "w1 got no event"},
+	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; watch a; put "
+	     "a 2; wait 3",
+	     "w2 got no event", NULL, "w1 got no event"},
+	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; drop w1; "
+	     "resume w1; wait 3",
+	     "r1 finished", NULL, "got no event"},
 	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; watch a "
 	     "--rev=3; put a 2; wait 3",
 	     "w2 got no event", NULL, "w1 got no event"},

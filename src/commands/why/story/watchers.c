@@ -140,8 +140,10 @@ void tell_events(struct narrator *n)
 static bool reconnected_after_event(const struct narrator *n, const struct watch_client *k)
 {
 	const struct call *c = n->account->command.background;
+	/* A first connection starts before all of its watcher's events. */
+	bool has_reconnected = k->from > k->seen || k->connection.moved.from;
 
-	return c && created_revision(&c->progress) == n->told.revision &&
+	return has_reconnected && c && created_revision(&c->progress) == n->told.revision &&
 	       stage_is_passed(&c->progress, STAGE_WATCH_EVENT) &&
 	       k->connection.opened_ms >= c->progress.applied_ms &&
 	       k->asked_rev <= n->told.revision;
