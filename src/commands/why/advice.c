@@ -47,7 +47,7 @@ static bool is_rejected_by_alarm(const struct shell *s, const struct call *c)
 		return m->alarms.n &&
 		       etcd_has(s->w->cfg.etcd_version, ETCDCTL_HEALTH_CHECKS_ALARMS);
 	if (row == &cmd_put || row == &cmd_lease_grant || row == &cmd_lock ||
-	    row == &cmd_check_perf)
+	    row == &cmd_check_perf || row == &cmd_check_datascale)
 		return m->alarms.n > 0;
 	return request_is_write(c->req) && server_alarm_error(m, c->req);
 }

@@ -261,8 +261,8 @@ const struct command_row cmd_layout = {
     .layer = LAYER_SCREEN,
     .looks = true,
     .usage = "layout [name]",
-    .summary = "Chooses a layout: auto, raft, store, watch, lease, disk or latency",
-    .description = "It also accepts the sizes tiny, standard, large and wall.",
+    .summary = "Chooses a layout: auto, raft, store, watch, lease, disk, latency, tiny, "
+	       "standard, large or wall",
     .example = "layout store",
     .arguments = "@layout",
     .setting = "layout",

@@ -511,15 +511,6 @@ static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
 	     "restart S1; wait 3",
 	     "and others got events", NULL, "got no event"},
 	    {"watch a; watch a --rev=9; put a 1", "w2 got no event", NULL, "w1 got no event"},
-	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; watch a; put "
-	     "a 2; wait 3",
-	     "w2 got no event", NULL, "w1 got no event"},
-	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; drop w1; "
-	     "resume w1; wait 3",
-	     "r1 finished", NULL, "got no event"},
-	    {"watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; watch a "
-	     "--rev=3; put a 2; wait 3",
-	     "w2 got no event", NULL, "w1 got no event"},
 	};
 	struct rig rig;
 
@@ -750,19 +741,34 @@ static void an_interrupted_write_has_one_outcome(void **state)
 
 #define NO_EVENT "w1 got no event"
 
+/* The put has been applied, and its response is on its way. */
+#define SLOW_PUT "watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; "
+#define W2_MISSED "w2 got no event"
+
 static void an_event_of_an_earlier_command_was_not_missed(void **state)
 {
+	static const struct session sessions[] = {
+	    {SLOW_PUT "kill S1; wait 3", "r1 finished", NULL, NO_EVENT},
+	    {SLOW_PUT "drop w1; resume w1; wait 3", "r1 finished", NULL, NO_EVENT},
+	    {SLOW_PUT "drop w1; resume w1; put a 2; wait 3", "r1 finished", NULL, NO_EVENT},
+	    {SLOW_PUT "drop w1; put a 2; resume w1; put b 3; wait 3", "r1 finished", NULL,
+	     NO_EVENT},
+	    {SLOW_PUT "watch a; put a 2; wait 3", W2_MISSED, NULL, NO_EVENT},
+	    {SLOW_PUT "watch a --rev=3; put a 2; wait 3", W2_MISSED, NULL, NO_EVENT},
+	    {SLOW_PUT "watch a; put a 2; drop w2; resume w2; wait 3", W2_MISSED, NULL, NO_EVENT},
+	    {SLOW_PUT "watch a; put a 2; compact 3; wait 3", W2_MISSED, NULL, NO_EVENT},
+	};
 	struct rig rig;
 
 	(void)state;
 	rig_open_demo_at(&rig, 18, 3);
 	expect_whole_story(&rig,
 			   (struct session){"partition S1; wait 3", "r1 finished", NULL, NO_EVENT});
-	rig_open_bare(&rig, 3);
-	expect_whole_story(&rig,
-			   (struct session){"set etcd 3.6; watch a; net client S3 --delay=2s; "
-					    "put a 1 --endpoints=S3 &; wait 2.1; kill S1; wait 3",
-					    "r1 finished", NULL, NO_EVENT});
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		rig_open_bare(&rig, 3);
+		rig_type(&rig, "set etcd 3.6");
+		expect_whole_story(&rig, sessions[i]);
+	}
 }
 
 #define LOST_PUT "watch a; put a 1; kill S1 --power; restart S1; wait leader; wait 3; "
@@ -773,7 +779,8 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 	    LOST_PUT "put a 2",
 	    LOST_PUT "net client S1 --delay=1s; put a 2 &; wait 1.5; wait 3",
 	    LOST_PUT "member add S2 --peer-urls=http://127.0.0.1:22380; start S2; wait 3; watch a; "
-		     "net client S2 --delay=2s; put a 2 --endpoints=S2 &; wait 3; wait 3",
+		     "net client S2 --delay=2s; put a 2 --endpoints=S2 &; wait 3; drop w1; "
+		     "resume w1; wait 3",
 	};
 	struct rig rig;
 
@@ -803,6 +810,7 @@ static void success_is_promised_only_if_no_alarm_rejects_the_request(void **stat
 	    {NO_SPACE AUTH "kill S3; put a 1 --endpoints=S3" ROOT " &; wait 6", NULL, ALARM,
 	     SUCCEEDS},
 	    {NO_SPACE "kill S3; check perf --endpoints=S3", NULL, ALARM, SUCCEEDS},
+	    {NO_SPACE "kill S3; check datascale --endpoints=S3", NULL, ALARM, SUCCEEDS},
 	    {NO_SPACE AUTH "kill S3; get a --endpoints=S3" ROOT, SUCCEEDS, SUCCEEDS, ALARM},
 	    {NO_SPACE "kill S2 S3; del a", NULL, SUCCEEDS, ALARM},
 	    {NO_SPACE "kill S2 S3; alarm disarm", NULL, SUCCEEDS, ALARM},

@@ -135,25 +135,22 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
-/* Whether an earlier command's write has reached a watcher, and k has reconnected since it was applied.
- * k's last revision does not tell, because the revision of a lost write is used again. */
-static bool reconnected_after_event(const struct narrator *n, const struct watch_client *k)
+/* Whether the told write is from an earlier command, and k has more events than later writes account for.
+ * That proves nothing in a second cluster or under a bug, where a lost write's revision can be used again. */
+static bool got_earlier_write(const struct narrator *n, const struct watch_client *k)
 {
-	const struct call *c = n->account->command.background;
-	/* A first connection starts before all of its watcher's events. */
-	bool has_reconnected = k->from > k->seen || k->connection.moved.from;
-
-	return has_reconnected && c && created_revision(&c->progress) == n->told.revision &&
-	       stage_is_passed(&c->progress, STAGE_WATCH_EVENT) &&
-	       k->connection.opened_ms >= c->progress.applied_ms &&
-	       k->asked_rev <= n->told.revision;
+	if (n->w->nclusters || n->w->cfg.bugs)
+		return false;
+	return n->told.revision <= n->account->command.start_revision &&
+	       k->nevents + watch_backlog(n->w, k).events >
+		   watch_events_from(n->w, k, n->told.revision + 1).events;
 }
 
 /* Whether k, which now starts after the told revision, may have got its event. */
 static bool got_write(const struct narrator *n, const struct watch_client *k)
 {
 	const struct deliveries *d = &n->account->command.deliveries;
-	bool got_events = k->nevents && (d->more_watchers || reconnected_after_event(n, k));
+	bool got_events = k->nevents && (d->more_watchers || got_earlier_write(n, k));
 
 	for (size_t i = 0; i < d->nwatchers; i++)
 		got_events |= d->watchers[i] == k->number;
