@@ -248,7 +248,8 @@ static void put_display_settings(void)
 	for (const struct screen_setting *s = screen_settings; s->name; s++) {
 		struct buf text = {0};
 
-		printf(".It Ic %s Ar %s\n", s->name, screen_setting_values(s));
+		printf(".It Ic %s Ar %s\n", s->name,
+		       s->offered ? "name" : screen_setting_values(s));
 		help_describe_display_setting(&text, s);
 		put_sentences(buf_str(&text));
 		buf_free(&text);
