@@ -498,7 +498,7 @@ static void expect_whole_story(struct rig *rig, struct session s)
 
 	rig_enter_each(rig, s.commands);
 	narrative_put(&story, player_shell(rig->p), &(struct narrative_display){0});
-	if (!has(&story, s.story) || has(&story, s.untold))
+	if (!has(&story, s.story) || (s.untold && has(&story, s.untold)))
 		fail_msg("%s: %s", s.commands, buf_str(&story));
 	buf_free(&story);
 	rig_close(rig);
@@ -756,7 +756,16 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 	    {SLOW_PUT "watch a; put a 2; wait 3", W2_MISSED, NULL, NO_EVENT},
 	    {SLOW_PUT "watch a --rev=3; put a 2; wait 3", W2_MISSED, NULL, NO_EVENT},
 	    {SLOW_PUT "watch a; put a 2; drop w2; resume w2; wait 3", W2_MISSED, NULL, NO_EVENT},
-	    {SLOW_PUT "watch a; put a 2; compact 3; wait 3", W2_MISSED, NULL, NO_EVENT},
+	    {SLOW_PUT "watch a; put a 2; put a 3; compact 4; unwatch w1; wait 3", W2_MISSED, NULL,
+	     NULL},
+	    {"set etcd 3.4; " SLOW_PUT "watch a; put a 2; progress w2; move-leader S2; wait 3",
+	     W2_MISSED, NULL, NO_EVENT},
+	    {"watcher a --filter=nodelete; put a 0; net client S3 --delay=2s; del a --endpoints=S3 "
+	     "&; wait 2.1; progress w1; drop w1; resume w1; wait 3",
+	     NO_EVENT, NULL, NULL},
+	    {"informer a; put a 0; drop w1; put b 1; put b 2; compact 4; " SLOW_PUT
+	     "resume w1; wait 3",
+	     NO_EVENT, NULL, NULL},
 	};
 	struct rig rig;
 

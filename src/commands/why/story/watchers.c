@@ -135,15 +135,20 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
-/* Whether the told write is from an earlier command, and k has more events than later writes account for.
- * That proves nothing in a second cluster or under a bug, where a lost write's revision can be used again. */
+/* Whether the told write is from an earlier command, and k has more events than later writes account for. */
 static bool got_earlier_write(const struct narrator *n, const struct watch_client *k)
 {
+	const struct mvcc *store = &world_member(n->w, world_counters_member(n->w))->store;
+	int64_t revision = n->told.revision;
+	struct backlog later = watch_events_from(n->w, k, revision + 1);
+
 	if (n->w->nclusters || n->w->cfg.bugs)
-		return false;
-	return n->told.revision <= n->account->command.start_revision &&
-	       k->nevents + watch_backlog(n->w, k).events >
-		   watch_events_from(n->w, k, n->told.revision + 1).events;
+		return false; /* a lost write may have had the same revision */
+	if (k->no_put || k->no_delete || k->got_again || later.partial ||
+	    k->listed_rev >= revision || store->compact_rev >= revision)
+		return false; /* its events and the stored rows may not correspond */
+	return revision <= n->account->command.start_revision &&
+	       k->nevents + watch_backlog(n->w, k).events > later.events;
 }
 
 /* Whether k, which now starts after the told revision, may have got its event. */
