@@ -144,7 +144,7 @@ static bool got_earlier_write(const struct narrator *n, const struct watch_clien
 
 	if (n->w->nclusters || n->w->cfg.bugs)
 		return false; /* a lost write may have had the same revision */
-	if (k->no_put || k->no_delete || k->got_again || later.partial ||
+	if (k->no_put || k->no_delete || k->got_again || k->got_early || later.partial ||
 	    k->listed_rev >= revision || store->compact_rev >= revision)
 		return false; /* its events and the stored rows may not correspond */
 	return revision <= n->account->command.start_revision &&
