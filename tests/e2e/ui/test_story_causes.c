@@ -761,7 +761,7 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 	    {"set etcd 3.4; " SLOW_PUT "watch a; put a 2; progress w2; move-leader S2; wait 3",
 	     W2_MISSED, NULL, NO_EVENT},
 	    {"set etcd 3.4; " SLOW_PUT "put a 2; watch a --rev=9; progress w2; move-leader S2; "
-				       "progress w2; move-leader S1; wait 3",
+	     "progress w2; move-leader S1; wait 3",
 	     W2_MISSED, NULL, NO_EVENT},
 	    {"watcher a --filter=nodelete; put a 0; net client S3 --delay=2s; del a --endpoints=S3 "
 	     "&; wait 2.1; progress w1; drop w1; resume w1; wait 3",
