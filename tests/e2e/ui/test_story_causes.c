@@ -766,6 +766,9 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 	    {"watcher a --filter=nodelete; put a 0; net client S3 --delay=2s; del a --endpoints=S3 "
 	     "&; wait 2.1; progress w1; drop w1; resume w1; wait 3",
 	     NO_EVENT, NULL, NULL},
+	    {"put a 0; watcher a --filter=noput; del a; " SLOW_PUT
+	     "del a; drop w1; resume w1; wait 3",
+	     NO_EVENT, NULL, NULL},
 	    {"informer a; put a 0; drop w1; put b 1; put b 2; compact 4; " SLOW_PUT
 	     "resume w1; wait 3",
 	     NO_EVENT, NULL, NULL},
@@ -781,6 +784,19 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 		rig_type(&rig, "set etcd 3.6");
 		expect_whole_story(&rig, sessions[i]);
 	}
+}
+
+/* STORY counts the events of at most 1000 rows. */
+static void slow_a_late_watcher_has_missed_the_first_of_many_writes(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	rig_type_each(&rig, SLOW_PUT "watch a");
+	for (int i = 0; i < 1000; i++)
+		rig_type(&rig, "put b 1");
+	expect_whole_story(&rig, (struct session){"put a 2; wait 3", W2_MISSED, NULL, NO_EVENT});
 }
 
 #define LOST_PUT "watch a; put a 1; kill S1 --power; restart S1; wait leader; wait 3; "
@@ -805,6 +821,9 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 	rig_open_demo_at(&rig, 22, 5);
 	expect_whole_story(
 	    &rig, (struct session){"put /registry/pods/a 1", NO_EVENT, NULL, "got the event"});
+	rig_open_demo_at(&rig, 22, 5);
+	rig_enter_each(&rig, "net client S1 --delay=2s; put /registry/pods/a 1 &; wait 2.1");
+	expect_whole_story(&rig, (struct session){"wait 3", NO_EVENT, NULL, "got the event"});
 }
 
 #define NO_SPACE "set quota-backend-bytes 100000; put a @repeat(200000,x); "
@@ -971,6 +990,7 @@ int main(void)
 	    cmocka_unit_test(a_healthy_write_is_never_held_up),
 	    cmocka_unit_test(an_interrupted_write_has_one_outcome),
 	    cmocka_unit_test(an_event_of_an_earlier_command_was_not_missed),
+	    cmocka_unit_test(slow_a_late_watcher_has_missed_the_first_of_many_writes),
 	    cmocka_unit_test(a_watcher_misses_a_revision_that_is_used_again),
 	    cmocka_unit_test(success_is_promised_only_if_no_alarm_rejects_the_request),
 	    cmocka_unit_test(only_bugs_of_leases_and_watches_leave_reads_linearizable),
