@@ -787,7 +787,7 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 }
 
 /* STORY counts the events of at most 1000 rows. */
-static void slow_a_late_watcher_has_missed_the_first_of_many_writes(void **state)
+static void a_late_watcher_has_missed_the_first_of_many_writes(void **state)
 {
 	struct rig rig;
 
@@ -990,7 +990,7 @@ int main(void)
 	    cmocka_unit_test(a_healthy_write_is_never_held_up),
 	    cmocka_unit_test(an_interrupted_write_has_one_outcome),
 	    cmocka_unit_test(an_event_of_an_earlier_command_was_not_missed),
-	    cmocka_unit_test(slow_a_late_watcher_has_missed_the_first_of_many_writes),
+	    cmocka_unit_test(a_late_watcher_has_missed_the_first_of_many_writes),
 	    cmocka_unit_test(a_watcher_misses_a_revision_that_is_used_again),
 	    cmocka_unit_test(success_is_promised_only_if_no_alarm_rejects_the_request),
 	    cmocka_unit_test(only_bugs_of_leases_and_watches_leave_reads_linearizable),
