@@ -131,7 +131,7 @@ mutant acknowledged-before-overwritten src/etcd/server/ready.c \
 	's/return env->set->send_parallel &&/return (m->cycle.entries.n \&\& m->cycle.entries.v[m->cycle.entries.n - 1]->index <= storage_last_index(\&m->storage) \&\& raft_term(m->raft) == m->storage.hard_state.term) || env->set->send_parallel \&\&/' \
 	'Promised After Written' 200
 mutant order-is-not-followed src/etcd/server/range.c 's/order == SORT_DESCEND ? -1 : 1/1/' 'Linearizable Read,Serializable Read'
-mutant previous-of-the-same-revision src/etcd/watch/watchable.c 's/while (prev && prev->main == r->main)/while (false)/' \
+mutant previous-of-the-same-revision src/etcd/watch/watchable.c 's/row_create(r) == r->main ? NULL/false ? NULL/' \
 	'Watches Show The Previous Value'
 mutant batch-skips-a-revision src/etcd/watch/unsynced.c 's/b->more_rev ? b->more_rev :/b->more_rev ? b->more_rev + 1 :/' \
 	'Watches Are Reliable,Watches Are Bookmarkable'

@@ -199,10 +199,11 @@ bool watch_channel_full(const struct watchable *w, const struct watcher *x)
 	return x->queued + x->unread.n >= w->channel;
 }
 
-/* The pair before this change, unless a compaction took it (etcd reads it at mod_revision - 1). */
+/* The pair before this change, unless a compaction took it (etcd reads it at mod_revision - 1).
+ * A put that creates its key has none, even if its txn has just deleted that key. */
 static const struct row *row_previous(const struct mvcc *m, const struct row *r)
 {
-	const struct row *prev = mvcc_row_before(m, r);
+	const struct row *prev = row_create(r) == r->main ? NULL : mvcc_row_before(m, r);
 
 	while (prev && prev->main == r->main)
 		prev = mvcc_row_before(m, prev);

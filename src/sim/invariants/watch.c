@@ -163,7 +163,7 @@ static void check_prev(struct checker *c, const struct world *w, const struct wa
 
 	while (prev && prev->rev == v->rev) /* nobody could see it */
 		prev = prev->prev;
-	if (!x->prev_kv || !prev || prev->tombstone)
+	if (!x->prev_kv || !prev || prev->tombstone || v->create == v->rev)
 		prev = NULL;
 	if (e->prev ? !prev || !model_row_is(prev, e->prev) : prev && !gone)
 		check_break(c, "Watches Show The Previous Value", member_bit(x->at),
