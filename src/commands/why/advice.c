@@ -288,15 +288,15 @@ static bool learner_will_catch_up(const struct question *q)
 	return count_starting(q->w, (uint16_t)(1U << learner)) > 0;
 }
 
-void why_put_check(struct buf *out, const struct question *q)
+void why_put_check(struct buf *out, const struct question *q, const struct command_row *failed)
 {
 	const struct request *r = q->c->req;
 	bool deletes_range = r->kind == REQ_DELETE_RANGE && r->del.range.end.n;
 
 	if (why_is_in_doubt(q) && writes_keys(r) && !deletes_range)
 		put_get(out, request_written_key(r), "` shows whether the write has taken effect.");
-	else if (r->kind == REQ_RANGE && !r->range.serializable && why_lacked_quorum(q->c) &&
-		 q->c->arrived)
+	else if (failed == &cmd_get && r->kind == REQ_RANGE && !r->range.serializable &&
+		 why_lacked_quorum(q->c) && q->c->arrived)
 		buf_puts(out,
 			 "With --consistency=s, a member reads its own store, which may be stale.");
 	else if (why_is_unanswered(q) ||

@@ -85,7 +85,7 @@ static void put_advice(const struct shell *s, struct buf *out, bool is_older)
 	if (e->is_error && s->last_error_cause.session_lease)
 		buf_puts(&text, "A lost session does not resume: run the command again. ");
 	if (c && !c->endpoint)
-		why_put_check(&text, &q);
+		why_put_check(&text, &q, s->last_error_row);
 	put_line(out, "Next: ", &text);
 	if (c && is_of_last_command(s))
 		why_put_demo(&text, &q);

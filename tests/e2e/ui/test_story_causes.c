@@ -904,6 +904,44 @@ static void a_deleted_key_blocks_no_lock(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define QUEUED_LEADER "disk S1 S2 S3 --delay=100ms; put m/y v &; elect m p &; lease revoke 3; "
+#define KEY_IS_GONE "r2 acts as the holder, but its key"
+
+static void a_holder_whose_key_was_deleted_with_its_blocker_is_told(void **state)
+{
+	static const struct session sessions[] = {
+	    {QUEUED_LEADER "del m --prefix", KEY_IS_GONE, NULL, "is blocked by"},
+	    {QUEUED_LEADER "txn then 'del m/1' 'del m/y'", KEY_IS_GONE, NULL, "is blocked by"},
+	    {QUEUED_LEADER "del m/y", "deletes", NULL, KEY_IS_GONE},
+	};
+	struct rig rig;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		rig_open_bare(&rig, 3);
+		rig_type(&rig, "set etcd 3.6");
+		expect_whole_story(&rig, sessions[i]);
+	}
+}
+
+#define SERIALIZABLE "With --consistency=s"
+#define SHOW_MEMBERS "`show members` shows"
+
+static void only_a_get_is_advised_to_be_serializable(void **state)
+{
+	static const struct session sessions[] = {
+	    {"kill S2 S3; endpoint health", NULL, SHOW_MEMBERS, SERIALIZABLE},
+	    {"partition S3; endpoint health --endpoints=S3 &; wait 6", NULL, SHOW_MEMBERS,
+	     SERIALIZABLE},
+	    {"kill S2 S3; check perf", NULL, SHOW_MEMBERS, SERIALIZABLE},
+	    {"kill S2 S3; get a", NULL, SERIALIZABLE, NULL},
+	    {"partition S3; get a --endpoints=S3 &; wait 6; put a 1", NULL, SERIALIZABLE, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 #define ADD_LEARNER "member add S4 --learner --peer-urls=http://127.0.0.1:42380; "
 #define LEARNER ADD_LEARNER "start S4; "
 #define PROMOTE "member promote S4"
@@ -995,6 +1033,8 @@ int main(void)
 	    cmocka_unit_test(success_is_promised_only_if_no_alarm_rejects_the_request),
 	    cmocka_unit_test(only_bugs_of_leases_and_watches_leave_reads_linearizable),
 	    cmocka_unit_test(a_deleted_key_blocks_no_lock),
+	    cmocka_unit_test(a_holder_whose_key_was_deleted_with_its_blocker_is_told),
+	    cmocka_unit_test(only_a_get_is_advised_to_be_serializable),
 	    cmocka_unit_test(a_new_learner_only_needs_time),
 	    cmocka_unit_test(a_login_can_leave_a_learner_behind),
 	    cmocka_unit_test(a_learner_rejects_the_login_of_a_read),

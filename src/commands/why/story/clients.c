@@ -60,13 +60,12 @@ static void put_name(struct buf *out, const struct client_result *r)
 
 const struct lock_change *new_lock_change(const struct narrator *n)
 {
-	const struct member *m = world_member(n->w, world_counters_member(n->w));
-	const struct lock_change *change = m->lock_changes[0];
+	const struct lock_change *change =
+	    world_member(n->w, world_counters_member(n->w))->lock_changes[0];
 
 	if (n->told.lock || !change || change->revision <= n->account->command.start_revision)
 		return NULL;
-	/* The deletion of a blocker is recorded as a change only if a contender remains. */
-	return change->to.foreign && !mvcc_get(&m->store, change->to.key, 0) ? NULL : change;
+	return change;
 }
 
 static void put_predicate(struct buf *out, const struct client_result *r, bool is_plural)

@@ -390,11 +390,15 @@ static void tell_restarted_leases(struct narrator *n)
 
 static void tell_lock_change(struct narrator *n)
 {
+	const struct mvcc *store = &world_member(n->w, world_counters_member(n->w))->store;
 	const struct lock_change *change = new_lock_change(n);
 
 	if (!change)
 		return;
-	if (!change->to.lease) { /* a new holder is among the results */
+	/* The deletion of a blocker is recorded as a change only if a contender remains. */
+	bool is_outdated = change->to.foreign && !mvcc_get(store, change->to.key, 0);
+
+	if (!change->to.lease && !is_outdated) { /* a new holder is among the results */
 		buf_puts(n->out, "The ");
 		print_lock_change(n->out, change);
 		buf_puts(n->out, ". ");
