@@ -56,10 +56,11 @@ bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted)
 	return key_range_has(k->range, key) && !(deleted ? k->no_delete : k->no_put);
 }
 
-struct backlog watch_events_from(const struct world *w, const struct watch_client *k, int64_t rev)
+struct backlog watch_backlog(const struct world *w, const struct watch_client *k)
 {
 	const struct mvcc *store = &world_member(w, world_counters_member(w))->store;
-	uint64_t first = mvcc_row_at_or_after(store, (struct revision){.main = rev});
+	uint64_t first =
+	    mvcc_row_at_or_after(store, (struct revision){.main = watch_next_revision(k)});
 	uint64_t i = first, end = mvcc_row_count(store);
 	unsigned events = 0;
 
@@ -68,11 +69,6 @@ struct backlog watch_events_from(const struct world *w, const struct watch_clien
 		events += watch_wants(k, row_key(row), row_is_tombstone(row));
 	}
 	return (struct backlog){events, i < end};
-}
-
-struct backlog watch_backlog(const struct world *w, const struct watch_client *k)
-{
-	return watch_events_from(w, k, watch_next_revision(k));
 }
 
 /* Returns false, and appends nothing, if the watcher lacks no event. */

@@ -28,8 +28,6 @@ struct backlog {
 	unsigned events;
 	bool partial; /* the count stopped after 1000 rows, so there may be more */
 };
-/* Counts the stored events from revision `rev` on that match the watcher, received or not. */
-struct backlog watch_events_from(const struct world *w, const struct watch_client *k, int64_t rev);
 /* Counts the events that the watcher has not received and whose rows are still stored. */
 struct backlog watch_backlog(const struct world *w, const struct watch_client *k);
 /* Appends the phase and its cause or extent: "synced, seen 3", "CUT, 3 behind". */

@@ -225,6 +225,7 @@ struct watch_client {
 		uint64_t event; /* the simulation event at which it was first missed */
 		bool by_move;	/* such a connection resumed at that revision */
 	} lost_delete;
+	int64_t first_seen; /* revision of its first event; 0: it has had none */
 	int64_t seen;	    /* last revision received */
 	uint64_t nevents;   /* received since it began */
 	uint64_t nprogress; /* reports of progress likewise */

@@ -756,8 +756,18 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 	    {SLOW_PUT "watch a; put a 2; wait 3", W2_MISSED, NULL, NO_EVENT},
 	    {SLOW_PUT "watch a --rev=3; put a 2; wait 3", W2_MISSED, NULL, NO_EVENT},
 	    {SLOW_PUT "watch a; put a 2; drop w2; resume w2; wait 3", W2_MISSED, NULL, NO_EVENT},
-	    {SLOW_PUT "watch a; put a 2; put a 3; compact 4; unwatch w1; wait 3", W2_MISSED, NULL,
-	     NULL},
+	    {SLOW_PUT "drop w1; resume w1; compact 2; wait 3", "r1 finished", NULL, NO_EVENT},
+	    {SLOW_PUT "put a 2; drop w1; resume w1; compact 3; wait 3", "r1 finished", NULL,
+	     NO_EVENT},
+	    {SLOW_PUT "watch a; put a 2; put a 3; drop w1; resume w1; compact 4; wait 3", W2_MISSED,
+	     NULL, NO_EVENT},
+	    {"watcher a --filter=nodelete; " SLOW_PUT "unwatch w2; drop w1; resume w1; wait 3",
+	     "r1 finished", NULL, NO_EVENT},
+	    /* 3.4 loses a delete at the compacted revision. */
+	    {"set etcd 3.4; watch a; put a 0; drop w1; net client S3 --delay=2s; del a "
+	     "--endpoints=S3 &; wait 2.1; compact 3; put a 2; resume w1; drop w1; resume w1; wait "
+	     "3",
+	     NO_EVENT, NULL, NULL},
 	    {"set etcd 3.4; " SLOW_PUT "watch a; put a 2; progress w2; move-leader S2; wait 3",
 	     W2_MISSED, NULL, NO_EVENT},
 	    {"set etcd 3.4; " SLOW_PUT "put a 2; watch a --rev=9; progress w2; move-leader S2; "
@@ -784,19 +794,6 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 		rig_type(&rig, "set etcd 3.6");
 		expect_whole_story(&rig, sessions[i]);
 	}
-}
-
-/* STORY counts the events of at most 1000 rows. */
-static void a_late_watcher_has_missed_the_first_of_many_writes(void **state)
-{
-	struct rig rig;
-
-	(void)state;
-	rig_open_bare(&rig, 3);
-	rig_type_each(&rig, SLOW_PUT "watch a");
-	for (int i = 0; i < 1000; i++)
-		rig_type(&rig, "put b 1");
-	expect_whole_story(&rig, (struct session){"put a 2; wait 3", W2_MISSED, NULL, NO_EVENT});
 }
 
 #define LOST_PUT "watch a; put a 1; kill S1 --power; restart S1; wait leader; wait 3; "
@@ -1028,7 +1025,6 @@ int main(void)
 	    cmocka_unit_test(a_healthy_write_is_never_held_up),
 	    cmocka_unit_test(an_interrupted_write_has_one_outcome),
 	    cmocka_unit_test(an_event_of_an_earlier_command_was_not_missed),
-	    cmocka_unit_test(a_late_watcher_has_missed_the_first_of_many_writes),
 	    cmocka_unit_test(a_watcher_misses_a_revision_that_is_used_again),
 	    cmocka_unit_test(success_is_promised_only_if_no_alarm_rejects_the_request),
 	    cmocka_unit_test(only_bugs_of_leases_and_watches_leave_reads_linearizable),

@@ -135,40 +135,40 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
-/* Whether the told write is from an earlier command, and k has more events than later writes account for. */
-static bool got_earlier_write(const struct narrator *n, const struct watch_client *k)
+/* Whether the told write is from an earlier command, and k's events began with it or before it. */
+static bool got_earlier_write(const struct narrator *n, const struct watch_client *k,
+			      const struct row *row)
 {
-	const struct mvcc *store = &world_member(n->w, world_counters_member(n->w))->store;
 	int64_t revision = n->told.revision;
-	struct backlog later = watch_events_from(n->w, k, revision + 1);
 
 	if (n->w->nclusters || n->w->cfg.bugs)
 		return false; /* a lost write may have had the same revision */
-	if (k->no_put || k->no_delete || k->got_again || k->got_early || later.partial ||
-	    k->listed_rev >= revision || store->compact_rev >= revision)
-		return false; /* its events and the stored rows may not correspond */
-	return revision <= n->account->command.start_revision &&
-	       k->nevents + watch_backlog(n->w, k).events > later.events;
+	if (k->listed_rev >= revision || k->lost_delete.revision == revision)
+		return false; /* its stream skipped that revision */
+	return revision <= n->account->command.start_revision && k->first_seen <= revision &&
+	       watch_wants(k, row_key(row), row_is_tombstone(row));
 }
 
 /* Whether k, which now starts after the told revision, may have got its event. */
-static bool got_write(const struct narrator *n, const struct watch_client *k)
+static bool got_write(const struct narrator *n, const struct watch_client *k, const struct row *row)
 {
 	const struct deliveries *d = &n->account->command.deliveries;
-	bool got_events = k->nevents && (d->more_watchers || got_earlier_write(n, k));
+	bool got_events = k->nevents && (d->more_watchers || got_earlier_write(n, k, row));
 
 	for (size_t i = 0; i < d->nwatchers; i++)
 		got_events |= d->watchers[i] == k->number;
 	return got_events;
 }
 
-static bool starts_after_write(const struct narrator *n, const struct watch_client *k)
+/* Whether the told write is in k's range, and k starts after it without having got its event. */
+static bool missed_write(const struct narrator *n, const struct watch_client *k)
 {
 	const struct mvcc *store = &world_member(n->w, world_counters_member(n->w))->store;
 	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = n->told.revision});
+	const struct row *row = i < mvcc_row_count(store) ? mvcc_row(store, i) : NULL;
 
-	return k->at && k->state == WATCH_LIVE && k->from > n->told.revision &&
-	       i < mvcc_row_count(store) && key_range_has(k->range, row_key(mvcc_row(store, i)));
+	return k->at && k->state == WATCH_LIVE && k->from > n->told.revision && row &&
+	       key_range_has(k->range, row_key(row)) && !got_write(n, k, row);
 }
 
 void tell_missed_events(struct narrator *n)
@@ -180,7 +180,7 @@ void tell_missed_events(struct narrator *n)
 
 		if (k->gone || k->actor || k->endpoint || k->state == WATCH_IS_CANCELED)
 			continue;
-		if (starts_after_write(n, k) && !got_write(n, k)) {
+		if (missed_write(n, k)) {
 			buf_printf(n->out,
 				   "w%" PRIu32 " got no event: it waits for revision %" PRId64 ". ",
 				   k->number, watch_next_revision(k));

@@ -32,7 +32,8 @@ static void told_created(struct world *w, struct watch_client *c, const struct m
 static void got(struct world *w, struct watch_client *c, const struct event *e,
 		const struct watch_response *r, bool continues)
 {
-	c->nevents++;
+	if (!c->nevents++)
+		c->first_seen = e->row->main;
 	if (c->informer)
 		informer_update_cache(c, e->row);
 	observe_event(w, c, e, r->replayed);
