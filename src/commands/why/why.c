@@ -10,6 +10,7 @@
 #include "shell/interpreter/screen_setting.h"
 #include "explain/error_log.h"
 #include "shell/paste/paste.h"
+#include "commands/etcdctl/recipe.h"
 #include "commands/simulator/own_faults.h"
 #include "commands/why/last_error.h"
 #include "commands/why/story/narrative.h"
@@ -188,17 +189,46 @@ static bool is_impaired(const struct world *w)
 	       why_kube_is_impaired(w);
 }
 
-/* Returns the end of a sentence: a warning if the store has Raft and no running leader reaches a quorum,
- * "" if something else may hold work up, or else `all_clear`. */
-static const char *quorum_clause(const struct world *w, const char *all_clear)
+/* Whether an open call has an obstacle, or its response will meet a cut link. */
+static bool is_blocked(const struct shell *s, const struct call *c)
 {
+	enum obstacle_kind kind = call_obstacle(s->w, c).kind;
+
+	if (kind == OBSTACLE_ENDPOINT) /* a healthy endpoint also has each request for a while */
+		return s->fg && why_open_call(s, s->fg) == c;
+	/* In any write, a member is behind between the commit and its apply. */
+	return (kind && kind != OBSTACLE_BEHIND) || (c->at && s->w->cut[c->at][LINK_CLIENT]);
+}
+
+/* A proxy renews the lease of a lock's session with calls of its own. */
+static bool is_call_of(const struct call *c, const struct job *j)
+{
+	bool is_proxy_renewal = c->actor && c->req->kind == REQ_LEASE_KEEP_ALIVE;
+
+	return c->command == j->command ||
+	       (is_proxy_renewal && recipe(j) && recipe(j)->lease == c->req->keep_alive.id);
+}
+
+/* Returns the end of a sentence about j, or about all clients if j is NULL: a warning if the store has Raft and
+ * no running leader reaches a quorum, "" if something else may hold work up, or else the all-clear. */
+static const char *quorum_clause(const struct shell *s, const struct job *j)
+{
+	const struct world *w = s->w;
 	unsigned leader = world_leader(w);
 	bool has_quorum = leader && world_member(w, leader)->condition == MEMBER_UP &&
 			  !quorum_obstacle(w, leader).kind;
 
 	if (!has_quorum && !w->sole_endpoint)
 		return ", but no leader has a quorum";
-	return is_impaired(w) ? "" : all_clear;
+	if (is_impaired(w))
+		return "";
+	for (size_t i = 0; i < w->calls.n; i++) {
+		const struct call *c = &w->calls.v[i];
+
+		if (c->state == CALL_OPEN && (!j || is_call_of(c, j)) && is_blocked(s, c))
+			return "";
+	}
+	return j ? ", and nothing holds it up" : ", and nothing is held up";
 }
 
 /* `why w1` and `why r2`.  Returns false if the text is no such name. */
@@ -221,8 +251,7 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
-		buf_printf(out, "r%" PRIu64 " is running%s.", n,
-			   quorum_clause(s->w, ", and nothing holds it up"));
+		buf_printf(out, "r%" PRIu64 " is running%s.", n, quorum_clause(s, j));
 	}
 	why_end_line(out);
 	if (k) {
@@ -285,16 +314,6 @@ static void explain_on_real_cluster(const struct shell *s, struct buf *out)
 			   e.text.p);
 }
 
-static void put_no_error(struct buf *out, const struct shell *s)
-{
-	struct obstacle o = s->fg ? why_job_obstacle(s, s->fg) : (struct obstacle){0};
-	/* In any write, a member is behind between the commit and its apply. */
-	bool is_blocked = o.kind && o.kind != OBSTACLE_BEHIND;
-
-	buf_printf(out, "There is no error from the cluster to explain%s.\n",
-		   quorum_clause(s->w, is_blocked ? "" : ", and nothing is held up"));
-}
-
 static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct buf *out = command_out(s);
@@ -317,7 +336,8 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		put_broken_rule(out, s->w, v);
 	explain_last(s, out);
 	if (out->n == start)
-		put_no_error(out, s);
+		buf_printf(out, "There is no error from the cluster to explain%s.\n",
+			   quorum_clause(s, NULL));
 	if (kube_last_advice(s->w) &&
 	    (!s->last_error.n || s->status_before == STATUS_OK ||
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))

@@ -684,6 +684,64 @@ static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **st
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define LOCK_ON_S2 "lock m --ttl=9 --endpoints=S2 &; "
+#define LOCK_ON_P1 "grpc-proxy start --endpoints=S2; lock m --ttl=30 --endpoints=P1 &; "
+#define REPLICATING "net S1 --delay=200ms; put a 1 &; "
+#define R1_RUNS "r1 is running."
+#define R1_CLEAR "r1 is running, and nothing holds it up"
+
+static void there_is_no_all_clear_beside_a_blocked_call(void **state)
+{
+	static const char *const blocked[] = {
+	    LOCK_ON_S2 "cut client S2; wait 3.5",
+	    LOCK_ON_S2 "pause S2; wait 3.5",
+	    LOCK_ON_S2 "partition S2; wait 3.5",
+	    LOCK_ON_P1 "cut client S2; wait 11",
+	    LOCK_ON_P1 "kill P1; wait 11",
+	    REPLICATING "cut client S1",
+	    "elect m v &; wait 18; cut client S1; wait 2.5",
+	};
+	static const char *const healthy[] = {
+	    LOCK_ON_S2 "cut client S3; wait 3.5",
+	    LOCK_ON_S2 "cut client S2; wait 3.5; heal; wait 2",
+	    LOCK_ON_P1 "wait 10",
+	    REPLICATING "cut client S2",
+	};
+	static const struct session of_another_command[] = {
+	    {"lock n &; " LOCK_ON_S2 "cut client S2; wait 3.5", NULL, R1_CLEAR, ALL_CLEAR},
+	    {"lock n &; " LOCK_ON_P1 "cut client S2; wait 11", NULL, R1_CLEAR, ALL_CLEAR},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof blocked / sizeof *blocked; i++)
+		expect_sessions(&(struct session){blocked[i], NULL, R1_RUNS, ALL_CLEAR}, 1);
+	for (size_t i = 0; i < sizeof healthy / sizeof *healthy; i++) {
+		expect_sessions(&(struct session){healthy[i], NULL, ALL_CLEAR, NULL}, 1);
+		expect_sessions(&(struct session){healthy[i], NULL, R1_CLEAR, NULL}, 1);
+	}
+	expect_sessions(of_another_command, sizeof of_another_command / sizeof *of_another_command);
+}
+
+static bool has_call_at_endpoint(const struct world *w)
+{
+	for (size_t i = 0; i < w->calls.n; i++)
+		if (w->calls.v[i].state == CALL_OPEN && w->calls.v[i].endpoint)
+			return true;
+	return false;
+}
+
+static void a_request_at_a_healthy_endpoint_is_not_held_up(void **state)
+{
+	struct rig rig;
+
+	(void)state;
+	rig_open_demo_at(&rig, 33, 2);
+	while (!has_call_at_endpoint(player_world(rig.p)))
+		assert_true(player_step_event(rig.p));
+	assert_true(tells(&rig, &(struct session){"", NULL, ALL_CLEAR, NULL}, "demo 33"));
+	rig_close(&rig);
+}
+
 static void why_is_complete_at_each_event_of_a_failing_read(void **state)
 {
 	static const struct session waiting = {"", NULL, NO_ERROR, ALL_CLEAR};
@@ -1021,6 +1079,8 @@ int main(void)
 	    cmocka_unit_test(a_delete_at_an_endpoint_is_not_told_as_a_read),
 	    cmocka_unit_test(no_informer_resumes_from_a_compacted_revision),
 	    cmocka_unit_test(there_is_no_all_clear_while_the_stepped_command_is_blocked),
+	    cmocka_unit_test(there_is_no_all_clear_beside_a_blocked_call),
+	    cmocka_unit_test(a_request_at_a_healthy_endpoint_is_not_held_up),
 	    cmocka_unit_test(why_is_complete_at_each_event_of_a_failing_read),
 	    cmocka_unit_test(a_healthy_write_is_never_held_up),
 	    cmocka_unit_test(an_interrupted_write_has_one_outcome),

@@ -84,8 +84,6 @@ static bool nothing_is_held_up(const struct claim *c)
 	for (size_t i = 0; i < c->w->calls.n; i++) {
 		const struct call *call = &c->w->calls.v[i];
 
-		if (call->req->kind == REQ_LEASE_KEEP_ALIVE)
-			continue; /* `why` overlooks those of a lock's session: see tests/README.md */
 		if (call->state == CALL_OPEN && call->at && !call->replied &&
 		    !can_serve(c->w, call->at))
 			return false;
