@@ -286,6 +286,30 @@ static void one_press_does_not_run_a_whole_day(void **state)
 	rig_close(&r);
 }
 
+static void a_list_from_the_watch_cache_is_not_an_empty_response(void **state)
+{
+	static const struct {
+		const char *command, *told, *untold;
+	} cases[] = {
+	    {"kubectl get pods", "kubectl gets S1's response to its get", "empty response"},
+	    {"kubectl get configmaps -A", "kubectl gets S1's response to its get",
+	     "empty response"},
+	    {"kubectl get pod nope", "S1 found no such key", "S1's response to its get"},
+	    {"get /registry/pods", "S1 found no such key", "S1's response to its get"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf lines = {0};
+
+		walk("kube on --nodes=1", cases[i].command, &lines);
+		if (!strstr(buf_str(&lines), cases[i].told) ||
+		    strstr(buf_str(&lines), cases[i].untold))
+			fail_msg("%s:\n%s", cases[i].command, buf_str(&lines));
+		buf_free(&lines);
+	}
+}
+
 static void a_fault_names_its_members(void **state)
 {
 	static const char *const cases[][2] = {
@@ -632,6 +656,7 @@ int main(void)
 	    cmocka_unit_test(a_request_that_times_out_shows_its_own_strip_under_space),
 	    cmocka_unit_test(a_finished_election_keeps_its_last_tick),
 	    cmocka_unit_test(one_press_does_not_run_a_whole_day),
+	    cmocka_unit_test(a_list_from_the_watch_cache_is_not_an_empty_response),
 	    cmocka_unit_test(a_fault_names_its_members),
 	    cmocka_unit_test(every_stop_is_told_and_drawn_truly),
 	    cmocka_unit_test(slow_every_stop_is_told_and_drawn_truly),

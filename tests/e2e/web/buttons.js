@@ -101,4 +101,19 @@ async function answerIsEnabledOnlyWhereItShowsOne() {
   await assertAnswers(2);
 }
 
-check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne);
+async function aCachedListIsNoEmptyResponse() {
+  await openOnPhone(page + "#demo=35&step=2");
+  await click("Event");
+  await click("Event");
+  await shows("kubectl gets S1's response");
+}
+
+async function aBlockedKeepAliveGetsNoAllClear() {
+  await openOnPhone(page);
+  await run("lock m --ttl=9 &");
+  await run("cut client S1; wait 3.5; why");
+  await shows("to explain.");
+}
+
+check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
+  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear);

@@ -91,8 +91,7 @@ static bool tell_lock(struct narrator *n, const struct job *j, const struct call
 
 /* ---- the command's own outcome ---- */
 
-/* For a list from its cache, the API server reads the key /registry/FOLDER, which never exists. */
-static bool asks_only_for_revision(struct key_range r)
+bool narrative_asks_only_for_revision(struct key_range r)
 {
 	const struct bytes root = BYTES("/registry/");
 
@@ -108,7 +107,7 @@ static void tell_program_read(struct narrator *n, const struct call *c)
 {
 	int64_t count = c->response->range.count;
 
-	if (asks_only_for_revision(c->req->range.range)) {
+	if (narrative_asks_only_for_revision(c->req->range.range)) {
 		buf_printf(n->out,
 			   "The API server asked etcd only for its revision, %" PRId64
 			   ", and took the objects from its watch cache. ",

@@ -29,5 +29,8 @@ bool narrative_put_outlook(struct buf *out, const struct shell *sh, bool offers_
 bool narrative_put_separate_clusters(struct buf *out, const struct world *w);
 /* Whether no member can reach a quorum, so that waiting cannot help. */
 bool narrative_lacks_quorum(const struct world *w);
+/* Whether r is the key /registry/FOLDER.  It never exists, and the API server reads it only to get the
+ * revision for a list from its cache. */
+bool narrative_asks_only_for_revision(struct key_range r);
 
 #endif

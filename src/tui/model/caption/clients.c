@@ -3,6 +3,7 @@
 
 #include "base/plural.h"
 #include "base/text.h"
+#include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
 #include "etcd/api/request_name.h"
 #include "sim/cluster/world.h"
@@ -56,8 +57,11 @@ static void write_lookup(struct caption *c, const struct range_response *found)
 /* The record is made when the response arrives, which on a slow link is later than the read. */
 static void write_response(struct caption *c, const char *request)
 {
-	const struct response *response = c->r->reply.response;
-	bool is_lookup = response && response->kind == REQ_RANGE && c->r->member;
+	const struct trace_reply *reply = &c->r->reply;
+	const struct response *response = reply->response;
+	bool is_lookup =
+	    response && response->kind == REQ_RANGE && c->r->member &&
+	    (reply->command || !narrative_asks_only_for_revision(reply->req->range.range));
 
 	if (response && response->error) {
 		buf_printf(c->out, " gets an error for its %s: \"", request);
