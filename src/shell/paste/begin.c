@@ -134,7 +134,7 @@ bool pasted_is_plain(struct bytes text)
 	if (bytes_is(first, "set") && pasted_beginning(text) != OWN)
 		return false;
 	if (bytes_is(first, "why")) /* a text of somebody else's follows, as it is (words.c) */
-		return true;
+		return !bytes_starts(text, BYTES("why;"));
 	if (is_recorded(first, text))
 		return true;
 	if (n == 0 || (n < text.n && text.p[n] != ' ') || pasted_is_one_of(first, others) ||

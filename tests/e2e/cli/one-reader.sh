@@ -61,6 +61,8 @@ leaves 'b=2' 'kill S2' 'export ETCDCTL_ENDPOINTS=127.0.0.1:22379' 'put a 1' 'uns
 
 # Separators.
 leaves 'a=1 b=2' 'put a 1; put b 2'
+leaves 'a=1 b=2' 'why; put a 1' 'why;put b 2' 'why;'
+leaves 'a=1' 'put a 1' 'why etcdserver: no leader; put b 2' # the rest of the line is an error's text
 leaves 'a=1 b=2' 'put a 1 && put b 2 || put c 3'
 leaves 'c=3 d=4' 'put a 1 --lease=7 && put b 2 || put c 3; put d 4'
 leaves 'b=2' 'put a || put b 2'
