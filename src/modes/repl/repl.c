@@ -91,6 +91,17 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
 }
 
+/* A demo can leave stepping on, and a request then prints nothing.  `commands` had begun before the line. */
+static void put_stepping_hint(const struct player *p, uint32_t commands, struct buf *err)
+{
+	const struct command_row *row = player_command_row(p);
+
+	if (player_shell(p)->commands > commands && player_world(p)->cfg.stepping && row &&
+	    row->group == GROUP_ETCDCTL && player_input_is_typed(p, player_inputs_begun(p) - 1))
+		buf_puts(err, "Stepping is on. Type `step command` to continue this command, and "
+			      "`stepping off` to run later ones without a pause.");
+}
+
 /* An exercise introduces itself, but a script's steps print nothing here. */
 static void introduce_script(struct repl *r)
 {
@@ -129,6 +140,7 @@ static bool run_line(void *arg, struct bytes line)
 	struct repl *r = arg;
 	struct buf out = {0}, err = {0};
 	unsigned loads = session_loads(r->session);
+	uint32_t commands = player_shell(session_player(r->session))->commands;
 	struct undone_log undone = {0};
 
 	if (r->loop.interactive)
@@ -139,6 +151,8 @@ static bool run_line(void *arg, struct bytes line)
 	if (r->loop.interactive && result != SESSION_ERROR)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
 	undone_log_end(&undone, &err);
+	if (r->loop.interactive && !out.n && !err.n)
+		put_stepping_hint(session_player(r->session), commands, &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
 	if (r->loop.interactive && session_loads(r->session) != loads)
