@@ -16,6 +16,14 @@ ask tests/fixtures/history.db 'watch e1 --rev=10 --prev-kv\nget a --rev=8\n'
 has "$work/out" 'w1: DELETE e1 (mod 15 prev 1)'
 has "$work/out" 'required revision has been compacted'
 
+# A txn that changes a key twice has the events that real etcd sent.
+for order in delete-then-put put-then-delete; do
+	recording=tests/conformance/etcdctl/3.4/watch-prev-kv-$order.scope
+	{ cat $recording && echo "snapshot save $work/$order.db --to-host"; } | "$ETCDSCOPE" run - >/dev/null
+	ask "$work/$order.db" 'watch c --prev-kv --rev=3\n'
+	is "previous values of $order" "$(sed -n 's/^w1: //p' "$work/out")" "$(sed -n 's/^| w2: //p' $recording)"
+done
+
 ask tests/fixtures/leases.db 'lease timetolive 6a6ca227e3336407 --keys\n'
 has "$work/out" 'granted with TTL(3600s), remaining(3600s), attached keys([l/2 l/3])'
 

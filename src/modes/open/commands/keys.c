@@ -222,7 +222,8 @@ static void print_events(struct query *q, const struct watch_options *o)
 		const struct index_row *r = &x->rows.v[i];
 		if (!key_range_has(o->range, index_key(x, r)))
 			continue;
-		const struct index_row *before = o->prev_kv ? index_before(x, r) : NULL;
+		const struct index_row *before =
+		    o->prev_kv && r->replaces ? index_get(x, r->key, r->main - 1) : NULL;
 		heap_clear(q->heap);
 		struct event e = {event_row(q, r), before ? event_row(q, before) : NULL};
 		if (q->stopped)
