@@ -2,6 +2,7 @@
  * present state. */
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/simulator/rows.h"
 #include "commands/why/why.h"
 #include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
@@ -292,11 +293,11 @@ void why_put_check(struct buf *out, const struct question *q, const struct comma
 {
 	const struct request *r = q->c->req;
 	bool deletes_range = r->kind == REQ_DELETE_RANGE && r->del.range.end.n;
+	bool is_get = r->kind == REQ_RANGE && (failed == &cmd_get || failed == &cmd_grpc);
 
 	if (why_is_in_doubt(q) && writes_keys(r) && !deletes_range)
 		put_get(out, request_written_key(r), "` shows whether the write has taken effect.");
-	else if (failed == &cmd_get && r->kind == REQ_RANGE && !r->range.serializable &&
-		 why_lacked_quorum(q->c) && q->c->arrived)
+	else if (is_get && !r->range.serializable && why_lacked_quorum(q->c) && q->c->arrived)
 		buf_puts(out,
 			 "With --consistency=s, a member reads its own store, which may be stale.");
 	else if (why_is_unanswered(q) ||

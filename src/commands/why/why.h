@@ -79,7 +79,7 @@ bool why_has_leader_again(const struct shell *s, const struct call *c);
 /* Appends when a retry is safe, if the request is a put, delete or txn that is in doubt. */
 void why_put_retry_rule(struct buf *out, const struct question *q);
 /* Suggests a command that shows the state behind the result, or a `wait` for a new learner.  `failed` is
- * the command that got the error, if there is one. */
+ * the command of the shell's last error, or NULL. */
 void why_put_check(struct buf *out, const struct question *q, const struct command_row *failed);
 /* Names the demo that teaches the subject of the result. */
 void why_put_demo(struct buf *out, const struct question *q);

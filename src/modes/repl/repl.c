@@ -91,12 +91,12 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
 }
 
-/* A demo can leave stepping on, and a request then prints nothing.  `commands` had begun before the line. */
-static void put_stepping_hint(const struct player *p, uint32_t commands, struct buf *err)
+/* A demo can leave stepping on, and a typed etcdctl command then prints nothing. */
+static void put_stepping_hint(const struct player *p, uint32_t commands_before, struct buf *err)
 {
 	const struct command_row *row = player_command_row(p);
 
-	if (player_shell(p)->commands > commands && player_world(p)->cfg.stepping && row &&
+	if (player_shell(p)->commands > commands_before && player_world(p)->cfg.stepping && row &&
 	    row->group == GROUP_ETCDCTL && player_input_is_typed(p, player_inputs_begun(p) - 1))
 		buf_puts(err, "Stepping is on. Type `step command` to continue this command, and "
 			      "`stepping off` to run later ones without a pause.");

@@ -677,6 +677,7 @@ static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **st
 	static const struct session sessions[] = {
 	    {"partition S3; stepping on; get a --endpoints=S3; step 2", NULL, NO_ERROR, ALL_CLEAR},
 	    {"disk S1 --delay=2s; stepping on; put a 1; step 2", NULL, NO_ERROR, ALL_CLEAR},
+	    {"set store kine; stepping on; get a", NULL, NO_ERROR, ALL_CLEAR},
 	    {"partition S3; stepping on; get a --endpoints=S2; step 2", NULL, ALL_CLEAR, NULL},
 	};
 
@@ -802,6 +803,10 @@ static void an_interrupted_write_has_one_outcome(void **state)
 /* The put has been applied, and its response is on its way. */
 #define SLOW_PUT "watch a; net client S3 --delay=2s; put a 1 --endpoints=S3 &; wait 2.1; "
 #define W2_MISSED "w2 got no event"
+/* etcd 3.4 has not sent w1 the delete at the compacted revision, whose response is on its way. */
+#define LOST_DELETE                                                                                \
+	"set etcd 3.4; watch a; put a 0; drop w1; net client S3 --delay=2s; "                      \
+	"del a --endpoints=S3 &; wait 2.1; compact 3; put a 2; resume w1; drop w1; "
 
 static void an_event_of_an_earlier_command_was_not_missed(void **state)
 {
@@ -821,11 +826,8 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 	     NULL, NO_EVENT},
 	    {"watcher a --filter=nodelete; " SLOW_PUT "unwatch w2; drop w1; resume w1; wait 3",
 	     "r1 finished", NULL, NO_EVENT},
-	    /* 3.4 loses a delete at the compacted revision. */
-	    {"set etcd 3.4; watch a; put a 0; drop w1; net client S3 --delay=2s; del a "
-	     "--endpoints=S3 &; wait 2.1; compact 3; put a 2; resume w1; drop w1; resume w1; wait "
-	     "3",
-	     NO_EVENT, NULL, NULL},
+	    {LOST_DELETE "resume w1; wait 3", NO_EVENT, NULL, NULL},
+	    {LOST_DELETE "del a; compact 5; put a 3; resume w1; wait 3", NO_EVENT, NULL, NULL},
 	    {"set etcd 3.4; " SLOW_PUT "watch a; put a 2; progress w2; move-leader S2; wait 3",
 	     W2_MISSED, NULL, NO_EVENT},
 	    {"set etcd 3.4; " SLOW_PUT "put a 2; watch a --rev=9; progress w2; move-leader S2; "
@@ -990,6 +992,7 @@ static void only_a_get_is_advised_to_be_serializable(void **state)
 	     SERIALIZABLE},
 	    {"kill S2 S3; check perf", NULL, SHOW_MEMBERS, SERIALIZABLE},
 	    {"kill S2 S3; get a", NULL, SERIALIZABLE, NULL},
+	    {"kill S2 S3; grpc S1 -- get a &; wait 10", NULL, SERIALIZABLE, NULL},
 	    {"partition S3; get a --endpoints=S3 &; wait 6; put a 1", NULL, SERIALIZABLE, NULL},
 	};
 

@@ -143,8 +143,8 @@ static bool got_earlier_write(const struct narrator *n, const struct watch_clien
 
 	if (n->w->nclusters || n->w->cfg.bugs)
 		return false; /* a lost write may have had the same revision */
-	if (k->listed_rev >= revision || k->lost_delete.revision == revision)
-		return false; /* its stream skipped that revision */
+	if (k->listed_rev >= revision || k->lost_delete.revision >= revision)
+		return false; /* its stream may have skipped that revision */
 	return revision <= n->account->command.start_revision && k->first_seen <= revision &&
 	       watch_wants(k, row_key(row), row_is_tombstone(row));
 }
