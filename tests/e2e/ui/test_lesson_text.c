@@ -161,6 +161,33 @@ static void demos_are_shown_whole(void **state)
 		check_demo(number);
 }
 
+/* Most people meet etcd through Kubernetes, so a rewrite of these demos must keep its terms. */
+static void core_demos_keep_their_key_phrases(void **state)
+{
+	static const struct {
+		int demo;
+		size_t step;
+		const char *text;
+	} phrases[] = {
+	    {3, 0, "Kubernetes asks for one every five minutes"},
+	    {4, 10, "Kubernetes: 410 Gone"},
+	    {5, 2, "Kubernetes calls the resourceVersion"},
+	    {5, 7, "Kubernetes: 409 Conflict"},
+	    {8, 8, "Retrying is safe if every attempt, even the first, is this txn"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++) {
+		struct rig r;
+
+		rig_open_demo_at(&r, phrases[i].demo, phrases[i].step);
+		check_screens(&r, bytes_of(phrases[i].text), "");
+		r.v.quiz = true;
+		check_screens(&r, bytes_of(phrases[i].text), "");
+		rig_close(&r);
+	}
+}
+
 static void incidents_are_shown_whole(void **state)
 {
 	(void)state;
@@ -182,6 +209,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(demos_are_shown_whole),
+	    cmocka_unit_test(core_demos_keep_their_key_phrases),
 	    cmocka_unit_test(incidents_are_shown_whole),
 	    cmocka_unit_test(tasks_are_shown_whole),
 	};

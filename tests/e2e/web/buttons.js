@@ -115,5 +115,14 @@ async function aBlockedKeepAliveGetsNoAllClear() {
   await shows("to explain.");
 }
 
+async function coreDemosKeepTheirKeyPhrases() {
+  const phrases = [[3, 0, "every five minutes"], [4, 10, "410 Gone"], [5, 2, "resourceVersion"], [5, 7, "409 Conflict"], [8, 8, "Retrying is safe"]];
+  for (const [demo, step, phrase] of phrases) {
+    await openOnPhone(`${page}#demo=${demo}&step=${Math.max(step - 1, 0)}`);
+    if (step) await click("Next");
+    await shows(phrase);
+  }
+}
+
 check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
-  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear);
+  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases);

@@ -4,9 +4,9 @@
 // the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
-const { ask, value, until, shows, newTab, open, reload, check } = require("./chromium.js");
+const { ask, value, until, shows, newTab, open, reload, key, click, check } = require("./chromium.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
+const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
@@ -48,4 +48,19 @@ async function links() {
   }
 }
 
-server.listen(0, "127.0.0.1", () => check(storage, links));
+// The page knows a demo by its text, so the changed demo starts again.
+async function workOnAChangedDemo() {
+  await reloadWith(sessions.find(({ name }) => name === "a detour in demo 5 of the course"));
+  await open(address() + "#demo=5");
+  await shows("step 0 of 7");
+  await click("My work");
+  await click("Demo 5");
+  await shows("> put /mine 1");
+  await shows("Lesson 6 of 25");
+  await click("To demo");
+  await key("End");
+  await key("D");
+  await shows("Exercise 3");
+}
+
+server.listen(0, "127.0.0.1", () => check(storage, links, workOnAChangedDemo));
