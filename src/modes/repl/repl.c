@@ -91,15 +91,21 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
 }
 
-/* A demo can leave stepping on, and a typed etcdctl command then prints nothing. */
+/* A demo can leave stepping on, and a typed command then pauses without a message.  `step command`
+ * also continues a request in the background, but not a `wait &`. */
 static void put_stepping_hint(const struct player *p, uint32_t commands_before, struct buf *err)
 {
-	const struct command_row *row = player_command_row(p);
+	const struct shell *sh = player_shell(p);
+	const struct job *j = shell_job(sh, sh->turns);
 
-	if (player_shell(p)->commands > commands_before && player_world(p)->cfg.stepping && row &&
-	    row->group == GROUP_ETCDCTL && player_input_is_typed(p, player_inputs_begun(p) - 1))
-		buf_puts(err, "Stepping is on. Type `step command` to continue this command, and "
-			      "`stepping off` to run later ones without a pause.");
+	if (!j || j->command != sh->commands || j->row->group == GROUP_TIME)
+		j = sh->fg;
+	if (j && j->command > commands_before && sh->w->cfg.stepping &&
+	    player_input_is_typed(p, player_inputs_begun(p) - 1))
+		buf_printf(err,
+			   "%sStepping is on. Type `step command` to continue this command, and "
+			   "then `stepping off` to run later ones without a pause.",
+			   err->n ? "\n" : "");
 }
 
 /* An exercise introduces itself, but a script's steps print nothing here. */
@@ -151,7 +157,7 @@ static bool run_line(void *arg, struct bytes line)
 	if (r->loop.interactive && result != SESSION_ERROR)
 		put_usage_hint(r, line, session_output(r->session, &out), &err);
 	undone_log_end(&undone, &err);
-	if (r->loop.interactive && !out.n && !err.n)
+	if (r->loop.interactive)
 		put_stepping_hint(session_player(r->session), commands, &err);
 	if (err.n)
 		prompt_loop_say(&r->loop, buf_bytes(&err));
