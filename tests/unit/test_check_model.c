@@ -88,6 +88,37 @@ static void a_kept_tombstone_is_not_lost(void **state)
 	model_free(&m);
 }
 
+static void assert_lost_changes_of_a_txn(bool keeps_tombstones)
+{
+	struct request operations[] = {
+	    {.kind = REQ_PUT, .put = {.key = BYTES("a"), .value = BYTES("v")}},
+	    {.kind = REQ_PUT, .put = {.key = BYTES("b"), .value = BYTES("v")}},
+	    {.kind = REQ_DELETE_RANGE, .del = {.range = {.key = BYTES("b")}}},
+	};
+	struct request txn = {.kind = REQ_TXN, .txn = {.success = operations, .nsuccess = 3}};
+	struct model m;
+
+	model_init(&m, heap, 1);
+	m.keep_tombstone_at_compact = keeps_tombstones;
+	int64_t rev = apply(&m, txn).rev;
+
+	del(&m, "a");
+	put(&m, "b", 0);
+	assert_false(model_is_lost(&m, model_change(&m, 1)));
+	compact(&m, rev);
+	assert_false(model_is_lost(&m, model_change(&m, 0)));
+	assert_true(model_is_lost(&m, model_change(&m, 1)));
+	assert_int_equal(model_is_lost(&m, model_change(&m, 2)), !keeps_tombstones);
+	model_free(&m);
+}
+
+static void a_compacted_put_is_lost_only_if_its_own_txn_deleted_the_key(void **state)
+{
+	(void)state;
+	assert_lost_changes_of_a_txn(false);
+	assert_lost_changes_of_a_txn(true);
+}
+
 /* A lock that is renewed for hours: one key, attached again each time. */
 static void a_key_that_is_attached_again_is_noted_once(void **state)
 {
@@ -134,6 +165,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_compaction_loses_tombstones_of_its_own_future_only),
 	    cmocka_unit_test(a_kept_tombstone_is_not_lost),
+	    cmocka_unit_test(a_compacted_put_is_lost_only_if_its_own_txn_deleted_the_key),
 	    cmocka_unit_test(a_key_that_is_attached_again_is_noted_once),
 	    cmocka_unit_test(a_revocation_takes_what_is_attached_in_order),
 	};

@@ -83,11 +83,13 @@ struct model_lease *model_lease(const struct model *m, int64_t id)
 
 bool model_is_lost(const struct model *m, const struct version *v)
 {
-	if (!v->tombstone)
-		return false;
 	size_t i = ids_place(m->lossy.v, m->lossy.n, sizeof *m->lossy.v, (uint64_t)v->rev);
 
-	return i < m->lossy.n && m->lossy.v[i] == v->rev;
+	if (i == m->lossy.n || m->lossy.v[i] != v->rev)
+		return false;
+	if (v->tombstone)
+		return !m->keep_tombstone_at_compact;
+	return !model_get(m, v->key, model_pos_of_rev(m, v->rev));
 }
 
 bool model_row_is(const struct version *v, const struct row *r)
@@ -365,13 +367,13 @@ static enum error revoke(struct writing *t, int64_t id, int64_t now_ms, bool exp
 	return ERR_NONE;
 }
 
-static void lose_tombstones(struct model *m, int64_t rev)
+static void note_if_lossy(struct model *m, int64_t rev)
 {
 	uint64_t i = model_pos_of_rev(m, rev - 1), end = model_pos_of_rev(m, rev);
 
 	while (i < end && !model_change(m, i)->tombstone)
 		i++;
-	if (i < end && !m->keep_tombstone_at_compact)
+	if (i < end)
 		vec_push(&m->lossy, rev);
 }
 
@@ -398,7 +400,7 @@ static enum error compact(struct model *m, int64_t rev)
 	if (rev > m->rev)
 		return ERR_FUTURE_REV;
 	model_set_compacted(m, rev);
-	lose_tombstones(m, rev);
+	note_if_lossy(m, rev);
 	return ERR_NONE;
 }
 

@@ -77,7 +77,7 @@ struct model {
 	struct key_list keys;		/* of all changes */
 	VEC(struct model_lease) leases; /* by id */
 	VEC(struct model_ended) ended;	/* the latest few */
-	/* revisions with tombstones that were compacted and their tombstones * dropped, ascending */
+	/* compacted revisions that have a tombstone, ascending: see model_is_lost */
 	VEC(int64_t) lossy;
 	/* users and roles: the server's own code, as they decide what is refused */
 	struct auth auth;
@@ -148,8 +148,9 @@ static inline const struct version *model_change(const struct model *m, uint64_t
 {
 	return pvec_get(&m->changes, pos);
 }
-/* A tombstone at a revision that was compacted: etcd before 3.4.34 and 3.5.16 drops it, and a
- * watcher that begins there never hears of it (etcd issue 18089). */
+/* Returns true if a compaction at v's own revision has dropped v, so that a watcher that starts
+ * there misses it.  etcd drops a put whose key the same txn then deleted.  Before 3.4.34 and 3.5.16
+ * it also drops a tombstone (etcd issue 18089). */
 bool model_is_lost(const struct model *m, const struct version *v);
 /* Is the row what the model says? */
 bool model_row_is(const struct version *v, const struct row *r);
