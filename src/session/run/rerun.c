@@ -277,7 +277,8 @@ static void put_with_files(struct rerun *x, size_t from)
 }
 
 /* Before 0.3.0, `pause S1` ignored its argument, so the recorded output is that of a running S1.
- * Before 0.4.0, `wait` without an argument was rejected. */
+ * Before 0.4.0, `wait` without an argument was rejected.
+ * Before 1.0.17, `why;` was an unknown command, so a transcript skipped its line as prose. */
 static struct bytes as_recorded(const struct rerun *x, const struct scope_item *it)
 {
 	if (x->o->mode != RUN_VERIFY)
@@ -288,6 +289,9 @@ static struct bytes as_recorded(const struct rerun *x, const struct scope_item *
 	if (!x->scope.since_0_4 && bytes_is(it->text, "wait") &&
 	    bytes_starts(it->output, BYTES("| Error: ")))
 		return BYTES("wait \"\"");
+	if (bytes_starts(it->text, BYTES("why;")) && !it->output.n &&
+	    release_is_after(BYTES("1.0.17"), x->scope.release))
+		return BYTES("why\\;");
 	return it->text;
 }
 
