@@ -277,8 +277,7 @@ static void put_with_files(struct rerun *x, size_t from)
 }
 
 /* Before 0.3.0, `pause S1` ignored its argument, so the recorded output is that of a running S1.
- * Before 0.4.0, `wait` without an argument was rejected.
- * Before 1.0.17, `why;` was an unknown command, so a transcript skipped its line as prose. */
+ * Before 0.4.0, `wait` without an argument was rejected. */
 static struct bytes as_recorded(const struct rerun *x, const struct scope_item *it)
 {
 	if (x->o->mode != RUN_VERIFY)
@@ -289,10 +288,14 @@ static struct bytes as_recorded(const struct rerun *x, const struct scope_item *
 	if (!x->scope.since_0_4 && bytes_is(it->text, "wait") &&
 	    bytes_starts(it->output, BYTES("| Error: ")))
 		return BYTES("wait \"\"");
-	if (bytes_starts(it->text, BYTES("why;")) && !it->output.n &&
-	    release_is_after(BYTES("1.0.17"), x->scope.release))
-		return BYTES("why\\;");
 	return it->text;
+}
+
+/* Before 1.0.17, `why;` was an unknown command, so a transcript skipped its line as prose. */
+static bool was_prose(const struct rerun *x, const struct scope_item *it)
+{
+	return x->o->mode == RUN_VERIFY && bytes_starts(it->text, BYTES("why;")) && !it->output.n &&
+	       release_is_after(BYTES("1.0.17"), x->scope.release);
 }
 
 /* Without these empty lines, the recorded output would be read as the password. */
@@ -321,7 +324,8 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);
 	struct scope_item command = *it;
 	command.text = as_recorded(x, it);
-	bool ok = runner_command(&x->runner, &command, scope_following(&x->scope, it->text), &what);
+	bool ok = runner_command(&x->runner, &command, scope_following(&x->scope, it->text),
+				 was_prose(x, it), &what);
 	x->ran_kube = x->ran_kube || runner_has_kube(&x->runner);
 	put_with_files(x, from);
 	if (!ok)

@@ -363,7 +363,7 @@ static void report_script_progress(struct runner *r)
 }
 
 bool runner_command(struct runner *r, const struct scope_item *it, struct bytes following,
-		    struct buf *err)
+		    bool was_prose, struct buf *err)
 {
 	struct line_reader *reader = &r->reader;
 	bool is_skipped = r->target && r->target->skips(r->target->arg, it->text);
@@ -378,6 +378,8 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);
+	if (ok && was_prose && !reader->is_output)
+		line_reader_excuse(reader, it->text, following, err);
 	while (ok && line_reader_next(reader, stage_of(r)->sh->exit_status == 0))
 		ok = run_one(r, it->output, err);
 	ok = ok || (!r->target && line_reader_excuse(reader, it->text, following, err));

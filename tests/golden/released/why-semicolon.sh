@@ -6,7 +6,8 @@ skipped=tests/golden/released/8128b332
 ran=tests/golden/released/fd8511ee
 
 try run --verify $skipped/why*.scope $ran/why*.scope
-is 'the recordings' "$(cat "$work/out")" '4 passed, 0 failed'
+is 'the recordings' "$(cat "$work/out")" '5 passed, 0 failed'
+has "$work/err" 'why.scope: note: skipped lines 3 (`why; put simply, quorum.`), 7-8'
 
 # The line is prose only if it has no output, and the recording is older than 1.0.17.
 sed 's/etcdscope 1.0.17/etcdscope 1.0.16/' $ran/why.scope >"$work/with-output.scope"
@@ -19,8 +20,8 @@ is 'the status of a new recording without output' $status 1
 # A script that is no transcript skips nothing.
 printf '%s\n' 'put a 1' '| OK' 'why; kill S1' '# recorded by etcdscope 1.0.16' >"$work/edited.scope"
 try run --verify "$work/edited.scope"
-is 'the status of an edited script' $status 2
-has "$work/err" 'edited.scope:3: unknown command "why'
+is 'the status of an edited script' $status 1
+has "$work/out" '+| There is no error'
 
 cp $skipped/why.scope "$work/updated.scope"
 try run --update "$work/updated.scope"
