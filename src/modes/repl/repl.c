@@ -92,13 +92,13 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 }
 
 /* A demo can leave stepping on, and a typed command then pauses without a message.  `step command`
- * also continues a request in the background, but not a `wait &`. */
+ * also continues one in the background, if it waits for a response from etcd. */
 static void put_stepping_hint(const struct player *p, uint32_t commands_before, struct buf *err)
 {
 	const struct shell *sh = player_shell(p);
 	const struct job *j = shell_job(sh, sh->turns);
 
-	if (!j || j->command != sh->commands || j->row->group == GROUP_TIME)
+	if (!j || j->command != sh->commands || (j->wait != WAIT_CALLS && j->wait != WAIT_WATCHER))
 		j = sh->fg;
 	if (j && j->command > commands_before && sh->w->cfg.stepping &&
 	    player_input_is_typed(p, player_inputs_begun(p) - 1))

@@ -45,10 +45,13 @@ hints_for() # LINE: counts the hints after it, and after commands that look at i
 	grep -acF "$hint" "$work/out"
 }
 for line in 'wait 1' 'sleep 1' 'kill S1; wait leader' 'wait 1; show counters' 'informer /a' 'informer /a &' \
-	'kubectl get pods' 'kubectl get pods -w &' 'put a two words'; do
+	'kubectl get pods' 'watch a &' 'put a two words'; do
 	is "hints for $line" "$(hints_for "$line")" 1
 done
-for line in 'wait 1 &' 'version | grep nothing' 'put a 1; step command' 'kubectl get pods -w & step command'; do
+for line in 'wait 1 &' 'kubectl get pods &' 'version | grep nothing' 'put a 1; step command'; do
 	is "hints for $line" "$(hints_for "$line")" 0
 done
+typed 'kube on' 'stepping on' 'kubectl get pods' 'step command' 'informer /a' 'step command' 'informer /b &' 'step command'
+has "$work/out" 'No resources found'
+is 'continued informers' "$(grep -ac 'listed 0 keys' "$work/out")" 2
 finish
