@@ -26,11 +26,6 @@ static bool has_repeated(const struct watch_client *c)
 	return c->got_again;
 }
 
-static bool was_repeated_by_move(const struct watch_client *c)
-{
-	return c->got_again_by_move;
-}
-
 static bool came_early(const struct watch_client *c)
 {
 	return c->got_early;
@@ -59,7 +54,6 @@ static const struct own_fault faults[] = {
     },
     {
 	.of_watcher = has_repeated,
-	.is_excused = was_repeated_by_move,
 	.what = "has got a change again",
 	.more_exactly = "has got the last change from before its start",
 	.cause = "A client that reconnects before its first event resumes at the revision at which "

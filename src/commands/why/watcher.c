@@ -334,9 +334,6 @@ void why_put_mistaken_watcher(struct buf *out, const struct shell *s)
 
 void why_put_simulated_move(struct buf *out, const struct watch_client *k)
 {
-	if (k->got_again_by_move)
-		buf_puts(out,
-			 "It got an old event because the simulator moved it to a new leader.\n");
 	if (k->lost_delete.by_move)
 		buf_puts(out, "It missed a delete at the compacted revision after the simulator "
 			      "moved it to a new leader.\n");

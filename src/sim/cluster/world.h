@@ -217,8 +217,7 @@ struct watch_client {
 	/* Its present connection replaced an open one to a running member, only to follow the leader.
 	 * That is a simplification: a real client would have stayed. */
 	bool left_running_member;
-	bool got_again_by_move; /* the latest repeated event came on such a connection */
-	bool is_being_moved;	/* no member has created the watch since it left that connection */
+	bool is_being_moved; /* no member has created the watch since it left that connection */
 	/* The latest delete that it missed and had yet to see; all 0 if there is none. */
 	struct {
 		int64_t revision;

@@ -1288,14 +1288,6 @@ static bool followed_leader(const struct claim *c)
 	       world_member(c->f->before, k->connection.moved.from)->raft;
 }
 
-static bool got_old_event_by_move(const struct claim *c)
-{
-	const struct watch_client *k = watcher(c);
-
-	return !k->nasked && k->connection.moved.from && k->got_again && k->seen == c->n[2] &&
-	       got_events(c, k->number);
-}
-
 static bool missed_compacted_delete(const struct claim *c)
 {
 	const struct watch_client *k = watcher(c);
@@ -1493,7 +1485,6 @@ static const struct claim_row claims[] = {
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
     {"Revision [0-9]+ is from before w" N " started", got_old_event_from_etcd},
     {"The simulator moved w" N "( and [0-9]+ other watchers?)? to S" N, followed_leader},
-    {"w" N " got an old event, of revision " N, got_old_event_by_move},
     {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
     {"Keep-alives restarted the TTL of leases? " LIST, all_were_kept_alive},
     {"The client reports an expiry, but lease " ID " still exists", lease_remains},

@@ -94,16 +94,16 @@ static void expect_sessions(const struct session *sessions, size_t count)
 }
 
 #define WATCH "put b 1; watch b; "
-#define BY_MOVE "old event because the simulator moved it"
+#define ONLY_CHANGES "A watch sends changes, not the keys that exist"
 
 static void a_move_that_takes_several_connections_is_the_simulators(void **state)
 {
 	static const struct session sessions[] = {
-	    {WATCH "kill S2 S3; wait 2; restart S2 S3; wait 3", "The simulator moved w1", BY_MOVE,
-	     "own fault"},
+	    {WATCH "kill S2 S3; wait 2; restart S2 S3; wait 3", "The simulator moved w1",
+	     ONLY_CHANGES, "own fault"},
 	    {WATCH "cut client S2; cut client S3; partition S1; wait 5; heal; wait 3", NULL,
-	     BY_MOVE, "own fault"},
-	    {WATCH "partition S1; wait 1.2; pause S2; wait 1; heal; wait 8", NULL, BY_MOVE,
+	     ONLY_CHANGES, "own fault"},
+	    {WATCH "partition S1; wait 1.2; pause S2; wait 1; heal; wait 8", NULL, ONLY_CHANGES,
 	     "own fault"},
 	    /* The first move has ended, so the crash alone causes the second. */
 	    {"watch b; move-leader S2; kill S2; wait 3", "w1 resumed on", NULL, "simulator"},

@@ -38,7 +38,7 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 {
 	static const struct point points[] = {
 	    {WATCH "partition S1; wait 8", "The simulator moved w1 to S2", "etcd bug"},
-	    {WATCH "partition S1; wait 8", "because of that move", "own fault"},
+	    {WATCH "partition S1; wait 8", "The simulator moved w1 to S2", "event"},
 	    {WATCH "cut client S1; partition S1; wait 30", "w1", "real etcdctl"},
 	    {"watch a; put a 1; partition S1; wait 1.3; del a --endpoints=S2; compact 3 "
 	     "--endpoints=S2; wait 8",
@@ -46,8 +46,9 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 	    {WATCH "move-leader S3", "The simulator moved w1 to S3", "own fault"},
 	    {WATCH "watch b; partition S1; wait 8", "moved w2 and 1 other watcher", "early"},
 	    {WATCH "kill S1 --term", "w1 resumed on S2", "simulator"},
-	    {"put a 1; put ab 1; del a --prefix; watch a --prefix; move-leader S2", "2 events",
-	     "an old event"},
+	    {"put a 1; put ab 1; del a --prefix; watch a --prefix; move-leader S2", "moved w1",
+	     "event"},
+	    {WATCH "move-leader S2; wait 1; kill S2; wait 3", "this etcd bug", "simulator"},
 	    {WATCH "kill S1; wait 3", "this etcd bug", "simulator"},
 	    {WATCH "kill S1; restart S1; wait 3", "this etcd bug", "simulator"},
 	    {WATCH "kill S1 S2 S3; wait 9; restart S1 S2 S3; wait 3", "S2 from revision 2",

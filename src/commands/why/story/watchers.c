@@ -110,15 +110,7 @@ void tell_events(struct narrator *n)
 	if (!d->events || n->told.events)
 		return;
 	const struct watch_client *k = world_watch(n->w, d->watchers[0]);
-	bool is_old = began_with_old_event(n, k);
 
-	if (is_old && k->got_again_by_move && d->events == 1) {
-		buf_printf(n->out,
-			   "w%" PRIu32 " got an old event, of revision %" PRId64
-			   ", because of that move. ",
-			   k->number, d->first_revision);
-		return;
-	}
 	put_watchers(n->out, d);
 	buf_printf(n->out, " got %" PRIu64 " event%s%s", d->events, d->events == 1 ? "" : "s",
 		   d->nwatchers > 1 ? " in all" : "");
@@ -128,7 +120,7 @@ void tell_events(struct narrator *n)
 		buf_printf(n->out, ", of revisions %" PRId64 " to %" PRId64, d->first_revision,
 			   d->last_revision);
 	buf_puts(n->out, d->replayed == d->events ? ", replayed from the store. " : ". ");
-	if (narrator_offer(n) && is_old && !k->got_again_by_move && !n->is_for_why)
+	if (narrator_offer(n) && began_with_old_event(n, k) && !n->is_for_why)
 		buf_printf(n->out,
 			   "Revision %" PRId64 " is from before w%" PRIu32
 			   " started: `why w%" PRIu32 "` explains this etcd bug. ",

@@ -110,12 +110,10 @@ void watch_client_note_missed_deletes(struct world *w, const struct member *m)
 /* Should the client not have got what begins at this revision? */
 static void note_fault(const struct world *w, struct watch_client *c, int64_t rev)
 {
-	if (rev < c->asked_rev) {
+	if (rev < c->asked_rev)
 		c->got_early |= !bug_on(w->cfg.bugs, BUG_WATCH_TOO_EARLY);
-	} else if (c->repeats && rev <= c->seen) {
+	else if (c->repeats && rev <= c->seen)
 		c->got_again = true;
-		c->got_again_by_move = c->left_running_member;
-	}
 }
 
 /* The events of a fragmented response count only when its last fragment has arrived (clientv3:
