@@ -73,7 +73,11 @@ static void send_request(struct process *p, const struct operation *op,
 	    .what = "a ping goes unanswered at", .deliver = ping, .is_void = is_answered};
 	struct world *w = p->plane->w;
 	uint8_t override = etcd_override(p, op->kind);
-	struct call_options o = {.client = etcd_writer(p, op),
+	/* Several writers share a lease, so its grant is the API server's own request. */
+	const char *client = request->kind == REQ_LEASE_GRANT ? p->writer : etcd_writer(p, op);
+	bool is_own = bytes_starts(bytes_of(client), bytes_of(p->program->writer));
+	struct call_options o = {.client = client,
+				 .via_api_server = !is_own,
 				 .endpoints = {override},
 				 .nendpoints = override != 0,
 				 .timeout_ms = op->x ? op->x->deadline_ms - w->now_ms : INT64_MAX};

@@ -14,6 +14,7 @@ const struct legend_entry legend[] = {
     {"error-text", MARK_PARTITION " S1→S2", "partition; link cut in one direction"},
     {"error-text", MARK_LOST " · · ·", "down, cut, deleted or rejected"},
     {NULL, "ack" MARK_DONE " ►COMMIT◄", "stage of a request: passed, current"},
+    {NULL, "kubectl" MARK_DONE " API" MARK_DONE, "a write through the API server"},
     {NULL, "w1 a" MARK_PREFIX " seen 4", "watches prefix a, has revision 4"},
     {NULL, "◄═[PUT] (PUT)", "watch event: received, not received"},
     {"gauge", "█████░░░", "a lease's remaining TTL"},

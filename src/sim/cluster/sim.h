@@ -39,6 +39,7 @@ struct call_options {
 	int64_t timeout_ms;			    /* INT64_MAX: none */
 	bool numbered;				    /* takes an rN, if the world numbers now */
 	bool outside;				    /* see struct call */
+	bool via_api_server;			    /* see struct call */
 	call_end *answered;			    /* is told of its end; may be NULL */
 	uint32_t command;			    /* see struct call */
 	uint32_t actor;				    /* see actor_call */

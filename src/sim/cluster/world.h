@@ -90,6 +90,7 @@ struct call {
 	enum call_state state;
 	bool follows_leader; /* no endpoint was given: the client finds the leader */
 	bool outside;	     /* a real client made it, and decides itself whether to try again */
+	bool via_api_server; /* an API server made it; `client` names the component that asked */
 	bool arrived;	     /* it has reached a member */
 	bool parked;	     /* no member that it may ask is up */
 	bool under_way;	     /* the request is */

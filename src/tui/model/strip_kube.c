@@ -54,7 +54,7 @@ static void add_writer(struct strip *s, struct bytes name)
 	snprintf(text + n, STRIP_TEXT - n, "%s", n < name.n ? "…" : "");
 }
 
-/* "WRITE kubectl√ append√ commit√ apply√ ►WATCH◄" */
+/* "WRITE kubectl√ API√ append√ commit√ apply√ ►WATCH◄" */
 static void object_write_strip(struct strip *s, const struct call *write)
 {
 	const struct call_progress *p = &write->progress;
@@ -65,6 +65,8 @@ static void object_write_strip(struct strip *s, const struct call *write)
 
 	strip_begin(s, STRIP_KUBE, write->id, "WRITE");
 	add_writer(s, kube_short_name(write->client));
+	if (write->via_api_server) /* "API server" would push the writer out at 80 columns */
+		strip_add(s, "API", true);
 	/* A failure is shown at the first stage that the write did not pass. */
 	strip_add_kind(s, AT_APPEND, is_appended || failed);
 	strip_add_kind(s, AT_COMMIT, failed ? is_appended : is_committed);

@@ -248,9 +248,10 @@ static void draw_heading(const struct scene *s, struct canvas *c, int y, const s
 		    : q->pitch > BADGE_COLUMNS	 ? BADGE_COLUMNS
 						 : 3,
 	    overhang = width / 3 + 1 - (width == 3);
+	int name_x = max_int(q->left - 3, 0);
 
-	canvas_puts(c, max_int(q->left - 3, 1) - (q->left == 1), y, STYLE_HINT,
-		    q->left + q->pitch - overhang > 12 ? "clients" : "cl.");
+	canvas_puts(c, name_x, y, STYLE_HINT,
+		    sequence_clients_name(s, sequence_x(q, 1) - overhang - name_x));
 	for (unsigned i = 1; i <= q->members; i++) {
 		const struct member *m = world_member(s->w, i);
 		int x = sequence_x(q, i) - overhang;

@@ -32,7 +32,7 @@ static void the_subject_of_a_step_stands_out(void **state)
 	    {8, 8, "SUCCESS", STYLE_ACCENT},
 	    {10, 4, "alarm NOSPACE", STYLE_ERROR},
 	    {12, 1, "WRITE", STYLE_TITLE},
-	    {13, 3, "replicaset-controller√ append√ commit√ apply√ ►WATCH◄", STYLE_NORMAL},
+	    {13, 3, "replicaset-controller√ API√ append√ commit√ apply√ ►WATCH◄", STYLE_NORMAL},
 	    {16, 2, "×APPEND", STYLE_ERROR}, /* there is no leader */
 	    {21, 2, "[4 empty", STYLE_TERM2},
 	    {27, 4, "Snapshot saved at backup.db", STYLE_NORMAL},

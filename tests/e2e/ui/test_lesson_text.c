@@ -174,6 +174,7 @@ static void core_demos_keep_their_key_phrases(void **state)
 	    {5, 2, "Kubernetes calls the resourceVersion"},
 	    {5, 7, "Kubernetes: 409 Conflict"},
 	    {8, 8, "Retrying is safe if every attempt, even the first, is this txn"},
+	    {13, 0, "Only the API server talks to etcd; all the others write through it."},
 	};
 
 	(void)state;

@@ -291,8 +291,8 @@ static void a_list_from_the_watch_cache_is_not_an_empty_response(void **state)
 	static const struct {
 		const char *command, *told, *untold;
 	} cases[] = {
-	    {"kubectl get pods", "kubectl gets S1's response to its get", "empty response"},
-	    {"kubectl get configmaps -A", "kubectl gets S1's response to its get",
+	    {"kubectl get pods", "API server gets S1's response to its get", "empty response"},
+	    {"kubectl get configmaps -A", "API server gets S1's response to its get",
 	     "empty response"},
 	    {"kubectl get pod nope", "S1 found no such key", "S1's response to its get"},
 	    {"get /registry/pods", "S1 found no such key", "S1's response to its get"},

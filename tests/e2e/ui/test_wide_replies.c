@@ -242,7 +242,7 @@ static void the_path_strip_covers_nothing_in_the_title(void **state)
 	(void)state;
 	rig_open_demo(&r, 26);
 	assert_true(player_step(r.p));
-	assert_client_title(&r, 80, 24, "WRITE kubectl√ append√");
+	assert_client_title(&r, 80, 24, "WRITE kubectl√ API√ append√");
 	assert_client_title(&r, 80, 24, "… wider (1 z)");
 	assert_client_title(&r, 60, 24, "… wider (1 z)");
 	assert_client_title(&r, 60, 24, "►WATCH◄");

@@ -105,7 +105,7 @@ async function aCachedListIsNoEmptyResponse() {
   await openOnPhone(page + "#demo=35&step=2");
   await click("Event");
   await click("Event");
-  await shows("kubectl gets S1's response");
+  await shows("For kubectl, the API server gets S1's response");
 }
 
 async function aBlockedKeepAliveGetsNoAllClear() {
@@ -124,5 +124,23 @@ async function coreDemosKeepTheirKeyPhrases() {
   }
 }
 
+async function onlyTheApiServerTalksToEtcd() {
+  await openOnPhone(page + "#demo=13");
+  await shows("Only the API server talks to etcd");
+  await click("Event");
+  await shows("S1 receives the get for kubectl from the API server.");
+  await click("Next");
+  await shows("kubectl√ API√");
+}
+
+async function aMovedWatchGetsNoOldEvent() {
+  await openOnPhone(page);
+  await run("put k a", "watch k", "move-leader S2");
+  await shows("The simulator moved w1 to S2.");
+  await lacks("[PUT]");
+  await run("put k b");
+  await shows("[PUT]");
+}
+
 check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
-  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases);
+  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aMovedWatchGetsNoOldEvent);

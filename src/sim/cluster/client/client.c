@@ -194,6 +194,7 @@ uint64_t sim_call(struct world *w, const struct request *req, const struct call_
 			 .req = req,
 			 .start_ms = w->now_ms,
 			 .outside = o->outside,
+			 .via_api_server = o->via_api_server,
 			 .answered = o->answered,
 			 .connection = o->connection,
 			 .lease_stream = o->lease_stream,

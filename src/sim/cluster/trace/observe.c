@@ -125,6 +125,7 @@ void observe_request(struct world *w, struct call *c, unsigned member)
 			   .number = c->number,
 			   .req = c->req,
 			   .client = c->client,
+			   .via_api_server = c->via_api_server,
 			   .command = c->command,
 			   .abandoned = c->state == CALL_DONE},
 	       .leads = at_leader, .quorum = (uint8_t)world_quorum(w));
@@ -342,6 +343,7 @@ void observe_reply(struct world *w, struct call *c)
 			 .req = c->req,
 			 .response = c->response,
 			 .client = c->client,
+			 .via_api_server = c->via_api_server,
 			 .command = c->command,
 			 .ending = (uint8_t)c->ending,
 			 .obstacle = c->obstacle});

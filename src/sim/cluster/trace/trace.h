@@ -97,8 +97,9 @@ struct trace_request {
 	uint64_t call, number; /* number: rN; 0: none */
 	const struct request *req;
 	const char *client;
-	uint32_t command; /* the shell command that made the call; 0: none did */
-	bool abandoned;	  /* the client has given up already */
+	uint32_t command;    /* the shell command that made the call; 0: none did */
+	bool abandoned;	     /* the client has given up already */
+	bool via_api_server; /* see struct call */
 };
 
 struct trace_reply {
@@ -108,6 +109,7 @@ struct trace_reply {
 	const char *client;
 	uint32_t command;
 	uint8_t ending;		  /* enum call_ending */
+	bool via_api_server;	  /* see struct call */
 	struct obstacle obstacle; /* of a call that timed out or lost its connection */
 };
 

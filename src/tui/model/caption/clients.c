@@ -36,8 +36,9 @@ enum caption_rank caption_request(struct caption *c)
 		buf_printf(c->out, "keep-alive for lease %" PRIx64, (uint64_t)q->keep_alive.id);
 	else
 		buf_puts(c->out, request_noun(q));
-	buf_puts(c->out, " from ");
+	buf_puts(c->out, request->via_api_server ? " for " : " from ");
 	write_client(c->out, request->client, "the client");
+	buf_puts(c->out, request->via_api_server ? " from the API server" : "");
 	if (request->abandoned)
 		buf_puts(c->out, ", which has already given up");
 	return CAPTION_STOP;
@@ -79,8 +80,11 @@ static void write_response(struct caption *c, const char *request)
 enum caption_rank caption_reply(struct caption *c)
 {
 	const char *request = request_noun(c->r->reply.req);
+	bool via_api_server = c->r->reply.via_api_server;
 
-	write_client(c->out, c->r->reply.client, "The client");
+	buf_puts(c->out, via_api_server ? "For " : "");
+	write_client(c->out, c->r->reply.client, via_api_server ? "the client" : "The client");
+	buf_puts(c->out, via_api_server ? ", the API server" : "");
 	switch ((enum call_ending)c->r->reply.ending) {
 	case ENDED_BY_RESPONSE:
 		write_response(c, request);
