@@ -224,6 +224,15 @@ void go_put_json_string(struct buf *out, struct bytes s)
 	buf_putc(out, '"');
 }
 
+size_t go_find_bad_json_escape(struct bytes json)
+{
+	for (size_t i = 0; i + 1 < json.n; i += json.p[i] == '\\' ? 2 : 1)
+		if (json.p[i] == '\\' && json.p[i + 1] == 'u' &&
+		    hex_number((struct bytes){json.p + i + 2, json.n - i - 2}, 4) < 0)
+			return i;
+	return json.n;
+}
+
 void go_put_hex_bytes(struct buf *out, struct bytes s)
 {
 	static const char digits[] = "0123456789abcdef";

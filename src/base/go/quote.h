@@ -22,6 +22,8 @@ void go_put_base64(struct buf *out, struct bytes s);
 bool go_read_base64(struct buf *out, struct bytes s, size_t *wrong);
 /* A string of encoding/json: quoted, with <, > and & as \u003c and so on. */
 void go_put_json_string(struct buf *out, struct bytes s);
+/* Returns the offset of the first \u without four hex digits, or json.n.  cJSON reads it as NUL. */
+size_t go_find_bad_json_escape(struct bytes json);
 /* etcdctl's --hex: \x2f\x72... */
 void go_put_hex_bytes(struct buf *out, struct bytes s);
 

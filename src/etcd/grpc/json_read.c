@@ -277,9 +277,15 @@ bool json_to_protobuf(struct buf *out, const struct schema *s, struct bytes json
 {
 	struct reader r = {.lenient = etcd_has(version, ETCD_GATEWAY_V2), .why = why};
 	const char *end = json.p;
+	size_t bad_escape = go_find_bad_json_escape(json);
 
 	if (has_nul(json))
 		return invalid(&r, s->name, "no NUL character");
+	if (bad_escape < json.n) {
+		buf_printf(why, "invalid JSON at byte %zu: expected 4 hex digits after \\u",
+			   bad_escape + 1);
+		return false;
+	}
 	cJSON *root = cJSON_ParseWithLengthOpts(json.p, json.n, &end, false);
 	if (!root) {
 		buf_printf(why, "invalid JSON at byte %td", end - json.p + 1);

@@ -8,6 +8,7 @@
 
 #include "kube/object/object.h"
 #include "base/go/number.h"
+#include "base/go/quote.h"
 
 /* Where the string that opens at `at` has its closing quote, or the text's end. */
 static size_t string_end(struct bytes text, size_t at)
@@ -97,6 +98,8 @@ static void unescape_nuls(char *text)
 
 cJSON *json_read(struct bytes text)
 {
+	if (go_find_bad_json_escape(text) < text.n)
+		return NULL;
 	cJSON *clean = tree_new_text(text);
 
 	unescape_nuls(clean->valuestring);

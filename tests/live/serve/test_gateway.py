@@ -196,6 +196,19 @@ class UnknownSortOrder(Case):
         self.assertEqual(self.range("3.6"), {"code": 3, "message": "etcdserver: invalid sort option"})
 
 
+class BadEscapes(Case):
+    def test_are_rejected_and_store_nothing(self):
+        """Real 3.4.23 and 3.5.16 also respond with status 400 and code 3."""
+        s = self.serve()
+        for body in r'{"key":"YQ==\users"}', r'{"key\u00g1":"YQ=="}', r'{"key":"YQ==","other":"C:\\\users"}':
+            status, *_, text = gateway.request(s.ports[0], "POST", "/v3/kv/put", body)
+            error = json.loads(text)
+            self.assertEqual((status, error["code"]), (400, 3), body)
+            self.assertEqual(error["message"], "invalid JSON at byte %d: expected 4 hex digits after \\u" % (body.rindex("\\") + 1))
+        valid = r'{"key":"\u0059Q==","other":"C:\\users"}'
+        self.assertEqual(json.loads(gateway.request(s.ports[0], "POST", "/v3/kv/put", valid)[-1])["header"]["revision"], "2")
+
+
 class WebPages(Case):
     def test_headers_of_a_browser_are_rejected(self):
         s = self.serve("--allow-host=etcd.test")
