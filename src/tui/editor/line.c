@@ -34,11 +34,11 @@ static void repair(struct line *l)
 /* A repeat count of more than three digits (Esc 5 5 5 5 5 x) would insert for minutes. */
 static bool too_many_digits(struct line *l, wchar_t c)
 {
-	ptrdiff_t n = (ptrdiff_t)line_span(l).n;
+	struct line_span now = line_span(l);
 
-	if (c < L'0' || c > L'9' || n != l->counted)
-		l->digits = 0;
-	l->counted = n;
+	if (c < L'0' || c > L'9' || now.n != l->counted.n || now.cursor != l->counted.cursor)
+		l->digits = 0; /* a count's digits change neither the length nor the cursor */
+	l->counted = now;
 	return c >= L'0' && c <= L'9' && ++l->digits > 3;
 }
 
@@ -213,6 +213,7 @@ struct line *line_open(const struct line_calls *calls, const struct termios *use
 	el_wset(l->el, EL_BIND, L"^W", L"es-delete-to-space", NULL);
 	el_wset(l->el, EL_BIND, L"^U", L"vi-kill-line-prev", NULL); /* only up to the cursor */
 	line_source(l->el);
+	el_set(l->el, EL_EDITMODE, 1); /* after `edit off`, editing keys would be stored as text */
 	bind_keys(l);
 	grow_buffer(l);
 	el_wset(l->el, EL_GETCFN, get_key);

@@ -9,6 +9,11 @@
 
 enum { LINE_BUFFER = LINE_LIMIT + 64, FIFO = 16 };
 
+struct line_span {
+	const wchar_t *p;
+	size_t n, cursor;
+};
+
 struct line {
 	struct line_calls calls;
 	EditLine *el;
@@ -23,8 +28,8 @@ struct line {
 	struct buf candidates;
 	wchar_t text[LINE_BUFFER]; /* what line_look hands out */
 	wchar_t prompt[256];
-	ptrdiff_t counted; /* length of the line when digits were last counted */
-	int digits;	   /* of a repeat count under way */
+	struct line_span counted; /* the line when digits were last counted */
+	int digits;		  /* of a repeat count under way */
 
 	bool searching, failed; /* search.c */
 	wchar_t pattern[128], found[LINE_BUFFER];
@@ -34,10 +39,6 @@ struct line {
 /* libedit's commands get no argument of ours: it is kept as EL_CLIENTDATA. */
 struct line *line_of(EditLine *el);
 /* The present text, clamped (libedit can leave the cursor before the buffer). */
-struct line_span {
-	const wchar_t *p;
-	size_t n, cursor;
-};
 struct line_span line_span(const struct line *l);
 /* Replaces the whole line with a copy of text, and puts the cursor at its end. */
 void line_replace(struct line *l, const wchar_t *text);

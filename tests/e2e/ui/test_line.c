@@ -444,6 +444,44 @@ static void settings_from_a_device(void **state)
 	unsetenv("EDITRC");
 }
 
+/* Opens the editor again, with these settings. */
+static void use_editrc(const char *settings)
+{
+	struct line_calls calls = {.key = next_key, .full = full, .arg = &typist};
+	char path[] = "/tmp/etcdscope-editrc-XXXXXX";
+	int fd = mkstemp(path);
+
+	assert_true(fd >= 0);
+	assert_int_equal(write(fd, settings, strlen(settings)), strlen(settings));
+	close(fd);
+	setenv("EDITRC", path, 1);
+	line_close(typist.line);
+	typist.line = line_open(&calls, NULL);
+	unlink(path);
+	assert_non_null(typist.line);
+}
+
+static void editing_cannot_be_turned_off(void **state)
+{
+	static const wchar_t cancelled[] = {L'x', LINE_CANCEL, L'\n', 0};
+	static const wchar_t moved[] = {L'a', L'c', LINE_LEFT, L'b', L'\n', 0};
+
+	(void)state;
+	use_editrc("edit off\n");
+	assert_string_equal(typed(L"put k ab\177c\n", LINE_READ), "put k ac");
+	assert_string_equal(typed(moved, LINE_READ), "abc");
+	typed(cancelled, LINE_CANCELLED);
+}
+
+static void digits_that_replace_text_in_vi_are_no_repeat_count(void **state)
+{
+	(void)state;
+	use_editrc("bind -v\n");
+	assert_string_equal(typed(L"000000\033^R123456\n", LINE_READ), "123456");
+	assert_string_equal(typed(L"0000\033^R12345678\n", LINE_READ), "12345678");
+	assert_string_equal(typed(L"put k 00000 x\033^wwR98765\n", LINE_READ), "put k 98765 x");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -461,6 +499,9 @@ int main(void)
 	    cmocka_unit_test_setup_teardown(search, setup, teardown),
 	    cmocka_unit_test_setup_teardown(search_for_a_long_number, setup, teardown),
 	    cmocka_unit_test_setup_teardown(long_lines, setup, teardown),
+	    cmocka_unit_test_setup_teardown(editing_cannot_be_turned_off, setup, teardown),
+	    cmocka_unit_test_setup_teardown(digits_that_replace_text_in_vi_are_no_repeat_count,
+					    setup, teardown),
 	    cmocka_unit_test_setup_teardown(pasting, setup, teardown),
 	    cmocka_unit_test_setup_teardown(pastes_that_do_not_fit, setup, teardown),
 	    cmocka_unit_test_setup_teardown(cancelling_a_paste, setup, teardown),
