@@ -190,6 +190,22 @@ static void a_watcher_names_the_type_of_its_last_event(void **state)
 	rig_close(&r);
 }
 
+static void the_count_of_hidden_nodes_is_whole_at_every_width(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo_at(&r, 29, 1);
+	for (int columns = 60; columns <= 130; columns++) {
+		const char *nodes = strstr(rig_draw(&r, columns, 30), "NODES");
+
+		assert_non_null(nodes);
+		if (!bytes_find((struct bytes){nodes, strcspn(nodes, "\n")}, BYTES(" more")))
+			fail_msg("at %d columns: %.*s", columns, (int)strcspn(nodes, "\n"), nodes);
+	}
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -199,6 +215,7 @@ int main(void)
 	    cmocka_unit_test(zoomed_members_keep_the_lanes),
 	    cmocka_unit_test(watch_does_not_deny_the_leases_that_it_counts),
 	    cmocka_unit_test(a_watcher_names_the_type_of_its_last_event),
+	    cmocka_unit_test(the_count_of_hidden_nodes_is_whole_at_every_width),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

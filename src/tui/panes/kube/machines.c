@@ -65,7 +65,7 @@ static void draw_pods(struct canvas *c, int x, int y, const struct kube_node_vie
 /* "node-1 [2 Pods run]" for as many nodes as fit. */
 static void draw_nodes_in_one(const struct scene *s, struct canvas *c, int x, int y, size_t all)
 {
-	enum { NODE = 20, TROUBLE = 15 }; /* columns */
+	enum { NODE = 20, TROUBLE = 15, MORE = 11 }; /* columns */
 	struct kube_node_view n;
 	int end = x;
 
@@ -76,9 +76,9 @@ static void draw_nodes_in_one(const struct scene *s, struct canvas *c, int x, in
 	for (size_t i = 0; kube_node_at(s->w, i, &n); i++) {
 		size_t count = count_running(&n);
 		bool troubled = n.powered && trouble_of(n.kubelet)[0];
+		int width = (int)strlen(n.name) + 9 + (troubled ? TROUBLE : 0);
 
-		if (x + (int)strlen(n.name) + 9 + (troubled ? TROUBLE : 0) + (i + 1 < all ? 8 : 0) >
-		    c->columns) {
+		if (x + width + (i + 1 < all ? MORE : 0) > c->columns) {
 			canvas_printf(c, x, y, STYLE_NORMAL, MARK_OMITTED " %zu more", all - i);
 			return;
 		}
