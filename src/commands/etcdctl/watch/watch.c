@@ -81,8 +81,8 @@ const struct command_row cmd_watch = {
     .subject = SUBJECT_WATCH,
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
-    .description = "`unwatch w1` cancels the watcher w1. The flag -w has an effect only in the "
-		   "simulator, after `set watch-output etcdctl`.",
+    .description = "`unwatch w1` cancels the watcher w1. The simulator prints each event on one "
+		   "line, and ignores -w, until you type `set watch-output etcdctl`.",
     .example = "watch /registry/pods/ --prefix --rev=5",
     .stream = true,
     .runs_alone = true,
