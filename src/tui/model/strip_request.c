@@ -35,6 +35,12 @@ static const char *title_of(const struct call *call)
 	return call->req->kind == REQ_RANGE ? "READ" : "REQUEST";
 }
 
+static void begin(struct strip *s, enum strip_kind kind, const struct call *c, const char *title)
+{
+	strip_begin(s, kind, c->id, title);
+	strip_add(s, c->via_api_server ? "API" : "client", true);
+}
+
 /* ---- writes ---- */
 
 /* The stations from the append to the commit.  The acks are counted once one has arrived. */
@@ -102,8 +108,7 @@ static void write_strip(struct strip *s, const struct world *w, const struct cal
 {
 	const struct call_progress *p = &call->progress;
 
-	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
-	strip_add(s, "client", true);
+	begin(s, STRIP_RAFT, call, title_of(call));
 	if (is_forwarded(p))
 		strip_add_kind(s, AT_FORWARD, stage_is_passed(p, STAGE_FORWARD));
 	add_replication(s, w, p, !has_failed(call));
@@ -146,8 +151,7 @@ static void compact_strip(struct strip *s, const struct call *call, const struct
 	bool replied = done && call->state == CALL_DONE, physical = call->req->compaction.physical;
 	bool removed = p->has_effect && (physical ? done : replied);
 
-	strip_begin(s, STRIP_COMPACT, call->id, "COMPACT");
-	strip_add(s, "client", true);
+	begin(s, STRIP_COMPACT, call, "COMPACT");
 	strip_add(s, "Raft", stage_is_passed(p, STAGE_APPEND) || is_unanswered(call));
 	add_revision_error(s, response);
 	if (!physical) /* etcd responds first, and removes the rows in the background */
@@ -200,8 +204,7 @@ static void read_strip(struct strip *s, const struct world *w, const struct call
 	bool is_rejected = result && result->error && !is_unanswered(call);
 	bool is_serializable = call->req->kind == REQ_RANGE && call->req->range.serializable;
 
-	strip_begin(s, STRIP_READ, call->id, is_serializable ? "SERIALIZABLE READ" : "READ");
-	strip_add(s, "client", true);
+	begin(s, STRIP_READ, call, is_serializable ? "SERIALIZABLE READ" : "READ");
 	if (!is_serializable)
 		add_read_index(s, w, call);
 	add_revision_error(s, result);
@@ -224,8 +227,7 @@ static bool is_taken_up(const struct call *call)
 /* A request that no member has begun to serve. */
 static void address_strip(struct strip *s, const struct call *call)
 {
-	strip_begin(s, STRIP_RAFT, call->id, title_of(call));
-	strip_add(s, "client", true);
+	begin(s, STRIP_RAFT, call, title_of(call));
 	strip_add(s, address_name(call_address(call)), call->arrived);
 	strip_add(s, "reply", has_succeeded(call));
 	strip_finish(s, has_failed(call));
@@ -237,8 +239,7 @@ static void served_strip(struct strip *s, const struct call *call, const char *t
 {
 	bool is_served = stage_is_passed(&call->progress, STAGE_RESULT);
 
-	strip_begin(s, STRIP_RAFT, call->id, title);
-	strip_add(s, "client", true);
+	begin(s, STRIP_RAFT, call, title);
 	strip_add(s, station, is_served || call->response);
 	strip_add(s, "reply", has_succeeded(call) || (is_served && is_unanswered(call)));
 	strip_finish(s, has_failed(call));
@@ -298,8 +299,7 @@ void strip_of_endpoint(struct strip *s, const struct world *w, const struct touc
 	int64_t revision = r ? r->header.revision : kine ? kine_last_id(w) : 0;
 	bool inserted = kine && call->arrived && revision > call->rev_before;
 
-	strip_begin(s, STRIP_ENDPOINT, call->id, title_of(call));
-	strip_add(s, "client", true);
+	begin(s, STRIP_ENDPOINT, call, title_of(call));
 	if (kine)
 		add_kine(s, call, inserted);
 	else

@@ -30,8 +30,7 @@ void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 					    [STATION_CURRENT] = STYLE_STAGE,
 					    [STATION_FAILED] = STYLE_ERROR};
 	int width[STATIONS_MAX] = {0}, last = strip->n - 1;
-	int room = c->columns - x - canvas_width(c, bytes_of(strip->title)) - 1;
-	bool has_writer = strip->kind == STRIP_KUBE && strip->stations[0].detail[0];
+	int room = c->columns - x - 1, title = canvas_width(c, bytes_of(strip->title));
 	size_t offset[STATIONS_MAX + 1] = {0};
 	struct buf text = {0};
 
@@ -40,7 +39,8 @@ void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 		offset[i + 1] = text.n;
 		width[i] = canvas_width(c, bytes_of(text.p + offset[i]));
 	}
-	if (!has_writer || first_shown(strip, width, room) == 0) /* a writer outranks the title */
+	if (strip->kind != STRIP_KUBE || !first_shown(strip, width, room - title) ||
+	    first_shown(strip, width, room)) /* else only the title would push the writer out */
 		x = canvas_puts(c, x, y, STYLE_TITLE, strip->title);
 	/* Stations ahead will grow by a tick, and the gap should not change on the way. */
 	bool roomy = x + 2 + span_width(width, 0, last, 2) + last - strip->current <= c->columns;

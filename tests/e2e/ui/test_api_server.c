@@ -203,6 +203,16 @@ static void only_a_components_write_passes_the_api_server(void **state)
 	rig_close(&r);
 }
 
+static void a_strip_keeps_its_title_if_the_writer_cannot_fit(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_demo_at(&r, 13, 2);
+	assert_contains(rig_draw(&r, 60, 16), " WRITE … ");
+	rig_close(&r);
+}
+
 /* --- the timeline */
 
 static void the_timeline_names_the_api_server_and_each_author(void **state)
@@ -284,6 +294,7 @@ int main(void)
 	    cmocka_unit_test(the_first_stop_of_demo_13_names_kubectl_and_the_api_server),
 	    cmocka_unit_test(every_strip_of_a_lesson_has_its_writer_and_the_api_server),
 	    cmocka_unit_test(only_a_components_write_passes_the_api_server),
+	    cmocka_unit_test(a_strip_keeps_its_title_if_the_writer_cannot_fit),
 	    cmocka_unit_test(the_timeline_names_the_api_server_and_each_author),
 	    cmocka_unit_test(the_lanes_name_fits_beside_the_first_member),
 	    cmocka_unit_test(the_api_server_owns_every_lease),

@@ -130,7 +130,7 @@ async function onlyTheApiServerTalksToEtcd() {
   await click("Event");
   await shows("S1 receives the get for kubectl from the API server.");
   await click("Next");
-  await shows("kubectl√ API√");
+  await shows("API√");
 }
 
 async function aMovedWatchGetsNoOldEvent() {

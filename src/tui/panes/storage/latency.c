@@ -137,7 +137,7 @@ static void draw_writers(const struct member *m, struct canvas *c, struct rect r
 	writer_list list = {0};
 
 	count_writers(&list, m);
-	canvas_printf(c, r.x, r.y, STYLE_HINT, "writes %-*sprefix", PREFIX - CLIENT, "client");
+	canvas_printf(c, r.x, r.y, STYLE_HINT, "writes %-*sprefix", PREFIX - CLIENT, "writer");
 	for (int i = 0; (size_t)i < list.n && i + 1 < r.h; i++) {
 		int y = r.y + 1 + i;
 		if (i + 2 == r.h && (size_t)i + 1 < list.n) {
