@@ -15,3 +15,6 @@ for change in 's/^put a 1/put a 2/' 's/^get a;/get b;/' 's/; get a;/; get b;/' '
 	sed "$change" "$recording" >"$TMPDIR/changed.scope"
 	differs --verify "$TMPDIR/changed.scope"
 done
+
+# Release 3de5cebe recorded views that now name the API server.  Without Kubernetes, they must still agree.
+"$ETCDSCOPE" run --verify tests/golden/released/3de5cebe/views.scope

@@ -131,13 +131,14 @@ static void count_writers(writer_list *list, const struct member *m)
 	}
 }
 
-static void draw_writers(const struct member *m, struct canvas *c, struct rect r)
+static void draw_writers(const struct scene *s, struct canvas *c, struct rect r)
 {
 	enum { CLIENT = 7, PREFIX = 19 };
 	writer_list list = {0};
 
-	count_writers(&list, m);
-	canvas_printf(c, r.x, r.y, STYLE_HINT, "writes %-*sprefix", PREFIX - CLIENT, "writer");
+	count_writers(&list, world_member(s->w, scene_member(s)));
+	canvas_printf(c, r.x, r.y, STYLE_HINT, "writes %-*sprefix", PREFIX - CLIENT,
+		      s->kube ? "writer" : "client");
 	for (int i = 0; (size_t)i < list.n && i + 1 < r.h; i++) {
 		int y = r.y + 1 + i;
 		if (i + 2 == r.h && (size_t)i + 1 < list.n) {
@@ -171,9 +172,8 @@ void draw_latency(const struct scene *s, struct canvas *c, struct rect r)
 		draw_fsync(c, y++, s->w->members[i], longest_ms);
 	draw_watch_lag(s->w, c, y++);
 	if (r.w >= COLUMNS_STANDARD)
-		draw_writers(shown, c,
-			     (struct rect){WRITERS_COLUMN, r.y, r.w - WRITERS_COLUMN, r.h});
+		draw_writers(s, c, (struct rect){WRITERS_COLUMN, r.y, r.w - WRITERS_COLUMN, r.h});
 	else
-		draw_writers(shown, c, (struct rect){1, y, r.w - 1, r.y + r.h - y});
+		draw_writers(s, c, (struct rect){1, y, r.w - 1, r.y + r.h - y});
 	canvas_clip(c, before);
 }
