@@ -71,8 +71,8 @@ static inline int sequence_x(const struct sequence *q, unsigned lane)
 
 /* Appends the text of a MOMENT_WORD as it is drawn: "fsync 2", or ", fsync" if it is joined. */
 void sequence_put_word(struct buf *out, const struct sequence *q, const struct sequence_item *item);
-/* Returns the static name of lane 0, shorter than `columns`.  With Kubernetes it is the API server's. */
-const char *sequence_clients_name(const struct scene *s, int columns);
+/* Returns the static name that lane 0 has with Kubernetes, shorter than `columns` if possible. */
+const char *sequence_api_server_name(const struct scene *s, int columns);
 /* Draws the names of the lines in row y, for a diagram that spans changes of role. */
 void draw_sequence_names(const struct scene *s, struct canvas *c, int y, const struct sequence *q);
 /* Draws the diagram in r, scrolled down by `top` rows.  An animation leaves out what has not

@@ -402,10 +402,8 @@ void sequence_draw(const struct sequence *q, const struct scene *s, struct canva
 	canvas_clip(c, before);
 }
 
-const char *sequence_clients_name(const struct scene *s, int columns)
+const char *sequence_api_server_name(const struct scene *s, int columns)
 {
-	if (!s->kube)
-		return columns > (int)strlen("clients") ? "clients" : "cl.";
 	if (columns > (int)strlen("API server, etcdctl"))
 		return s->v->clients ? "API server, clients" : "API server, etcdctl";
 	if (columns > (int)strlen("API, etcdctl"))
@@ -415,9 +413,10 @@ const char *sequence_clients_name(const struct scene *s, int columns)
 
 void draw_sequence_names(const struct scene *s, struct canvas *c, int y, const struct sequence *q)
 {
-	int x = max_int(q->left - 3, 0);
+	int x = max_int(q->left - 3, 0), room = sequence_x(q, 1) - x;
+	const char *clients = q->pitch > 8 ? "clients" : "cl.";
 
-	canvas_puts(c, x, y, STYLE_TITLE, sequence_clients_name(s, sequence_x(q, 1) - x));
+	canvas_puts(c, x, y, STYLE_TITLE, s->kube ? sequence_api_server_name(s, room) : clients);
 	for (unsigned i = 1; i <= q->members; i++)
 		canvas_puts(c, sequence_x(q, i), y, STYLE_TITLE,
 			    address_name(s->w->sole_endpoint ? s->w->sole_endpoint : i));
