@@ -248,11 +248,11 @@ static void draw_heading(const struct scene *s, struct canvas *c, int y, const s
 		    : q->pitch > BADGE_COLUMNS	 ? BADGE_COLUMNS
 						 : 3,
 	    overhang = width / 3 + 1 - (width == 3);
-	int name_x = max_int(q->left - 3, 1) - (q->left == 1), end = sequence_x(q, 1) - overhang;
-	const char *clients = end > 12 ? "clients" : "cl.";
+	int name_x = max_int(q->left - 3, 1) - (q->left == 1), s1_x = sequence_x(q, 1) - overhang;
+	const char *clients = s1_x > 12 ? "clients" : "cl.";
 
 	canvas_puts(c, name_x, y, STYLE_HINT,
-		    s->kube ? sequence_api_server_name(s, end - name_x) : clients);
+		    s->kube ? sequence_api_server_name(s, s1_x - name_x) : clients);
 	for (unsigned i = 1; i <= q->members; i++) {
 		const struct member *m = world_member(s->w, i);
 		int x = sequence_x(q, i) - overhang;
