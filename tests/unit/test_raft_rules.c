@@ -114,6 +114,27 @@ static void a_candidate_that_asks_again_gets_its_vote_again(void **state)
 	end(&o);
 }
 
+/* Raft paper, section 5.4.1: the later last term wins; with equal terms, the longer log wins. */
+static void a_vote_compares_last_terms_before_log_lengths(void **state)
+{
+	static const struct {
+		uint64_t log_term, index;
+		bool reject;
+	} candidates[] = {{2, 2, false}, {1, 2, true}, {1, 3, false}, {1, 4, false}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {
+		struct message ask = {.type = MSG_VOTE, .from = 2, .to = 1, .term = 3};
+		struct one o;
+
+		ask.log_term = candidates[i].log_term;
+		ask.index = candidates[i].index;
+		begin(&o, 3, 3, 1, false);
+		assert_int_equal(answer_to(&o, ask).reject, candidates[i].reject);
+		end(&o);
+	}
+}
+
 /* Not answering could stall a group in which some members ask for pre-votes and some do not. */
 static void a_pre_vote_of_an_old_term_is_refused_in_the_own_term(void **state)
 {
@@ -245,6 +266,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_candidate_that_asks_again_gets_its_vote_again),
+	    cmocka_unit_test(a_vote_compares_last_terms_before_log_lengths),
 	    cmocka_unit_test(a_pre_vote_of_an_old_term_is_refused_in_the_own_term),
 	    cmocka_unit_test(a_snapshot_within_the_log_only_moves_the_commit_index),
 	    cmocka_unit_test(a_snapshot_without_the_member_is_not_taken),
