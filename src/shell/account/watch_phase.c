@@ -46,11 +46,6 @@ const char *watch_phase_name(enum watch_phase phase)
 	return names[phase];
 }
 
-int64_t watch_next_revision(const struct watch_client *k)
-{
-	return k->from > k->seen || !k->seen ? k->from : k->seen + 1;
-}
-
 bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted)
 {
 	return key_range_has(k->range, key) && !(deleted ? k->no_delete : k->no_put);

@@ -19,8 +19,6 @@ const struct watcher *watch_served(const struct world *w, const struct watch_cli
 enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k);
 /* Returns the phase's static label, such as "synced" or "CUT". */
 const char *watch_phase_name(enum watch_phase phase);
-/* Returns the first revision that the client has not received; 0 if its watch has not begun. */
-int64_t watch_next_revision(const struct watch_client *k);
 /* Returns true if a put or delete of the key matches the watcher's range and filters. */
 bool watch_wants(const struct watch_client *k, struct bytes key, bool deleted);
 

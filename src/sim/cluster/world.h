@@ -275,6 +275,12 @@ static inline unsigned watch_address(const struct watch_client *c)
 	return c->endpoint ? c->endpoint : c->at;
 }
 
+/* Returns the first revision that the client has not received; 0 if its watch has not begun. */
+static inline int64_t watch_next_revision(const struct watch_client *c)
+{
+	return c->from > c->seen || !c->seen ? c->from : c->seen + 1;
+}
+
 /* Returns the member or endpoint that has the call. */
 static inline unsigned call_address(const struct call *c)
 {

@@ -155,6 +155,28 @@ static bool is_compacted_at(const struct world *w, const struct watch_client *c,
 	       watch_client_resumes_from(w, c) < world_member(w, member)->store.compact_rev;
 }
 
+/* Whether a real client would still be connected to the watch's member.  A leader that hands over in
+ * order to exit ends that connection too. */
+static bool would_stay_connected(const struct world *w, const struct watch_client *c)
+{
+	const struct member *m = c->at && c->connection.open ? world_member(w, c->at) : NULL;
+
+	return m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER;
+}
+
+/* Whether a move would end a watch that its member would keep serving.  A member checks the start
+ * revision and the permission only of a new watch. */
+static bool would_end_by_move(const struct world *w, const struct watch_client *c, unsigned leader)
+{
+	const struct member *to = world_member(w, leader);
+	int64_t next = watch_next_revision(c);
+
+	if (!would_stay_connected(w, c) ||
+	    !watchable_find(&world_member(w, c->at)->watchable, c->stream))
+		return false;
+	return next < to->store.compact_rev || server_check_watch(to, c->user, c->range, next);
+}
+
 /* With endpoints of its own it moves only when its member is gone, and only to another of them.
  * Without any, it also leaves for a new leader if its member is down or has none: a simplification,
  * whose output is that of a real client which had picked another member. */
@@ -174,15 +196,13 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 	if (c->confined_to && c->confined_to == c->at)
 		return false;
 	return m && !c->stays && !is_compacted_at(w, c, leader) &&
-	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft)));
+	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft))) &&
+	       !would_end_by_move(w, c, leader);
 }
 
 static void move(struct world *w, struct watch_client *c)
 {
-	const struct member *m = c->at && c->connection.open ? world_member(w, c->at) : NULL;
-
-	/* A leader that hands over in order to exit ends a real client's connection too. */
-	if (m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER)
+	if (would_stay_connected(w, c))
 		c->is_being_moved = true;
 	watch_client_reconnect(w, c);
 }
@@ -247,6 +267,8 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
 {
 	if (outlasts_leader(c)) {
 		watch_client_wait_for_leader(w, c);
+		if (wants_to_move(w, c, world_leader(w))) /* it stayed through the election */
+			move(w, c);
 		return;
 	}
 	watchable_cancel(&m->watchable, c->stream);

@@ -109,7 +109,7 @@ int64_t watch_client_resumes_from(const struct world *w, const struct watch_clie
 	if (c->seen && bug_on(w->cfg.bugs, BUG_WATCH_FROM_LAST_SEEN))
 		return c->seen;
 	if (c->repeats && c->is_being_moved) /* a real client would not have reconnected */
-		return c->from > c->seen ? c->from : c->seen + 1;
+		return watch_next_revision(c);
 	if (c->repeats && !c->resumed)
 		return c->seen;
 	return c->seen ? c->seen + 1 : c->asked_rev;
