@@ -8,6 +8,7 @@
 #include "sim/cluster/client/endpoint.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/compaction.h"
+#include "sim/endpoints/proxy/proxy.h"
 
 static const char relist_advice[] =
     "Read the keys again with `get`, then watch from the response's revision + 1. ";
@@ -101,20 +102,26 @@ static void put_canceled(struct buf *out, const struct shell *s, const struct wa
 		put_relist(out, s->w, &s->account, k);
 }
 
-/* Says so, and returns true, if the revision at which the watcher would resume has been compacted. */
+/* Says so, and returns true, if a resume would need a compacted revision, or would be denied. */
 static bool put_futile_resume(struct buf *out, const struct shell *s, const struct watch_client *k,
 			      const char *name)
 {
+	const struct member *m = most_applied_member(endpoint_backend(s->w, k->endpoint));
+	struct key_range range = namespace_range(proxy_namespace(s->w, k->endpoint), k->range);
 	int64_t next = watch_next_revision(k);
 
-	if (next <= 0 ||
-	    next >= most_applied_member(endpoint_backend(s->w, k->endpoint))->store.compact_rev)
+	if (next > 0 && next < m->store.compact_rev)
+		buf_printf(out,
+			   "Revision %" PRId64
+			   " has been compacted, so `resume %s` cannot deliver what it missed. %s",
+			   next, name, relist_advice);
+	else if (auth_check_range(&m->auth, k->user, m->auth.revision, range))
+		buf_printf(out,
+			   "`resume %s` would be denied: start a new watch with a --user who may "
+			   "read its keys. ",
+			   name);
+	else
 		return false;
-	buf_printf(out,
-		   "Revision %" PRId64
-		   " has been compacted, so `resume %s` cannot deliver what it missed. ",
-		   next, name);
-	buf_puts(out, relist_advice);
 	return true;
 }
 
@@ -226,12 +233,15 @@ void why_put_reconnection(struct buf *out, const struct shell *s, const struct w
 			   name.argument);
 }
 
-/* Returns false if the watcher's member is not missing any of its events. */
+/* Returns false if the watcher's member, or its proxy's, is not missing any of its events. */
 static bool put_lagging(struct buf *out, const struct world *w, const struct watch_client *k,
 			const struct watcher_name *name)
 {
 	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
+	const struct watch_client *upstream = proxy_upstream(w, k);
 
+	if (upstream && watch_phase_of(w, upstream) == PHASE_SYNCED)
+		k = upstream;
 	if (!k->at || !watch_backlog(w, k).events ||
 	    world_member(w, k->at)->store.current_rev >= newest)
 		return false;

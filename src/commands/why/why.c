@@ -3,6 +3,7 @@
 
 #include "etcd/api/bug.h"
 #include "sim/invariants/check.h"
+#include "shell/account/watch_phase.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
@@ -181,12 +182,25 @@ static void put_leaderless_advice(struct buf *out, const struct shell *s,
 	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
 }
 
+/* Whether an actor's watch, such as the API server's, lacks an event. */
+static bool has_lagging_actor(const struct world *w)
+{
+	for (size_t i = 0; i < w->watches.n; i++) {
+		const struct watch_client *k = &w->watches.v[i];
+
+		if (k->actor && !k->gone &&
+		    watch_backlog(endpoint_backend(w, k->endpoint), k).events)
+			return true;
+	}
+	return false;
+}
+
 /* Whether work may be held up even with a quorum. */
 static bool is_impaired(const struct world *w)
 {
 	return alarms_have(&most_applied_member(w)->alarms, ALARM_CORRUPT) ||
 	       why_endpoint_is_down(w, ADDRESS_K1) || why_endpoint_is_down(w, ADDRESS_E1) ||
-	       why_kube_is_impaired(w);
+	       why_kube_is_impaired(w) || has_lagging_actor(w);
 }
 
 /* Whether an open call has an obstacle, or its response will meet a cut link. */

@@ -672,6 +672,84 @@ static void no_informer_resumes_from_a_compacted_revision(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define COMPACTION "put a 1; put a 2; compact 3; "
+#define LISTS_AGAIN "w1 needed a compacted revision, so it lists again. w1 watches"
+
+static void a_resumed_informer_is_told_to_list_again(void **state)
+{
+	static const struct session sessions[] = {
+	    {"informer a; drop w1; " COMPACTION "resume w1", LISTS_AGAIN, NULL, NULL},
+	    {"informer a; drop w1; " COMPACTION "resume w1; drop w1; resume w1", "w1 watches", NULL,
+	     "it lists again"},
+	    {"informer a; drop w1; put a 1; resume w1", "w1 watches", NULL, "lists again"},
+	    {COMPACTION "informer a", "w1 watches", NULL, "lists again"},
+	    {"watch a; drop w1; " COMPACTION "resume w1", "w1 was canceled", NULL, "lists again"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define LAGS_ON_S1 "w1 is synced with S1, which lags at revision 3"
+#define CUT_OFF_PROXY "watch k --endpoints=P1; " COMPACTION "partition S1; wait 8; "
+
+static void a_watch_that_stayed_is_told_on_its_member(void **state)
+{
+	static const struct session sessions[] = {
+	    {"watch k; " COMPACTION "move-leader S2", NULL, "w1 watches \"k\" on S1", "simulator"},
+	    {"watch k; " COMPACTION "partition S1; wait 2.5; put k 1", LAGS_ON_S1, LAGS_ON_S1,
+	     "simulator"},
+	    {"grpc-proxy start; " CUT_OFF_PROXY "put k 1; wait 60", NULL, LAGS_ON_S1,
+	     "catching up"},
+	    {"grpc-proxy start --namespace=n/; " CUT_OFF_PROXY "put n/k 1", NULL, LAGS_ON_S1,
+	     ALL_CLEAR},
+	    {"grpc-proxy start; " CUT_OFF_PROXY "put other 1", NULL, "on P1 from revision 2",
+	     "lags"},
+	    {"grpc-proxy start; " CUT_OFF_PROXY "put k 1; heal; wait 3", NULL, "is synced.",
+	     "lags"},
+	};
+
+	(void)state;
+	expect_detour(3, 11, (struct session){"move-leader S2", NULL, " on S1 ", "simulator"});
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define STALE_API_SERVER                                                                           \
+	KUBE "; kubectl create deployment web --image=w; wait 700; partition S1; wait 2; "         \
+	     "kubectl scale deployment web --replicas=3; "
+
+static void there_is_no_all_clear_while_the_api_server_lacks_an_event(void **state)
+{
+	static const struct session sessions[] = {
+	    {STALE_API_SERVER "wait 1; kubectl get pods", NULL, NO_ERROR, ALL_CLEAR},
+	    {STALE_API_SERVER "wait 9; kubectl get pods", NULL, ALL_CLEAR, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define AUTH "user add root:r; user grant-role root root; auth enable; "
+#define RESUME_IS_DENIED "`resume w1` would be denied"
+
+static void no_resume_is_advised_that_would_be_denied(void **state)
+{
+	static const struct session sessions[] = {
+	    {"watch k; " AUTH "partition S1; wait 8", NULL, RESUME_IS_DENIED, "starts the watch"},
+	    {"watch k; drop w1; " AUTH "wait 1", NULL, RESUME_IS_DENIED, "reconnects it"},
+	    /* S3 does not know of the authentication yet. */
+	    {"watch k --endpoints=S3; partition S3; wait 8; " AUTH "wait 1", NULL, RESUME_IS_DENIED,
+	     "starts the watch"},
+	    {AUTH "watch k --user=root:r; drop w1", NULL, "`resume w1` reconnects it", "denied"},
+	    {"grpc-proxy start --namespace=n/; user add u:p; role add r; user grant-role u r; "
+	     "role grant-permission r read n/k; " AUTH "watch k --endpoints=P1 --user=u:p; drop w1",
+	     NULL, "`resume w1` reconnects it", "denied"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **state)
 {
 	static const struct session sessions[] = {
@@ -884,7 +962,6 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 }
 
 #define NO_SPACE "set quota-backend-bytes 100000; put a @repeat(200000,x); "
-#define AUTH "user add root:r; user grant-role root root; auth enable; "
 #define SUCCEEDS "new request can succeed"
 #define ALARM "will still fail while alarm "
 
@@ -1081,6 +1158,10 @@ int main(void)
 	    cmocka_unit_test(no_standby_takes_over_while_the_api_server_cannot_start),
 	    cmocka_unit_test(a_delete_at_an_endpoint_is_not_told_as_a_read),
 	    cmocka_unit_test(no_informer_resumes_from_a_compacted_revision),
+	    cmocka_unit_test(a_resumed_informer_is_told_to_list_again),
+	    cmocka_unit_test(a_watch_that_stayed_is_told_on_its_member),
+	    cmocka_unit_test(there_is_no_all_clear_while_the_api_server_lacks_an_event),
+	    cmocka_unit_test(no_resume_is_advised_that_would_be_denied),
 	    cmocka_unit_test(there_is_no_all_clear_while_the_stepped_command_is_blocked),
 	    cmocka_unit_test(there_is_no_all_clear_beside_a_blocked_call),
 	    cmocka_unit_test(a_request_at_a_healthy_endpoint_is_not_held_up),

@@ -10,6 +10,7 @@
 #include "commands/why/last_error.h"
 #include "kube/object/resource.h"
 #include "commands/why/story/sentences.h"
+#include "shell/account/watch_phase.h"
 
 /* The command's job, if it is still running. */
 static const struct job *own_job(const struct shell *sh)
@@ -202,6 +203,20 @@ static void tell_further_keep_alives(struct narrator *n, const struct job *j)
 			   j->number, j->number);
 }
 
+/* An informer that was canceled during the command, and still runs, has met a compaction. */
+static void tell_own_watcher(struct narrator *n, const struct watch_client *k)
+{
+	const struct client_result *r = n->account->command.results;
+
+	while (r && (r->kind != CLIENT_CANCELED || r->number != k->number))
+		r = r->previous;
+	if (r && k->informer && watch_phase_of(n->w, k) != PHASE_CANCELED) {
+		buf_printf(n->out, "w%" PRIu32, k->number);
+		why_put_cancel_cause(n->out, n->sh, k);
+	}
+	why_watcher(n->out, n->sh, k);
+}
+
 static void tell_own_outcome(struct narrator *n)
 {
 	const struct command_start *start = &n->account->command.start;
@@ -222,7 +237,7 @@ static void tell_own_outcome(struct narrator *n)
 	} else if (start->program) {
 		tell_program(n);
 	} else if (start->watcher) {
-		why_watcher(n->out, n->sh, world_watch(n->w, start->watcher));
+		tell_own_watcher(n, world_watch(n->w, start->watcher));
 	} else if (!c) {
 		tell_without_request(n);
 	} else if (tell_lock(n, j, c)) {

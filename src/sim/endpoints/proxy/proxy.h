@@ -76,6 +76,8 @@ unsigned proxy_start(struct world *w, const struct proxy_options *o);
 const struct proxy *proxy_at(const struct world *w, unsigned address);
 /* Returns the namespace of any address; its prefix is empty if it has none. */
 struct key_namespace proxy_namespace(const struct world *w, unsigned address);
+/* Returns the watch at a member from which a proxy feeds this one; NULL if no proxy does. */
+const struct watch_client *proxy_upstream(const struct world *w, const struct watch_client *c);
 /* Returns true if the cache entry differs from the cluster's current data.  This is for display:
  * the proxy itself cannot know. */
 bool proxy_is_stale(const struct world *w, const struct proxy *p, struct cached_range entry);
