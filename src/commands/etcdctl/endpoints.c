@@ -22,6 +22,18 @@ static void listed(struct shell *s, struct job *j)
 	listing->then(s, j);
 }
 
+void endpoints_prefer_first(const struct world *w, struct job *j)
+{
+	const struct member *first = world_member(w, 1);
+
+	if (j->nshown || w->sole_endpoint)
+		return;
+	bool asks_first =
+	    !w->cfg.endpoint && first->condition == MEMBER_UP && raft_lead(first->raft);
+
+	command_use_endpoint(w, j, asks_first ? 1 : world_default_endpoint(w));
+}
+
 void endpoints_resolve(struct shell *s, struct job *j, bool cluster,
 		       void (*then)(struct shell *, struct job *))
 {

@@ -433,6 +433,16 @@ static void each_real_endpoint(const struct world *w, struct job *j, bool all_me
 	}
 }
 
+void command_use_endpoint(const struct world *w, struct job *j, unsigned address)
+{
+	const char *url =
+	    address_is_endpoint(address) ? address_url(address) : w->peers[address - 1].client_url;
+
+	j->endpoints[0] = (uint8_t)address;
+	j->shown[0] = bytes_of(url + strlen("http://"));
+	j->nshown = 1;
+}
+
 void command_each_endpoint(struct shell *s, struct job *j, bool all_members)
 {
 	unsigned first = j->nshown ? j->endpoints[0] : s->w->sole_endpoint;
@@ -452,9 +462,7 @@ void command_each_endpoint(struct shell *s, struct job *j, bool all_members)
 			j->shown[j->nshown++] = bytes_of(s->w->peers[m - 1].client_url);
 		}
 	} else if (j->nshown == 0) {
-		j->endpoints[0] = (uint8_t)world_default_address(s->w);
-		j->shown[0] = BYTES("127.0.0.1:2379");
-		j->nshown = 1;
+		command_use_endpoint(s->w, j, world_default_address(s->w));
 	}
 }
 
