@@ -175,6 +175,18 @@ static void change_events_disk(struct shell *s, struct job *j, const struct pars
 		command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of E1: %s", why);
 }
 
+/* By default a leader is silent during its fsync, so a long one can cost it the write and its role. */
+static void note_send_order(struct shell *s, const bool *members, const struct disk_change *c)
+{
+	const struct world *w = s->w;
+	unsigned leader = world_leader(w);
+
+	if (leader && members[leader - 1] && !w->cfg.send_parallel && world_quorum(w) > 1 &&
+	    c->delay_most_ms >= w->cfg.election_ms / 2)
+		command_note(
+		    s, "a real leader sends during its fsync: type `set leader-send parallel`");
+}
+
 static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	bool members[MEMBERS_MAX] = {0};
@@ -213,6 +225,7 @@ static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 				     why);
 			return;
 		}
+	note_send_order(s, members, &c);
 }
 
 const struct command_row cmd_disk = {
