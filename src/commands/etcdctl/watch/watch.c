@@ -82,7 +82,8 @@ const struct command_row cmd_watch = {
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
     .description = "`unwatch w1` cancels the watcher w1. The simulator prints each event on one "
-		   "line, and ignores -w, until you type `set watch-output etcdctl`.",
+		   "line, and ignores -w, until you type `set watch-output etcdctl`. "
+		   "`connect` always ignores -w.",
     .example = "watch /registry/pods/ --prefix --rev=5",
     .stream = true,
     .runs_alone = true,
