@@ -78,7 +78,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	const struct bytes text = {(const char *)data, size};
 	struct buf err = {0}, out = {0};
-	cJSON *tree = yaml_read(text, &err), *template = tree_new_text(text);
+	cJSON *tree = yaml_read(text, true, &err), *template = tree_new_text(text);
 	cJSON *sample = json_read(BYTES("{\"a\":[{\"b\":1},{\"b\":\"c\"}]}"));
 
 	check_that(tree || err.n);

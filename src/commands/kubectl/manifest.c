@@ -69,7 +69,7 @@ cJSON *manifest_parse(struct kubectl *k, struct bytes text, struct buf *err)
 		json_put_unsorted(plain, json);
 		text = buf_bytes(plain);
 	}
-	cJSON *tree = kubectl_own(k, yaml_read(text, err));
+	cJSON *tree = kubectl_own(k, yaml_read(text, true, err));
 	if (!is_too_wide(tree))
 		return tree;
 	buf_printf(err, "a list or map has more than %d entries, which is the simulation's limit",
@@ -196,6 +196,8 @@ static struct bytes next_document(struct bytes *text)
 	struct bytes document = {text->p, dashes ? (size_t)(dashes + 1 - text->p) : text->n};
 
 	*text = (struct bytes){behind ? behind + 1 : end, behind ? (size_t)(end - behind - 1) : 0};
+	if (dashes && dashes[1 + strcspn(dashes + 1, "{#\n")] == '{') /* an object on that line */
+		document.n = (size_t)(text->p - document.p); /* is left for the parser to reject */
 	return document;
 }
 
@@ -228,13 +230,34 @@ static bool collect_document(struct kubectl *k, const char *file, struct bytes t
 	return true;
 }
 
+/* Takes leading JSON objects off a text, unless its first document is valid as it is.  As in
+ * kubectl, YAML may follow one object, but not several.  False: the rest is left unread. */
+static bool collect_json(struct kubectl *k, const char *file, struct bytes *text)
+{
+	size_t count = 0, space = strspn(text->p, " \t\r\n");
+	struct bytes all = *text, s = {all.p + space, all.n - space};
+	const char *end;
+
+	while (cJSON_IsObject(kubectl_own(k, cJSON_ParseWithLengthOpts(s.p, s.n, &end, false)))) {
+		bool is_all = !space && end + 1 == s.p + s.n; /* saves parsing it twice */
+		if (!count++ && !is_all && manifest_parse(k, next_document(&all), kubectl_buf(k)))
+			return true;
+		if (!collect_document(k, file, (struct bytes){s.p, (size_t)(end - s.p)}))
+			return false;
+		end += strspn(end, " \t\r\n");
+		*text = s = (struct bytes){end, s.n - (size_t)(end - s.p)};
+	}
+	return count < 2 || !s.n ||
+	       kubectl_error(k, "error parsing %s: invalid JSON after object %zu", file, count);
+}
+
 static void collect_file(struct kubectl *k, const char *name)
 {
 	const char *file = strcmp(name, "-") == 0 ? "STDIN" : kubectl_keep_text(k, name);
 	struct bytes text = manifest_text(k, name);
 
-	while (text.n && collect_document(k, file, next_document(&text)))
-		continue;
+	for (bool ok = collect_json(k, file, &text); ok && text.n;)
+		ok = collect_document(k, file, next_document(&text));
 }
 
 void manifest_collect(struct kubectl *k)

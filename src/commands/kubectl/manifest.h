@@ -15,7 +15,7 @@ enum { MOST_ENTRIES = 5000 };
 /* Returns a scratch array of the attached files that `path` names: itself, or those in that
  * directory.  It is empty if there are none. */
 cJSON *manifest_files(struct kubectl *k, const char *path);
-/* Returns the content of one of those files. */
+/* Returns the content of one of those files, followed by a NUL. */
 struct bytes manifest_text(struct kubectl *k, const char *name);
 /* Parses JSON or one YAML document into a scratch tree.  On failure returns NULL, with the reason
  * in `err`. */
