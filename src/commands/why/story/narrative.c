@@ -203,14 +203,12 @@ static void tell_further_keep_alives(struct narrator *n, const struct job *j)
 			   j->number, j->number);
 }
 
-/* An informer that was canceled during the command, and still runs, has met a compaction. */
+/* A watcher that still runs after its cancellation is an informer that has met a compaction. */
 static void tell_own_watcher(struct narrator *n, const struct watch_client *k)
 {
-	const struct client_result *r = n->account->command.results;
+	const struct trace_record *r = account_effect(n->account, EFFECT_WATCH_CANCEL);
 
-	while (r && (r->kind != CLIENT_CANCELED || r->number != k->number))
-		r = r->previous;
-	if (r && k->informer && watch_phase_of(n->w, k) != PHASE_CANCELED) {
+	if (r && r->watch.watcher == k->number && watch_phase_of(n->w, k) != PHASE_CANCELED) {
 		buf_printf(n->out, "w%" PRIu32, k->number);
 		why_put_cancel_cause(n->out, n->sh, k);
 	}
