@@ -78,7 +78,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	const struct bytes text = {(const char *)data, size};
 	struct buf err = {0}, out = {0};
-	cJSON *tree = yaml_read(text, true, &err), *template = tree_new_text(text);
+	bool has_more = false;
+	cJSON *tree = yaml_read(text, &has_more, &err), *template = tree_new_text(text);
 	cJSON *sample = json_read(BYTES("{\"a\":[{\"b\":1},{\"b\":\"c\"}]}"));
 
 	check_that(tree || err.n);

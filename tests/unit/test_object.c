@@ -40,7 +40,7 @@ static void check_value(const char *path)
 	struct buf value = read_value(path), yaml = {0}, again = {0};
 
 	assert_int_equal(buf_read_file(&yaml, path), 0);
-	cJSON *printed = yaml_read(buf_bytes(&yaml), true, &again);
+	cJSON *printed = yaml_read(buf_bytes(&yaml), NULL, &again);
 	int64_t revision = strtoll(tree_text(printed, "metadata.resourceVersion"), NULL, 10);
 	cJSON *decoded = object_decode(buf_bytes(&value), revision, NULL);
 	expect_shown(buf_bytes(&value), revision, yaml.p);
@@ -162,7 +162,7 @@ static void aliases_cannot_fill_the_memory(void **state)
 	buf_puts(&text, "- &0 a\n");
 	for (int i = 0; i < 60; i++)
 		buf_printf(&text, "- &%d [*%d, *%d]\n", i + 1, i, i);
-	assert_null(yaml_read(buf_bytes(&text), true, &err));
+	assert_null(yaml_read(buf_bytes(&text), NULL, &err));
 	assert_string_equal(err.p, "yaml: document contains excessive aliasing");
 	buf_free(&text);
 	buf_free(&err);

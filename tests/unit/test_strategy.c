@@ -13,7 +13,7 @@
 static cJSON *tree_of(const char *yaml)
 {
 	struct buf err = {0};
-	cJSON *tree = yaml_read(bytes_of(yaml), true, &err);
+	cJSON *tree = yaml_read(bytes_of(yaml), NULL, &err);
 
 	assert_string_equal(buf_str(&err), "");
 	return tree;

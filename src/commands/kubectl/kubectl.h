@@ -121,6 +121,7 @@ struct kubectl {
 
 	/* Unsimulated features of all objects, and of those written. */
 	boundary_gaps gaps_seen, gaps_written;
+	bool has_unread_text; /* a manifest or a patch continues after its document */
 	const struct failure *failures;
 	struct error_cause cause; /* the cause of the last error that has one */
 	bool stopped, warned;

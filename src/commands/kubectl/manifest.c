@@ -69,7 +69,7 @@ cJSON *manifest_parse(struct kubectl *k, struct bytes text, struct buf *err)
 		json_put_unsorted(plain, json);
 		text = buf_bytes(plain);
 	}
-	cJSON *tree = kubectl_own(k, yaml_read(text, true, err));
+	cJSON *tree = kubectl_own(k, yaml_read(text, &k->has_unread_text, err));
 	if (!is_too_wide(tree))
 		return tree;
 	buf_printf(err, "a list or map has more than %d entries, which is the simulation's limit",
@@ -197,22 +197,23 @@ static struct bytes next_document(struct bytes *text)
 
 	*text = (struct bytes){behind ? behind + 1 : end, behind ? (size_t)(end - behind - 1) : 0};
 	if (dashes && dashes[1 + strcspn(dashes + 1, "{#\n")] == '{') /* an object on that line */
-		document.n = (size_t)(text->p - document.p); /* is left for the parser to reject */
+		document.n = (size_t)(text->p - document.p); /* is left for the caller to reject */
 	return document;
 }
 
 /* False: the rest of the file is left unread. */
 static bool collect_document(struct kubectl *k, const char *file, struct bytes text)
 {
-	struct buf *err = kubectl_buf(k);
-	cJSON *document = manifest_parse(k, text, err);
-
 	/* Such documents are one to kubectl, which takes the first and loses the others without a word. */
 	if (bytes_find(text, BYTES("\r---")))
 		return kubectl_error(k,
 				     "error parsing %s: its lines end with CR alone, which does "
 				     "not part documents: save it with LF or CR LF",
 				     file);
+	if (bytes_find(text, BYTES("\n---")))
+		return kubectl_error(k, "error parsing %s: invalid Yaml document separator", file);
+	struct buf *err = kubectl_buf(k);
+	cJSON *document = manifest_parse(k, text, err);
 
 	if (!document)
 		return kubectl_error(k, "error parsing %s: error converting YAML to JSON: %s", file,
@@ -230,22 +231,24 @@ static bool collect_document(struct kubectl *k, const char *file, struct bytes t
 	return true;
 }
 
-/* Takes leading JSON objects off a text, unless its first document is valid as it is.  As in
- * kubectl, YAML may follow one object, but not several.  False: the rest is left unread. */
+/* Takes leading JSON objects off a text, unless the first ends like a YAML document.  As in kubectl,
+ * YAML may follow one object, but not several.  Returns false after an error. */
 static bool collect_json(struct kubectl *k, const char *file, struct bytes *text)
 {
 	size_t count = 0, space = strspn(text->p, " \t\r\n");
-	struct bytes all = *text, s = {all.p + space, all.n - space};
+	struct bytes s = {text->p + space, text->n - space};
 	const char *end;
 
 	while (cJSON_IsObject(kubectl_own(k, cJSON_ParseWithLengthOpts(s.p, s.n, &end, false)))) {
-		bool is_all = !space && end + 1 == s.p + s.n; /* saves parsing it twice */
-		if (!count++ && !is_all && manifest_parse(k, next_document(&all), kubectl_buf(k)))
+		struct bytes object = {s.p, (size_t)(end - s.p)};
+
+		space = strspn(end, " \t\r\n");
+		s = (struct bytes){end + space, s.n - object.n - space};
+		if (!count++ && (bytes_starts(s, BYTES("---")) || bytes_starts(s, BYTES("..."))))
 			return true;
-		if (!collect_document(k, file, (struct bytes){s.p, (size_t)(end - s.p)}))
+		if (!collect_document(k, file, object))
 			return false;
-		end += strspn(end, " \t\r\n");
-		*text = s = (struct bytes){end, s.n - (size_t)(end - s.p)};
+		*text = s;
 	}
 	return count < 2 || !s.n ||
 	       kubectl_error(k, "error parsing %s: invalid JSON after object %zu", file, count);

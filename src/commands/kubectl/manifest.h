@@ -18,7 +18,7 @@ cJSON *manifest_files(struct kubectl *k, const char *path);
 /* Returns the content of one of those files, followed by a NUL. */
 struct bytes manifest_text(struct kubectl *k, const char *name);
 /* Parses JSON or one YAML document into a scratch tree.  On failure returns NULL, with the reason
- * in `err`. */
+ * in `err`.  Any text after the document is ignored, with a note when the command ends. */
 cJSON *manifest_parse(struct kubectl *k, struct bytes text, struct buf *err);
 /* Collects a target for each valid object in the files of -f, and records errors for the others. */
 void manifest_collect(struct kubectl *k);

@@ -113,7 +113,7 @@ cJSON *encryption_read(struct bytes text, struct buf *err)
 		buf_printf(err, "too large: expected at most %d bytes", ENCRYPTION_FILE_MAX);
 		return NULL;
 	}
-	cJSON *config = yaml_read(text, false, err);
+	cJSON *config = yaml_read(text, NULL, err);
 
 	if (config && check_config(config, err))
 		return config;

@@ -10,8 +10,8 @@
 
 /* The first document of a text, for the caller; a null node if it is empty.  NULL: `err` has Go's
  * text, "yaml: line 3: ...".  More than 100 levels, and aliases that stand for more than 4 MB, are
- * refused.  With `whole`, so is any content after the document. */
-cJSON *yaml_read(struct bytes text, bool whole, struct buf *err);
+ * refused.  Sets *has_more, unless it is NULL, if unread content follows the document. */
+cJSON *yaml_read(struct bytes text, bool *has_more, struct buf *err);
 /* The null, truth value or number that a word without quotes stands for; NULL: it is a text. */
 cJSON *yaml_resolve(const char *word);
 

@@ -242,7 +242,7 @@ static cJSON *read_node(struct reader *r, int depth)
 	return node;
 }
 
-cJSON *yaml_read(struct bytes text, bool whole, struct buf *err)
+cJSON *yaml_read(struct bytes text, bool *has_more, struct buf *err)
 {
 	struct reader r = {.anchors = cJSON_CreateObject(), .err = err};
 
@@ -252,12 +252,9 @@ cJSON *yaml_read(struct bytes text, bool whole, struct buf *err)
 	next_event(&r); /* the start of the stream */
 	bool any = next_event(&r) && r.event.type == YAML_DOCUMENT_START_EVENT && next_event(&r);
 	cJSON *tree = any ? read_node(&r, 0) : cJSON_CreateNull();
-	/* A parser error at the very end is caused by the directives of the next document. */
-	if (next_event(&r) && whole && any &&
-	    (!yaml_parser_parse(&r.parser, &r.event) || r.event.type != YAML_STREAM_END_EVENT) &&
-	    (r.parser.error != YAML_PARSER_ERROR ||
-	     r.parser.problem_mark.index < r.parser.mark.index))
-		fail(&r, "text follows the document: separate documents with a line of only ---");
+	if (next_event(&r) && any && has_more)
+		*has_more |= !yaml_parser_parse(&r.parser, &r.event) ||
+			     r.event.type != YAML_STREAM_END_EVENT;
 	yaml_event_delete(&r.event);
 	yaml_parser_delete(&r.parser);
 	cJSON_Delete(r.anchors);

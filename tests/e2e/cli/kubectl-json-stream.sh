@@ -1,5 +1,5 @@
 #!/bin/sh
-# kubectl reads every object of a file, or fails.
+# kubectl drops no object of a file in silence.
 # Unless a comment says otherwise, the objects and failures are those of kubectl 1.34.3 with `label --local -f FILE a=b -o name`.
 set -eu
 dir=$(mktemp -d)
@@ -11,7 +11,7 @@ a=$(json a) b=$(json b) c=$(json c)
 yaml='apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: y1\n'
 flow='{apiVersion: v1, kind: ConfigMap, metadata: {name: f}}'
 
-results() { sed -n 's|^configmap/||p; s/^error: .*/error/p' "$dir/out" | xargs; }
+results() { sed -n 's|^configmap/||p; s/^error: .*/error/p; s/^note: .* was ignored.*/note/p' "$dir/out" | xargs; }
 
 compare() # expected, actual, input
 {
@@ -20,7 +20,7 @@ compare() # expected, actual, input
 	failed=1
 }
 
-check() # the names and then "error" if the command fails, the file with escapes
+check() # the names and then "error" or "note", the file with escapes
 {
 	printf %b "$2" >"$dir/file"
 	echo "kubectl create --dry-run=client -o name -f $dir/file" | "$ETCDSCOPE" run - >"$dir/out" 2>&1 || :
@@ -47,22 +47,26 @@ check 'a b error' "$a$b\n# comment\n"
 check 'a b error' "$a$b$flow"
 
 check 'f' "$flow # }\n"
-check 'y1 a' "$yaml...\n# comment\n%YAML 1.1\n---\n$a"
+check 'y1 a' "$yaml...\n# comment\n---\n$a"
 
 check 'a error' "$a\ngarbage\n"
 check 'a error' "$a,\n$b"
 check 'a error' "$a\n${b%?}"
 check 'a b error' "$a\n$b\n${c%?}"
 check 'a error' "$a\n[$b]"
-check 'a error' "$a\n...\n$b"
 check 'error' "[$a, $b]"
 check 'error' "$yaml--- $a\n"
+check 'error' "$a\n--- $b\n"
 
-# The real kubectl succeeds, and loses the last object.
-check 'error' "# comment\n$a\n$b"
-check 'error' "$flow\n$a"
-check 'error' "$yaml...\n$a"
-check 'y1 error' "$yaml---\n$a\n$b"
+# The real kubectl succeeds too, and loses the last object without a note.
+check 'a note' "# comment\n$a\n$b"
+check 'f note' "$flow\n$a"
+check 'y1 note' "$yaml...\n$a"
+check 'y1 a note' "$yaml---\n$a\n$b"
+
+# The real kubectl rejects `...` after JSON, but earlier releases accepted it.
+check 'a' "$a\n...\n"
+check 'a note' "$a\n...\n$b"
 
 # Each verb reads all objects: of a here-document, a block, a pipe and a file.
 printf '%s\n' "$a" "$b" >"$dir/file"
