@@ -6,7 +6,7 @@
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, key, click, check } = require("./chromium.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
+const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
@@ -63,13 +63,15 @@ async function workOnAChangedDemo() {
   await shows("Exercise 3");
 }
 
-async function workOnDemo13() {
-  await reloadWith(sessions.find(({ name }) => name === "a detour in demo 13"));
-  await open(address() + "#demo=13");
-  await shows("step 0 of 6");
-  await click("My work");
-  await click("Demo 13");
-  await shows("configmap/mine created");
+async function detoursInChangedDemos() {
+  for (const [demo, typed] of [[13, "configmap/mine created"], [24, "kubectl create cm mine"]]) {
+    await reloadWith(sessions.find(({ name }) => name === "a detour in demo " + demo));
+    await open(address() + "#demo=" + demo);
+    await shows("step 0 of");
+    await click("My work");
+    await click("Demo " + demo);
+    await shows(typed);
+  }
 }
 
-server.listen(0, "127.0.0.1", () => check(storage, links, workOnAChangedDemo, workOnDemo13));
+server.listen(0, "127.0.0.1", () => check(storage, links, workOnAChangedDemo, detoursInChangedDemos));
