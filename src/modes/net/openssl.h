@@ -6,6 +6,7 @@
 #include <openssl/err.h>
 #include <openssl/rand.h>
 #include <openssl/ssl.h>
+#include <openssl/x509v3.h>
 
 #include "base/buf.h"
 
@@ -54,11 +55,20 @@
 	X(SSL_write)                                                                               \
 	X(TLS_client_method)                                                                       \
 	X(TLS_server_method)                                                                       \
+	X(X509_EXTENSION_get_critical)                                                             \
 	X(X509_NAME_ENTRY_get_data)                                                                \
 	X(X509_NAME_get_entry)                                                                     \
 	X(X509_NAME_get_index_by_NID)                                                              \
+	X(X509_STORE_CTX_get_current_cert)                                                         \
+	X(X509_STORE_CTX_get_error)                                                                \
+	X(X509_STORE_CTX_get_error_depth)                                                          \
+	X(X509_STORE_CTX_set_error)                                                                \
 	X(X509_VERIFY_PARAM_set1_ip_asc)                                                           \
 	X(X509_VERIFY_PARAM_set_flags)                                                             \
+	X(X509_get_ext)                                                                            \
+	X(X509_get_ext_by_NID)                                                                     \
+	X(X509_get_extended_key_usage)                                                             \
+	X(X509_get_extension_flags)                                                                \
 	X(X509_get_subject_name)                                                                   \
 	X(X509_verify_cert_error_string)
 

@@ -44,9 +44,6 @@ SSL_CTX *tls_context(const SSL_METHOD *method, const struct tls_files *files, st
 		openssl.SSL_CTX_free(context);
 		return NULL;
 	}
-	if (files->ca)
-		openssl.SSL_CTX_set_verify(context,
-					   SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, NULL);
 	/* Go trusts every certificate in the file, self-signed or not. */
 	openssl.X509_VERIFY_PARAM_set_flags(openssl.SSL_CTX_get0_param(context),
 					    X509_V_FLAG_PARTIAL_CHAIN);

@@ -19,15 +19,19 @@ def answers(port, tls):
 
 
 class RealCluster:
-    """Member i has its data in FOLDER/mi, which may be there already.  tls: clients get FOLDER/server.pem."""
+    """Member i has its data in FOLDER/mi, which may be there already.  tls: clients get FOLDER/server.pem.
+    ca: the file in FOLDER that verifies clients; `wait` then presents FOLDER/root.pem."""
 
-    def __init__(self, folder, members=1, directory=ETCD, tls=False):
+    def __init__(self, folder, members=1, directory=ETCD, tls=False, ca=None):
         ports = free_ports(2 * members)
         self.ports, urls = ports[:members], ["http://127.0.0.1:%d" % p for p in ports]
         self.tls, options = None, []
         if tls:
             self.tls, options = client_context(folder), ["--cert-file=%s/server.pem" % folder, "--key-file=%s/server.key" % folder]
             urls[:members] = [url.replace("http", "https") for url in urls[:members]]
+        if ca:
+            self.tls = client_context(folder, "root")
+            options += ["--client-cert-auth", "--trusted-ca-file=%s/%s" % (folder, ca)]
         cluster = ",".join("m%d=%s" % peer for peer in enumerate(urls[members:]))
         self.processes = [
             start_etcd([*member_flags("m%d" % i, os.path.join(folder, "m%d" % i), client, peer), "--initial-cluster=" + cluster, *options],

@@ -1,11 +1,13 @@
 """Handshakes, certificate files, and how a TLS connection ends."""
 
+import contextlib
 import ssl
 
 import wire
-from certificates import certificate, client_context
+from certificates import certificate, client_context, expire, extensions
 from real_member import RealCluster
-from served import Case, main, run, until
+from served import Case, main, read, run, until
+from realetcd import Unavailable, programs
 
 
 class Tls(Case):
@@ -54,6 +56,87 @@ class Tls(Case):
         self.assertEqual(serial(), first)
         certificate(self.folder, "server", "ca")
         self.assertNotEqual(serial(), first)
+
+
+class ClientCertificates(Case):
+    """Each expectation is checked on real etcd too."""
+
+    series = "3.4"
+    ENCIPHERS = "keyUsage=keyEncipherment,dataEncipherment "
+    CLIENT = ENCIPHERS + "extendedKeyUsage=clientAuth"
+
+    def setUp(self):
+        super().setUp()
+        for name, issuer in ("ca", None), ("server", "ca"), ("root", "ca"):
+            certificate(self.folder, name, issuer)
+        certificate(self.folder, "unconstrained", None, *extensions("keyUsage=keyCertSign"))
+        self.file("trusted.pem", read(self.file("ca.pem")) + read(self.file("unconstrained.pem")))
+        try:
+            real = RealCluster(self.folder, directory=programs(self.series), tls=True, ca="trusted.pem")
+        except Unavailable as reason:
+            self.skipTest(str(reason))
+        self.addCleanup(real.kill)
+        self.serve("--cert=server.pem", "--key=server.key", "--ca=trusted.pem")
+        real.wait()
+        self.ports = real.ports[0], self.server.ports[0]
+
+    def status(self, port):
+        """The gRPC status of a put with app.pem, or None if the connection fails."""
+        tls = client_context(self.folder, "app")
+        with contextlib.suppress(ssl.SSLError, ConnectionError), contextlib.closing(wire.Connection(port, tls=tls)) as c:
+            return c.start("KV/Put", {1: "a"}).status()[0]
+        return None
+
+    def check(self, accepted):
+        self.assertEqual([self.status(port) == 0 for port in self.ports], [accepted, accepted], "real etcd, serve")
+
+    def test_usages(self):
+        for accepted, usage in (
+                (True, self.CLIENT),
+                (True, self.ENCIPHERS),
+                (True, self.ENCIPHERS + "extendedKeyUsage=serverAuth,clientAuth"),
+                (True, "extendedKeyUsage=anyExtendedKeyUsage"),
+                (True, "nsCertType=server"),
+                (False, "extendedKeyUsage=serverAuth"),
+                (False, self.ENCIPHERS + "extendedKeyUsage=codeSigning"),
+                (False, "nsCertType=client extendedKeyUsage=1.2.3.4"),
+                (False, "nsCertType=critical,server"),
+                (False, "nsCertType=critical,client"),
+                (False, self.CLIENT + " noCheck=critical,ignored"),
+                (False, self.CLIENT + " 1.2.3.4=critical,ASN1:NULL")):
+            with self.subTest(usage):
+                certificate(self.folder, "app", "ca", *extensions(usage))
+                self.check(accepted)
+
+    def test_intermediates(self):
+        authority = "basicConstraints=CA:TRUE "
+        for accepted, usage in (
+                (True, authority + "extendedKeyUsage=clientAuth"),
+                (False, authority + "extendedKeyUsage=serverAuth"),
+                (False, authority + "keyUsage=digitalSignature"),
+                (False, authority + "nsCertType=critical,sslCA"),
+                (False, "basicConstraints=CA:FALSE")):
+            with self.subTest(usage):
+                certificate(self.folder, "intermediate", "ca", *extensions(usage))
+                certificate(self.folder, "app", "intermediate", *extensions(self.CLIENT))
+                self.file("app.pem", read(self.file("app.pem")) + read(self.file("intermediate.pem")))
+                self.check(accepted)
+
+    def test_an_accepted_usage_hides_no_other_error(self):
+        certificate(self.folder, "stranger")
+        certificate(self.folder, "namesake", None, "-subj", "/CN=ca")
+        for issuer in None, "stranger", "namesake", "unconstrained":
+            with self.subTest(issuer):
+                certificate(self.folder, "app", issuer, *extensions(self.CLIENT))
+                self.check(False)
+        certificate(self.folder, "app", "ca", *extensions(self.CLIENT))
+        expire(self.folder, "app", "ca")
+        self.check(False)
+        until(lambda: "certificate has expired" in self.server.type("why"))
+
+
+class ClientCertificatesOn35(ClientCertificates):
+    series = "3.5"
 
 
 if __name__ == "__main__":

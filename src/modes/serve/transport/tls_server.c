@@ -19,6 +19,34 @@ static int choose_protocol(SSL *tls, const unsigned char **chosen, unsigned char
 	return SSL_TLSEXT_ERR_OK;
 }
 
+static bool is_critical(const X509 *cert, int nid)
+{
+	int at = openssl.X509_get_ext_by_NID(cert, nid, -1);
+
+	return at >= 0 && openssl.X509_EXTENSION_get_critical(openssl.X509_get_ext(cert, at));
+}
+
+/* Unlike OpenSSL, Go takes a client's purpose only from its extended key usage, knows neither of
+ * the two extensions below, and requires CA:TRUE of a root too. */
+static int verify_client(int valid, X509_STORE_CTX *chain)
+{
+	X509 *cert = openssl.X509_STORE_CTX_get_current_cert(chain);
+	bool leaf = openssl.X509_STORE_CTX_get_error_depth(chain) == 0;
+	int error = X509_V_OK;
+
+	if (!valid &&
+	    !(leaf && openssl.X509_STORE_CTX_get_error(chain) == X509_V_ERR_INVALID_PURPOSE &&
+	      openssl.X509_get_extended_key_usage(cert) & (XKU_SSL_CLIENT | XKU_ANYEKU)))
+		return 0;
+	if (is_critical(cert, NID_netscape_cert_type) ||
+	    is_critical(cert, NID_id_pkix_OCSP_noCheck))
+		error = X509_V_ERR_UNHANDLED_CRITICAL_EXTENSION;
+	if (!leaf && !(openssl.X509_get_extension_flags(cert) & (EXFLAG_CA | EXFLAG_V1)))
+		error = X509_V_ERR_INVALID_CA;
+	openssl.X509_STORE_CTX_set_error(chain, error);
+	return error == X509_V_OK;
+}
+
 /* A pipe, as in --key=<(...), can be read only once, and that is OpenSSL's turn. */
 static void append_if_regular(struct buf *out, const char *path)
 {
@@ -50,6 +78,9 @@ bool tls_server_load(struct tls_server *t, struct buf *err)
 	if (t->files.ca) /* a client with several certificates chooses by these names */
 		openssl.SSL_CTX_set_client_CA_list(context,
 						   openssl.SSL_load_client_CA_file(t->files.ca));
+	if (t->files.ca)
+		openssl.SSL_CTX_set_verify(
+		    context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, verify_client);
 	openssl.SSL_CTX_set_num_tickets(context, 0);
 	openssl.SSL_CTX_set_alpn_select_cb(context, choose_protocol, NULL);
 	openssl.SSL_CTX_free(t->context);
