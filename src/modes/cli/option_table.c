@@ -330,7 +330,7 @@ const struct option_row option_table[] = {
      .help = "use this private key for --cert"},
     {.name = "ca", .modes = SERVE, .value = "FILE", TEXT(serve.ca),
      .help = "require client certificates signed by this root or intermediate CA",
-     .details = "If authentication is enabled, the certificate's common name is the etcd user name."},
+     .details = "If authentication is enabled, the certificate's last common name is the etcd user name."},
     {.name = "insecure-listen", .modes = SERVE, FLAG(serve.insecure),
      .help = "allow a non-loopback address even without --ca",
      .details = "Anyone who can connect to that address can read and write all data."},

@@ -105,9 +105,12 @@ void tls_put_common_name(const SSL *tls, struct buf *out)
 {
 	const X509 *cert = openssl.SSL_get0_peer_certificate(tls);
 	const X509_NAME *subject = cert ? openssl.X509_get_subject_name(cert) : NULL;
-	int at = subject ? openssl.X509_NAME_get_index_by_NID(subject, NID_commonName, -1) : -1;
+	int at = -1, next;
 	unsigned char *text = NULL;
 
+	while (subject &&
+	       (next = openssl.X509_NAME_get_index_by_NID(subject, NID_commonName, at)) >= 0)
+		at = next;
 	if (at < 0)
 		return;
 	int n = openssl.ASN1_STRING_to_UTF8(

@@ -25,7 +25,7 @@ ssize_t tls_write(SSL *tls, struct bytes out);
 void tls_put_error(const SSL *tls, struct buf *out);
 /* Sends close_notify if the session is intact and the socket has room. */
 void tls_shutdown(SSL *tls);
-/* Appends the common name of the peer's certificate, if there is one. */
+/* Appends the last common name of the peer's certificate, if there is one. */
 void tls_put_common_name(const SSL *tls, struct buf *out);
 
 #endif

@@ -134,6 +134,20 @@ class ClientCertificates(Case):
         self.check(False)
         until(lambda: "certificate has expired" in self.server.type("why"))
 
+    def test_the_last_common_name_is_the_user(self):
+        for port in self.ports:
+            with contextlib.closing(wire.Connection(port, tls=client_context(self.folder, "root"))) as c:
+                c.call("Auth/UserAdd", {1: "root", 2: "pw"})
+                c.call("Auth/RoleAdd", {1: "root"})
+                c.call("Auth/UserGrantRole", {1: "root", 2: "root"})
+                c.call("Auth/AuthEnable", {})
+        self.user, denied = "--user=root:pw", 7
+        for subject, status in (("/CN=root/CN=nobody", denied), ("/CN=nobody/CN=root", 0), ("/CN=a/CN=root/O=b/CN=c", denied),
+                                ("/CN=a/CN=b/CN=root/O=c", 0), ("/CN=root+CN=nobody", denied)):
+            with self.subTest(subject):
+                certificate(self.folder, "app", "ca", "-subj", subject)
+                self.assertEqual([self.status(port) for port in self.ports], [status, status], "real etcd, serve")
+
 
 class ClientCertificatesOn35(ClientCertificates):
     series = "3.5"
