@@ -28,6 +28,7 @@
 	X(SSL_CTX_new)                                                                             \
 	X(SSL_CTX_set_alpn_select_cb)                                                              \
 	X(SSL_CTX_set_client_CA_list)                                                              \
+	X(SSL_CTX_set_default_passwd_cb_userdata)                                                  \
 	X(SSL_CTX_set_default_verify_paths)                                                        \
 	X(SSL_CTX_set_num_tickets)                                                                 \
 	X(SSL_CTX_set_options)                                                                     \

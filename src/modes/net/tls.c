@@ -40,6 +40,7 @@ SSL_CTX *tls_context(const SSL_METHOD *method, const struct tls_files *files, st
 	SSL_CTX *context = openssl.SSL_CTX_new(method);
 
 	check_that(context);
+	openssl.SSL_CTX_set_default_passwd_cb_userdata(context, files->pass_phrase);
 	if (!load_files(context, files, err)) {
 		openssl.SSL_CTX_free(context);
 		return NULL;

@@ -14,6 +14,7 @@ struct tls_files {
 	const char *cert, *key;
 	const char *ca; /* a root or intermediate that must have signed the peer's certificate */
 	const char *ca_option; /* for messages: "ca" */
+	char *pass_phrase;     /* of an encrypted file; NULL: OpenSSL prompts for it */
 };
 
 /* Returns a context to free with SSL_CTX_free, or NULL and the invalid file in err. */

@@ -2,11 +2,12 @@
 
 import contextlib
 import ssl
+import subprocess
 
 import wire
 from certificates import certificate, client_context, expire, extensions
 from real_member import RealCluster
-from served import Case, main, read, run, until
+from served import ETCDSCOPE, Case, main, read, run, until
 from realetcd import Unavailable, programs
 
 
@@ -56,6 +57,54 @@ class Tls(Case):
         self.assertEqual(serial(), first)
         certificate(self.folder, "server", "ca")
         self.assertNotEqual(serial(), first)
+
+
+class EncryptedFiles(Case):
+    """The server has no terminal, so OpenSSL would read a pass phrase from its standard input."""
+
+    def setUp(self):
+        super().setUp()
+        for name, issuer in ("ca", None), ("server", "ca"), ("app", "ca"):
+            certificate(self.folder, name, issuer)
+        self.options = "--cert=server.pem", "--key=server.key", "--ca=ca.pem"
+
+    def encrypted_key(self, *options):
+        status, text = run("openssl", "pkey", "-in", "server.key", "-aes128", "-passout", "pass:secret", *options, cwd=self.folder)
+        self.assertEqual(status, 0, text)
+        return text
+
+    def encrypted_certificate(self, name):
+        """Only its header is that of an encrypted file, which is enough for a prompt."""
+        return read(self.file(name)).replace("\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,%s\n\n" % ("0" * 32), 1)
+
+    def serial(self):
+        try:
+            return self.connect(tls=client_context(self.folder, "app")).socket.getpeercert()["serialNumber"]
+        except OSError:
+            self.server.kill()  # at a prompt, it would block the replay too
+            raise
+
+    def test_a_reload_does_not_prompt(self):
+        self.serve(*self.options, start_new_session=True)
+        for name, encrypted in (("server.key", self.encrypted_key), ("server.key", lambda: self.encrypted_key("-traditional")),
+                                ("server.pem", lambda: self.encrypted_certificate("server.pem"))):
+            before = self.serial()
+            certificate(self.folder, "server", "ca")
+            plain = read(self.file(name))
+            self.file(name, encrypted())
+            self.assertEqual(self.serial(), before)
+            self.assertIn(name + " cannot be used", self.server.type("why"))
+            self.file(name, plain)
+            self.assertNotEqual(self.serial(), before)
+
+    def test_the_start_prompts(self):
+        self.file("server.key", self.encrypted_key())
+        with subprocess.Popen([ETCDSCOPE, "serve", "--listen=0", *self.options], cwd=self.folder, start_new_session=True, text=True,
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as server:
+            print("secret", file=server.stdin, flush=True)
+            greeting = server.stdout.readline()
+            server.kill()
+        self.assertIn("listening on https://", greeting)
 
 
 class ClientCertificates(Case):

@@ -70,6 +70,8 @@ static bool files_have_changed(struct tls_server *t)
 
 bool tls_server_load(struct tls_server *t, struct buf *err)
 {
+	static char empty[] = "";
+
 	if (!files_have_changed(t) && t->context)
 		return true;
 	SSL_CTX *context = tls_context(openssl.TLS_server_method(), &t->files, err);
@@ -85,6 +87,7 @@ bool tls_server_load(struct tls_server *t, struct buf *err)
 	openssl.SSL_CTX_set_alpn_select_cb(context, choose_protocol, NULL);
 	openssl.SSL_CTX_free(t->context);
 	t->context = context;
+	t->files.pass_phrase = empty; /* a prompt at a reload would block all clients */
 	return true;
 }
 
