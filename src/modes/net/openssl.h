@@ -40,6 +40,8 @@
 	X(SSL_get0_param)                                                                          \
 	X(SSL_get0_peer_certificate)                                                               \
 	X(SSL_get_error)                                                                           \
+	X(SSL_get_shutdown)                                                                        \
+	X(SSL_get_verify_mode)                                                                     \
 	X(SSL_get_verify_result)                                                                   \
 	X(SSL_load_client_CA_file)                                                                 \
 	X(SSL_new)                                                                                 \

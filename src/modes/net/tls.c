@@ -92,7 +92,7 @@ void tls_put_error(const SSL *tls, struct buf *out)
 	long verdict = openssl.SSL_get_verify_result(tls);
 
 	buf_puts(out, take_error());
-	if (verdict != X509_V_OK)
+	if (verdict != X509_V_OK && openssl.SSL_get_verify_mode(tls) != SSL_VERIFY_NONE)
 		buf_printf(out, ": %s", openssl.X509_verify_cert_error_string(verdict));
 }
 

@@ -7,7 +7,7 @@ import threading
 import time
 
 from harness import Case, end_process, endpoints, freeze_process, until
-from certificates import certificate
+from certificates import certificate, expire, extensions
 from served import main
 from wire import encode
 
@@ -125,12 +125,49 @@ class Connecting(Case):
                 (member.url, valid, "found 0 leases"),
                 (member.url.replace("127.0.0.1", "127.1"), valid, "not valid for the host name"),
                 (member.url, valid[:1], "client certificate"),
+                (member.url, ["--insecure-skip-tls-verify"], "client certificate"),
                 (member.url, valid + ["--cert=other.pem", "--key=other.key"], "client certificate"),
                 (member.url, valid + ["--cacert=other.pem"], "--cacert must name the CA"),
                 (member.url.replace("https", "http"), [], "the scheme is https://"),
                 (self.member().url.replace("http", "https"), valid, "the scheme is http://")):
             with self.subTest(expected):
                 self.assertIn(expected, self.etcdscope("connect", "--endpoints=" + url, *options, lines="lease list\n")[1])
+
+    def tls_member(self):
+        """It reads server.pem and server.key again for each handshake with a host name."""
+        for name, issuer in (("ca", None), ("server", "ca")):
+            certificate(self.home, name, issuer)
+        return self.member("--cert-file=home/server.pem", "--key-file=home/server.key", scheme="https")
+
+    def check_advice(self, member, option, reason, advice):
+        text = self.etcdscope("connect", "--endpoints=https://localhost:%d" % member.port, option, lines="lease list\n")[1]
+        self.assertRegex(text, reason)
+        self.assertEqual(re.findall("--cacert|--cert|http://", text)[:1], advice, text)
+
+    def test_cacert_is_blamed_only_for_an_untrusted_chain(self):
+        member = self.tls_member()
+        certificate(self.home, "other")
+        certificate(self.home, "namesake", None, "-subj", "/CN=ca")
+        for issuer, chain, usage, reason, advice in (
+                ("ca", [], "extendedKeyUsage=clientAuth", "certificate purpose", []),
+                ("ca", [], "1.2.3.4=critical,ASN1:NULL", "critical extension", []),
+                (None, [], "", "self-signed certificate", ["--cacert"]),
+                ("other", [], "", "local issuer", ["--cacert"]),
+                ("other", ["other"], "", "in certificate chain", ["--cacert"]),
+                ("namesake", [], "authorityKeyIdentifier=none", "signature failure", ["--cacert"])):
+            with self.subTest(reason):
+                certificate(self.home, "server", issuer, *extensions(usage))
+                (self.home / "server.pem").write_text("".join((self.home / (name + ".pem")).read_text() for name in ["server", *chain]))
+                self.check_advice(member, "--cacert=ca.pem", reason, advice)
+        certificate(self.home, "server", "ca")
+        expire(self.home, "server", "ca")
+        self.check_advice(member, "--cacert=ca.pem", "has expired", [])
+
+    def test_an_alert_is_not_blamed_on_the_scheme(self):
+        member = self.tls_member()
+        (self.home / "server.key").unlink()
+        for option in "--cacert=ca.pem", "--insecure-skip-tls-verify":
+            self.check_advice(member, option, "alert internal error", [])
 
     def test_each_new_cause_of_a_silence_is_reported_once(self):
         for name, issuer in (("ca", None), ("other", None), ("server", "ca"), ("renewed", "other")):

@@ -130,11 +130,13 @@ bool dialer_continue(struct dialer *d)
 static void explain_tls_error(struct dialer *d)
 {
 	long verdict = openssl.SSL_get_verify_result(d->tls);
+	bool alert = openssl.SSL_get_shutdown(d->tls) & SSL_RECEIVED_SHUTDOWN;
 	struct buf *out = &d->failure;
 
 	tls_put_error(d->tls, out);
-	if (strstr(out->p, "alert") &&
-	    (strstr(out->p, "certificate") || strstr(out->p, "unknown ca")))
+	if (alert && !strstr(out->p, "certificate") && !strstr(out->p, "unknown ca"))
+		return;
+	if (alert)
 		buf_puts(out, "; the member requires a client certificate that it trusts: check "
 			      "--cert and --key");
 	else if (verdict == X509_V_ERR_HOSTNAME_MISMATCH ||
@@ -143,7 +145,10 @@ static void explain_tls_error(struct dialer *d)
 			   d->url.host);
 	else if (verdict == X509_V_OK)
 		buf_puts(out, "; if the member does not use TLS, the scheme is http://");
-	else if (verdict != X509_V_ERR_CERT_HAS_EXPIRED && verdict != X509_V_ERR_CERT_NOT_YET_VALID)
+	else if (verdict == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY ||
+		 verdict == X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT ||
+		 verdict == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN ||
+		 verdict == X509_V_ERR_CERT_SIGNATURE_FAILURE)
 		buf_puts(out, "; --cacert must name the CA that signed the member's certificate");
 }
 
