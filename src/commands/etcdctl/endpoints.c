@@ -24,14 +24,12 @@ static void listed(struct shell *s, struct job *j)
 
 void endpoints_prefer_first(const struct world *w, struct job *j)
 {
-	const struct member *first = world_member(w, 1);
-
 	if (j->nshown || w->sole_endpoint)
 		return;
-	bool asks_first =
-	    !w->cfg.endpoint && first->condition == MEMBER_UP && raft_lead(first->raft);
+	const struct member *s1 = world_member(w, 1);
+	bool asks_s1 = !w->cfg.endpoint && s1->condition == MEMBER_UP && raft_lead(s1->raft);
 
-	command_use_endpoint(w, j, asks_first ? 1 : world_default_endpoint(w));
+	command_use_endpoint(w, j, asks_s1 ? 1 : world_default_endpoint(w));
 }
 
 void endpoints_resolve(struct shell *s, struct job *j, bool cluster,

@@ -178,11 +178,10 @@ static void change_events_disk(struct shell *s, struct job *j, const struct pars
 /* By default a leader is silent during its fsync, so a long one can cost it the write and its role. */
 static void note_send_order(struct shell *s, const bool *members, const struct disk_change *c)
 {
-	const struct world *w = s->w;
-	unsigned leader = world_leader(w);
+	unsigned leader = world_leader(s->w);
 
-	if (leader && members[leader - 1] && !w->cfg.send_parallel && world_quorum(w) > 1 &&
-	    c->delay_most_ms >= w->cfg.election_ms / 2)
+	if (leader && members[leader - 1] && !s->w->cfg.send_parallel && world_quorum(s->w) > 1 &&
+	    c->delay_most_ms >= s->w->cfg.election_ms / 2)
 		command_note(
 		    s, "a real leader sends during its fsync: type `set leader-send parallel`");
 }

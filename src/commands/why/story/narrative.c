@@ -10,7 +10,6 @@
 #include "commands/why/last_error.h"
 #include "kube/object/resource.h"
 #include "commands/why/story/sentences.h"
-#include "shell/account/watch_phase.h"
 
 /* The command's job, if it is still running. */
 static const struct job *own_job(const struct shell *sh)
@@ -208,7 +207,7 @@ static void tell_own_watcher(struct narrator *n, const struct watch_client *k)
 {
 	const struct trace_record *r = account_effect(n->account, EFFECT_WATCH_CANCEL);
 
-	if (r && r->watch.watcher == k->number && watch_phase_of(n->w, k) != PHASE_CANCELED) {
+	if (r && r->watch.watcher == k->number && k->state != WATCH_IS_CANCELED && !k->list_call) {
 		buf_printf(n->out, "w%" PRIu32, k->number);
 		why_put_cancel_cause(n->out, n->sh, k);
 	}

@@ -148,13 +148,6 @@ static bool is_gone(const struct watch_client *c, const struct member *m)
 	return !member_up(m) && !c->connection.open;
 }
 
-/* Would a waiter's watch fail at the member?  A real one that had picked that member would not. */
-static bool is_compacted_at(const struct world *w, const struct watch_client *c, unsigned member)
-{
-	return watch_is_relay(c) && !c->actor &&
-	       watch_client_resumes_from(w, c) < world_member(w, member)->store.compact_rev;
-}
-
 /* Whether a real client would still be connected to the watch's member.  A leader that hands over in
  * order to exit ends that connection too. */
 static bool would_stay_connected(const struct world *w, const struct watch_client *c)
@@ -164,17 +157,18 @@ static bool would_stay_connected(const struct world *w, const struct watch_clien
 	return m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER;
 }
 
-/* Whether a move would end a watch that its member would keep serving.  A member checks the start
- * revision and the permission only of a new watch. */
+/* Whether a move would end a watch that a real client keeps: a member checks the revision and the
+ * permission only of a new watch.  A waiter is spared a compaction even if its member is down. */
 static bool would_end_by_move(const struct world *w, const struct watch_client *c, unsigned leader)
 {
 	const struct member *to = world_member(w, leader);
-	int64_t next = watch_next_revision(c);
+	int64_t next = watch_next_revision(c), compacted = to->store.compact_rev;
 
-	if (!would_stay_connected(w, c) ||
-	    !watchable_find(&world_member(w, c->at)->watchable, c->stream))
-		return false;
-	return next < to->store.compact_rev || server_check_watch(to, c->user, c->range, next);
+	if (watch_is_relay(c) && !c->actor && watch_client_resumes_from(w, c) < compacted)
+		return true;
+	return would_stay_connected(w, c) &&
+	       watchable_find(&world_member(w, c->at)->watchable, c->stream) &&
+	       (next < compacted || server_check_watch(to, c->user, c->range, next));
 }
 
 /* With endpoints of its own it moves only when its member is gone, and only to another of them.
@@ -195,8 +189,7 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return true;
 	if (c->confined_to && c->confined_to == c->at)
 		return false;
-	return m && !c->stays && !is_compacted_at(w, c, leader) &&
-	       (!member_alive(m) || (member_up(m) && !raft_lead(m->raft))) &&
+	return m && !c->stays && (!member_alive(m) || (member_up(m) && !raft_lead(m->raft))) &&
 	       !would_end_by_move(w, c, leader);
 }
 
