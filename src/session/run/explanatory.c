@@ -304,8 +304,10 @@ bool differs_within_explanations(const explanation_ranges *ranges, struct bytes 
 
 	for (struct output line; output_next_line(&output, &line);) {
 		size_t line_end = line.offset + line.text.n + 1;
-		struct bytes now = next_line(&actual), old;
+		struct bytes now = next_line(&actual), old, rest = recorded;
 
+		if (is_note(line) && !bytes_eq(next_line(&rest), now))
+			continue; /* a new note */
 		while (i < ranges->n && ranges->v[i].end <= line_end)
 			i++;
 		bool is_inside = i < ranges->n && ranges->v[i].begin < line_end;

@@ -18,3 +18,9 @@ done
 
 # Release 3de5cebe recorded views that now name the API server.  Without Kubernetes, they must still agree.
 "$ETCDSCOPE" run --verify tests/golden/released/3de5cebe/views.scope
+
+# Release d68e29ba recorded `disk` without its note, which `show screen` now has too.  A result beside them must still agree.
+recording=tests/golden/released/d68e29ba/notes.scope
+"$ETCDSCOPE" run --verify "$recording"
+sed 's/^put a 1;/del a;/' "$recording" >"$TMPDIR/changed.scope"
+differs --verify "$TMPDIR/changed.scope"
