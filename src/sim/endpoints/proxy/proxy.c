@@ -184,6 +184,14 @@ struct key_namespace proxy_namespace(const struct world *w, unsigned address)
 	return p ? p->options.ns : (struct key_namespace){.heap = w->heap};
 }
 
+const struct watch_client *proxy_upstream(const struct world *w, const struct watch_client *c)
+{
+	const struct proxy *p = proxy_at(w, c->endpoint);
+	uint64_t relay = p ? idmap_get(&p->watches.relays, c->stream) : IDMAP_NONE;
+
+	return relay == IDMAP_NONE ? NULL : world_watch(w, (uint32_t)relay);
+}
+
 bool proxy_is_stale(const struct world *w, const struct proxy *p, struct cached_range entry)
 {
 	if (entry.request->revision)

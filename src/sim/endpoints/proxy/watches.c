@@ -95,14 +95,6 @@ void proxy_unwatch(struct world *w, void *state, uint64_t stream)
 		close_watch(w, watches, s);
 }
 
-const struct watch_client *proxy_upstream(const struct world *w, const struct watch_client *c)
-{
-	const struct proxy *p = proxy_at(w, c->endpoint);
-	uint64_t relay = p ? idmap_get(&p->watches.relays, c->stream) : IDMAP_NONE;
-
-	return relay == IDMAP_NONE ? NULL : world_watch(w, (uint32_t)relay);
-}
-
 /* ---- responses ---- */
 
 static const struct event *strip_events(struct key_namespace ns, const struct watch_response *r)
