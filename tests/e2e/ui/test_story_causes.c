@@ -714,15 +714,19 @@ static void a_watch_that_stayed_is_told_on_its_member(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-#define STALE_API_SERVER                                                                           \
-	KUBE "; kubectl create deployment web --image=w; wait 700; partition S1; wait 2; "         \
-	     "kubectl scale deployment web --replicas=3; "
+#define WEB "kube on; kubectl create deployment web --image=w; "
+#define SCALE "kubectl scale deployment web --replicas=3; "
 
 static void there_is_no_all_clear_while_the_api_server_lacks_an_event(void **state)
 {
 	static const struct session sessions[] = {
-	    {STALE_API_SERVER "wait 1; kubectl get pods", NULL, NO_ERROR, ALL_CLEAR},
-	    {STALE_API_SERVER "wait 9; kubectl get pods", NULL, ALL_CLEAR, NULL},
+	    /* Its watches have stayed on S1, or have not left it yet. */
+	    {WEB "wait 700; partition S1; wait 2; " SCALE "wait 1; kubectl get pods", NULL,
+	     NO_ERROR, ALL_CLEAR},
+	    {WEB "wait 3; partition S1; wait 1.3; " SCALE "wait 0.2; kubectl get pods", NULL,
+	     NO_ERROR, ALL_CLEAR},
+	    {WEB "wait 700; partition S1; wait 2; " SCALE "wait 9; kubectl get pods", NULL,
+	     ALL_CLEAR, NULL},
 	};
 
 	(void)state;
