@@ -38,8 +38,8 @@ void kubectl_put_advice(struct kubectl *k, struct buf *out)
 	bool timed_out = k->failures && k->is_met;
 
 	if (k->has_unread_text)
-		buf_puts(out, "note: text after the end of a document was ignored: separate "
-			      "documents with `---` lines\n");
+		buf_puts(out, "note: text after the end of a document was ignored; in a file, "
+			      "`---` lines separate documents\n");
 	if (!kube_is_on(k->w))
 		return;
 	boundary_put_notes(all, k->gaps_seen | k->gaps_written);

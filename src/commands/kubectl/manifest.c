@@ -244,7 +244,7 @@ static bool collect_json(struct kubectl *k, const char *file, struct bytes *text
 
 		space = strspn(end, " \t\r\n");
 		s = (struct bytes){end + space, s.n - object.n - space};
-		if (!count++ && (bytes_starts(s, BYTES("---")) || bytes_starts(s, BYTES("..."))))
+		if (!count++ && (strncmp(s.p - 1, "\n---", 4) == 0 || strncmp(s.p, "...", 3) == 0))
 			return true;
 		if (!collect_document(k, file, object))
 			return false;
