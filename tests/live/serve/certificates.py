@@ -10,9 +10,10 @@ from served import run
 def certificate(directory, name, issuer=None, *options):
     """Writes NAME.pem and NAME.key; without an issuer it is self-signed.  The options are those of `openssl req`."""
     signer = ["-CA", issuer + ".pem", "-CAkey", issuer + ".key"] if issuer else []
+    has_names = any(option.startswith("subjectAltName=") for option in options)
+    names = [] if has_names else ["-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost"]
     status, text = run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=" + name,
-                       "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost", "-keyout", name + ".key", "-out", name + ".pem", *signer,
-                       *options, cwd=directory)
+                       "-keyout", name + ".key", "-out", name + ".pem", *names, *signer, *options, cwd=directory)
     assert status == 0, text
 
 

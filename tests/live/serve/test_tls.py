@@ -151,6 +151,10 @@ class ClientCertificates(Case):
                 (False, "nsCertType=client extendedKeyUsage=1.2.3.4"),
                 (False, "nsCertType=critical,server"),
                 (False, "nsCertType=critical,client"),
+                (True, "subjectAltName=critical,DNS:app"),
+                (False, self.CLIENT + " subjectAltName=critical,RID:1.2.3"),
+                (False, self.CLIENT + " sbgp-ipAddrBlock=critical,IPv4:inherit"),
+                (False, self.CLIENT + " sbgp-autonomousSysNum=critical,AS:inherit"),
                 (False, self.CLIENT + " noCheck=critical,ignored"),
                 (False, self.CLIENT + " 1.2.3.4=critical,ASN1:NULL")):
             with self.subTest(usage):

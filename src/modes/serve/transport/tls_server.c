@@ -26,19 +26,20 @@ static bool is_critical(const X509 *cert, int nid)
 	return at >= 0 && openssl.X509_EXTENSION_get_critical(openssl.X509_get_ext(cert, at));
 }
 
-/* Unlike OpenSSL, Go takes a client's purpose only from its extended key usage, knows neither of
- * the two extensions below, and requires CA:TRUE of a root too. */
+/* Unlike OpenSSL, Go takes a client's purpose only from its extended key usage.  It requires CA:TRUE of
+ * a root too, and knows neither the four extensions below nor every kind of alternative name. */
 static int verify_client(int valid, X509_STORE_CTX *chain)
 {
 	X509 *cert = openssl.X509_STORE_CTX_get_current_cert(chain);
 	bool leaf = openssl.X509_STORE_CTX_get_error_depth(chain) == 0;
-	int error = X509_V_OK;
+	int error = valid ? X509_V_OK : openssl.X509_STORE_CTX_get_error(chain);
 
-	if (!valid &&
-	    !(leaf && openssl.X509_STORE_CTX_get_error(chain) == X509_V_ERR_INVALID_PURPOSE &&
-	      openssl.X509_get_extended_key_usage(cert) & (XKU_SSL_CLIENT | XKU_ANYEKU)))
-		return 0;
-	if (is_critical(cert, NID_netscape_cert_type) ||
+	if (leaf && error == X509_V_ERR_INVALID_PURPOSE &&
+	    !is_critical(cert, NID_subject_alt_name) &&
+	    openssl.X509_get_extended_key_usage(cert) & (XKU_SSL_CLIENT | XKU_ANYEKU))
+		error = X509_V_OK;
+	if (is_critical(cert, NID_netscape_cert_type) || is_critical(cert, NID_sbgp_ipAddrBlock) ||
+	    is_critical(cert, NID_sbgp_autonomousSysNum) ||
 	    is_critical(cert, NID_id_pkix_OCSP_noCheck))
 		error = X509_V_ERR_UNHANDLED_CRITICAL_EXTENSION;
 	if (!leaf && !(openssl.X509_get_extension_flags(cert) & (EXFLAG_CA | EXFLAG_V1)))
