@@ -64,7 +64,9 @@ static void check_output_line(struct result_check *c, const char *line)
 		return; /* the command itself */
 	if (strstr(text, "canceled: ") == text) {
 		c->counts->cancellations++;
-		expect(c, &c->story, "(@" OTHERS "|[0-9] watchers) (was|were) canceled", name);
+		expect(c, &c->story,
+		       "(@" OTHERS "|[0-9] watchers) ((was|were) canceled|needed a compacted)",
+		       name);
 	} else if (strstr(text, "Error: ") == text) {
 		c->counts->failures++;
 		expect(c, &c->story, "(@" OTHERS "|[0-9] commands) failed", name);

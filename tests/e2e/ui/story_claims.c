@@ -7,6 +7,7 @@
 #include "claim.h"
 #include "sim/cluster/private.h"
 #include "sim/cluster/sim.h"
+#include "sim/endpoints/proxy/proxy.h"
 #include "story_numbers.h"
 #include "why_claims.h"
 
@@ -1115,6 +1116,12 @@ static bool all_were_canceled(const struct claim *c)
 	return each_named(c, c->text[1], was_just_canceled);
 }
 
+static bool informer_listed_again(const struct claim *c)
+{
+	return watcher(c)->nlists > world_watch(c->f->before, (uint32_t)c->n[1])->nlists &&
+	       watcher(c)->cancel_reason == ERR_COMPACTED;
+}
+
 static bool a_watcher_lacked_a_leader(const struct claim *c)
 {
 	for (size_t i = 0; i < c->w->watches.n; i++)
@@ -1142,7 +1149,10 @@ static bool watcher_resumed(const struct claim *c)
 
 static bool watcher_lags(const struct claim *c)
 {
-	return watcher(c)->at == c->n[2] && member(c, 2)->store.current_rev == c->n[3] &&
+	const struct watch_client *upstream = proxy_upstream(c->w, watcher(c));
+
+	return (upstream ? upstream : watcher(c))->at == c->n[2] &&
+	       member(c, 2)->store.current_rev == c->n[3] &&
 	       c->n[3] < newest(c->w)->store.current_rev;
 }
 
@@ -1539,6 +1549,7 @@ static const struct claim_row claims[] = {
     {"w" N " was canceled: it [a-z ]* revision " N ", and revisions below " N, watcher_is_canceled},
     {"(It|w[0-9]+|w[0-9]+ was canceled: it) was on S" N ", which had no leader",
      a_watcher_lacked_a_leader},
+    {"w" N " needed a compacted revision", informer_listed_again},
     {"(w[0-9, wand]*) (was|were) canceled$", all_were_canceled},
     {"Revision " N " has been compacted, so `resume", revision_is_compacted},
     {"Lease " ID " expired on S. at [0-9.]+ s, but", lease_remains},

@@ -481,13 +481,10 @@ static void check_results(struct session_check *s, const struct step_facts *fact
 	buf_free(&problems);
 }
 
-/* Only lessons have informers and the CORRUPT alarm: see tests/README.md. */
-static bool can_check_results(const struct session_check *s, const char *command)
+/* Only lessons have the CORRUPT alarm: see tests/README.md. */
+static bool can_check_results(const struct session_check *s)
 {
-	bool may_list_again = s->is_in_lesson && bytes_starts(bytes_of(command), BYTES("resume w"));
-
-	return !may_list_again &&
-	       !alarms_have(&newest(player_world(s->rig.p))->alarms, ALARM_CORRUPT);
+	return !alarms_have(&newest(player_world(s->rig.p))->alarms, ALARM_CORRUPT);
 }
 
 static void type_and_check(struct session_check *s, const char *command)
@@ -517,7 +514,7 @@ static void type_and_check(struct session_check *s, const char *command)
 		check_lock_rows(s, "n");
 		totals.hidden += !shows_effect(s, &facts);
 		totals.screens++;
-		if (!is_inside && can_check_results(s, command))
+		if (!is_inside && can_check_results(s))
 			check_results(s, &facts);
 		check_past_claims(s, &facts);
 	}
