@@ -175,7 +175,7 @@ static void change_events_disk(struct shell *s, struct job *j, const struct pars
 		command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of E1: %s", why);
 }
 
-/* By default a leader is silent during its fsync, so a long one can cost it the write and its role. */
+/* By default a leader sends nothing during an fsync.  A slow one can cause an election that loses the write. */
 static void note_send_order(struct shell *s, const bool *members, const struct disk_change *c)
 {
 	unsigned leader = world_leader(s->w);

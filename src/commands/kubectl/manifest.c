@@ -231,8 +231,8 @@ static bool collect_document(struct kubectl *k, const char *file, struct bytes t
 	return true;
 }
 
-/* Takes leading JSON objects off a text, unless the first ends like a YAML document.  As in kubectl,
- * YAML may follow one object, but not several.  Returns false after an error. */
+/* Collects and removes the text's leading JSON objects, unless a `---` line or `...` follows the first.
+ * As in kubectl, YAML may follow one object, but not several.  Returns false after an error. */
 static bool collect_json(struct kubectl *k, const char *file, struct bytes *text)
 {
 	size_t count = 0, space = strspn(text->p, " \t\r\n");

@@ -88,7 +88,7 @@ bool command_failed(struct shell *s, struct job *j, const struct response *r,
 /* The usual end: the error, or the answer. */
 void command_finish(struct shell *s, struct job *j);
 
-/* Makes a simulated member, or kine, the job's only endpoint, named as etcdctl's default is. */
+/* Makes a simulated member, or kine, the job's only endpoint.  Output names it as host:port. */
 void command_use_endpoint(const struct world *w, struct job *j, unsigned address);
 /* Endpoints for commands that ask each of them: without --endpoints the default one.  With cluster:
  * every member. */

@@ -157,8 +157,8 @@ static bool would_stay_connected(const struct world *w, const struct watch_clien
 	return m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER;
 }
 
-/* Whether a move would end a watch that a real client keeps: a member checks the revision and the
- * permission only of a new watch.  A waiter is spared a compaction even if its member is down. */
+/* Whether the leader would reject a watch that its member keeps serving: only a new watch is checked.
+ * The watch of `lock` or `elect` does not move to a compacted revision even if its member is down. */
 static bool would_end_by_move(const struct world *w, const struct watch_client *c, unsigned leader)
 {
 	const struct member *to = world_member(w, leader);
