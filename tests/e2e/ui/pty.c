@@ -80,7 +80,7 @@ const char *tested_program(void)
 		     sizeof path - 32); /* BUILD/tests/e2e/ui/test_terminal */
 	assert_true(n > 0);
 	path[n] = 0;
-	for (int i = 0; i < 3; i++)
+	for (int i = 0; i < 4; i++)
 		*strrchr(path, '/') = 0;
 	strcat(path, "/etcdscope");
 	return path;
@@ -287,6 +287,25 @@ void sync_screen(struct seen *s)
 void press(struct seen *s, const char *keys)
 {
 	type(s, keys);
+	sync_screen(s);
+}
+
+void resize_emulator(struct seen *s, int columns, int rows)
+{
+	s->columns = columns;
+	s->rows = rows;
+	vterm_set_size(s->vt, rows, columns);
+}
+
+/* The program checks for SIGWINCH before it reads a key.  If the signal and F12 both arrive between
+ * the check and the read, the first frame still has the old size.  The second never has. */
+void report_size(struct seen *s)
+{
+	struct winsize size = {.ws_row = (unsigned short)s->rows,
+			       .ws_col = (unsigned short)s->columns};
+
+	assert_int_equal(ioctl(s->fd, TIOCSWINSZ, &size), 0);
+	sync_screen(s);
 	sync_screen(s);
 }
 

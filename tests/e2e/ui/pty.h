@@ -80,6 +80,10 @@ void type(struct seen *s, const char *keys);
 /* Waits until everything typed so far has been drawn. */
 void sync_screen(struct seen *s);
 void press(struct seen *s, const char *keys);
+/* Changes the size of the terminal emulator.  The program learns of it only from report_size. */
+void resize_emulator(struct seen *s, int columns, int rows);
+/* Sets the pseudo-terminal to the emulator's size, and waits until the program has redrawn. */
+void report_size(struct seen *s);
 
 enum { CLICK_KEYS = 64 };
 /* What the terminal sends for a button (0: left, 64 and 65: wheel) on the first cell of words that are

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -90,12 +89,8 @@ static void the_line_survives_sizes(void **state)
 	struct buf before = {0};
 	buf_puts(&before, screen_text(s));
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-		struct winsize size = {.ws_row = (unsigned short)sizes[i][1],
-				       .ws_col = (unsigned short)sizes[i][0]};
-		s->columns = sizes[i][0], s->rows = sizes[i][1];
-		vterm_set_size(s->vt, s->rows, s->columns);
-		assert_int_equal(ioctl(s->fd, TIOCSWINSZ, &size), 0);
-		sync_screen(s);
+		resize_emulator(s, sizes[i][0], sizes[i][1]);
+		report_size(s);
 	}
 	assert_string_equal(screen_text(s), buf_str(&before));
 	buf_free(&before);
@@ -157,14 +152,10 @@ static void a_new_size_erases(void **state)
 	press(s, "       ");
 	buf_puts(&before, screen_text(s));
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-		struct winsize size = {.ws_row = (unsigned short)sizes[i][1],
-				       .ws_col = (unsigned short)sizes[i][0]};
-		s->columns = sizes[i][0], s->rows = sizes[i][1];
-		vterm_set_size(s->vt, s->rows, s->columns);
+		resize_emulator(s, sizes[i][0], sizes[i][1]);
 		vterm_input_write(s->vt, "\0337\033#8\0338", 7);
 		assert_non_null(strstr(screen_text(s), "EEEEEEEEEEEE"));
-		assert_int_equal(ioctl(s->fd, TIOCSWINSZ, &size), 0);
-		sync_screen(s);
+		report_size(s);
 		assert_null(strstr(screen_text(s), "EE"));
 	}
 	assert_string_equal(screen_text(s), buf_str(&before));
