@@ -7,7 +7,7 @@
 #include "shell/output/output_parts.h"
 
 /* The output of an explanatory command in a line of several commands, as byte offsets.  `end` is SIZE_MAX
- * for the line's last command. */
+ * for the line's last command.  It excludes trailing blank lines, which cannot identify the end in a recording. */
 struct explanation_range {
 	size_t begin, end;
 };

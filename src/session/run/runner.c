@@ -310,12 +310,12 @@ static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 
 static void mark_explanation(struct runner *r, size_t begin)
 {
-	const struct line_reader *reader = &r->reader;
-	struct explanation_range range = {begin,
-					  reader->next < reader->count ? r->output.n : SIZE_MAX};
+	size_t end = r->reader.next < r->reader.count ? r->output.n : SIZE_MAX;
 
-	if (reader->count > 1 && command_only_explains(&reader->command))
-		vec_push(&r->explanations, range);
+	while (end != SIZE_MAX && end > begin + 1 && memcmp(r->output.p + end - 2, "\n\n", 2) == 0)
+		end--;
+	if (r->reader.count > 1 && command_only_explains(&r->reader.command))
+		vec_push(&r->explanations, ((struct explanation_range){begin, end}));
 }
 
 static void keep_warning(struct runner *r)

@@ -24,3 +24,11 @@ recording=tests/golden/released/d68e29ba/notes.scope
 "$ETCDSCOPE" run --verify "$recording"
 sed 's/^put a 1;/del a;/' "$recording" >"$TMPDIR/changed.scope"
 differs --verify "$TMPDIR/changed.scope"
+
+# The screen ends with a blank line, and has others.  A result after it must still agree, even a blank one.
+recording=tests/golden/released/d68e29ba/screen-then-result.scope
+"$ETCDSCOPE" run --verify "$recording"
+for change in 's/; get a;/; get b;/' 's/; put b 2$/; del b/' 's/; get empty /; get absent /'; do
+	sed "$change" "$recording" >"$TMPDIR/changed.scope"
+	differs --verify "$TMPDIR/changed.scope"
+done
