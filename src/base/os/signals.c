@@ -293,10 +293,10 @@ volatile sig_atomic_t *signals_interrupt(void)
 
 bool signals_resized(void)
 {
-	bool yes = state.resized;
-
+	if (!state.resized) /* clearing it here could erase a signal that has just arrived */
+		return false;
 	state.resized = 0;
-	return yes;
+	return true;
 }
 
 void signals_set_restore(const char *bytes, size_t n, const struct termios *modes)
