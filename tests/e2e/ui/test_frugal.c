@@ -101,9 +101,11 @@ static void changes_add_up(void **state)
 	buf_free(&anew);
 }
 
-/* Whoever holds a key down gets a frame now and then, not one for each press. */
+/* Whoever holds a key down gets a frame now and then, not one for each press.  While keys wait, one
+ * is due every 100 ms, so a slow machine gets more of them. */
 static void keys_that_wait_share_a_frame(void **state)
 {
+	enum { FRAME_BYTES = 2500, FRAME_INTERVAL_MS = 100, EXTRA_FRAMES = 4 };
 	const char *const args[] = {"demo", "1", NULL};
 	struct seen *s = start(120, 40, args);
 	struct buf keys = {0};
@@ -113,8 +115,10 @@ static void keys_that_wait_share_a_frame(void **state)
 	for (int i = 0; i < 60; i++)
 		buf_puts(&keys, "  \033[D\033[D ");
 	buf_clear(&s->raw);
+	int64_t start_ms = monotonic_ms();
 	press(s, buf_str(&keys));
-	assert_true(s->raw.n < 10000);
+	int64_t frames = EXTRA_FRAMES + (monotonic_ms() - start_ms) / FRAME_INTERVAL_MS;
+	assert_true((int64_t)s->raw.n < frames * FRAME_BYTES);
 	buf_free(&keys);
 	stop(s);
 }
