@@ -1,6 +1,5 @@
 #include "base/os/charset.h"
 
-#include <ctype.h>
 #include <iconv.h>
 #include <langinfo.h>
 #include <locale.h>
@@ -27,14 +26,6 @@ void charset_begin(void)
 	for (size_t i = 0; i < sizeof locales / sizeof *locales; i++)
 		if (setlocale(LC_CTYPE, locales[i]) && is_utf8(nl_langinfo(CODESET)))
 			break;
-}
-
-bool charset_use_turkish_case(void)
-{
-	if (setlocale(LC_CTYPE, "") && is_utf8(nl_langinfo(CODESET)) && toupper('i') != 'I')
-		return true;
-	charset_begin();
-	return false;
 }
 
 /* The locale that the user has chosen, as POSIX looks for it. */

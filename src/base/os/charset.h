@@ -24,9 +24,6 @@ struct charset {
 
 /* Sets LC_CTYPE to a UTF-8 locale, if one exists.  Call it before any other use of the locale. */
 void charset_begin(void);
-/* If the user's locale is UTF-8 and does not pair 'i' with 'I', sets LC_CTYPE to it, as releases up
- * to 1.0.11 did, and returns true; charset_begin undoes that.  Otherwise it acts as charset_begin. */
-bool charset_use_turkish_case(void);
 /* Fills `c` from the user's locale.  `high` is CP1252 unless the kind is CHARSET_OTHER. */
 void charset_init(struct charset *c);
 

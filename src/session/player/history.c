@@ -73,7 +73,7 @@ const struct command_facts *input_facts(struct input *in)
 	return in->facts;
 }
 
-void input_forget_result(struct input *in)
+static void input_forget_result(struct input *in)
 {
 	free(in->output);
 	free(in->parts);
@@ -142,18 +142,6 @@ void branch_free(struct branch *b)
 	free(b);
 }
 
-void branch_share_points(struct branch *b, const struct branch *parent, struct player_position end)
-{
-	for (size_t i = b->points.n; i < parent->points.n; i++) {
-		struct checkpoint *c = parent->points.v[i];
-
-		if (position_cmp(c->at, end) > 0)
-			break;
-		c->refs++;
-		vec_push(&b->points, c);
-	}
-}
-
 struct branch *branch_fork(const struct branch *b, const char *name, struct player_position at)
 {
 	struct branch *f = branch_new(name);
@@ -164,7 +152,10 @@ struct branch *branch_fork(const struct branch *b, const char *name, struct play
 	}
 	for (size_t i = 0; i < b->starts.n && b->starts.v[i] < at.input; i++)
 		vec_push(&f->starts, b->starts.v[i]);
-	branch_share_points(f, b, at);
+	for (size_t i = 0; i < b->points.n && position_cmp(b->points.v[i]->at, at) <= 0; i++) {
+		b->points.v[i]->refs++;
+		vec_push(&f->points, b->points.v[i]);
+	}
 	f->script = b->script;
 	f->is_whatif_run = b->is_whatif_run;
 	f->submission = b->submission;

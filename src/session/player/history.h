@@ -101,16 +101,12 @@ void input_set_text(struct input *in, struct bytes text);
 const struct command_facts *input_facts(struct input *in);
 /* Keeps what was found when its text was read into l. */
 void input_was_read(struct input *in, const struct command_line *l);
-/* Frees its output, and marks it as not begun.  `stop_at` stays. */
-void input_forget_result(struct input *in);
 
 /* A branch without inputs. */
 struct branch *branch_new(const char *name);
 void branch_free(struct branch *b);
 /* The same inputs and checkpoints up to a position between two inputs. */
 struct branch *branch_fork(const struct branch *b, const char *name, struct player_position at);
-/* Adds references to the parent's checkpoints up to `end`.  b may have only the initial one. */
-void branch_share_points(struct branch *b, const struct branch *parent, struct player_position end);
 /* Takes over the input, which becomes number i; what followed comes after it, in the steps that it
  * was in. */
 void branch_insert(struct branch *b, size_t i, struct input *in, bool begins_step);

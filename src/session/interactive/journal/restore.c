@@ -6,19 +6,13 @@
  * What cannot be done again (a script that is gone, a command that this version does not know) ends
  * the restoring: whatever followed would run in another world.  Only a recording whose file cannot
  * be written is passed over, since it changes nothing.
- *
- * In a Turkish locale, releases up to 1.0.11 rejected some valid commands and gave Pods other names.
- * The positions in their journals depend on those results.  So in such a locale, the records before
- * `v 4` are replayed with its letter case, and then the history runs again with the correct results.
  */
-#include "base/os/charset.h"
 #include "etcd/api/version.h"
 #include "session/exercise/edit.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
-#include "session/player/rerun.h"
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
 #include "session/script/script_file.h"
@@ -74,7 +68,6 @@ struct restoring {
 	const struct left_journal *l;
 	size_t commands;
 	unsigned rules;		      /* see journal_rules; 0: those of 0.2.0 */
-	bool uses_turkish_case;	      /* see charset_use_turkish_case */
 	const struct record *stopped; /* it was not done */
 	struct buf why;		      /* empty: it never ended */
 	struct buf aside;	      /* a recording that does not go on */
@@ -291,11 +284,6 @@ static void use_rules(struct restoring *g, unsigned rules)
 	g->rules = rules;
 	g->s->reads_commands_as_passwords = rules < JOURNAL_RULES_0_7;
 	player_use_legacy_history(g->s->player, false);
-	if (g->uses_turkish_case && rules >= JOURNAL_RULES_1_0_12) {
-		g->uses_turkish_case = false;
-		charset_begin();
-		player_rerun(g->s->player);
-	}
 }
 
 static bool keep_unplayed(struct restoring *g, struct bytes value)
@@ -397,7 +385,6 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	s->reads_commands_as_passwords = true;
 	player_open_any_whatif_run(s->player, true);
 	player_use_legacy_history(s->player, true);
-	g.uses_turkish_case = charset_use_turkish_case();
 	for (size_t i = 0; i < l->records.n && !g.stopped; i++) {
 		const struct record *r = &l->records.v[i];
 		if (i < restart && !survives_restart(r))
