@@ -3,16 +3,16 @@
 
 usage: free_play.py PROGRAM RELEASE
 
-It writes RELEASE-free-play.tar.gz beside this file, for compare.py.  RELEASE is the seed, so each release gets other sessions.
+It replaces the files in the directory free-play, for recordings.py.  RELEASE is the seed, so each release gets other sessions.
 There are few waits, so that a command often meets the effects of the one before it while they are still in progress.
 """
 
 import os
 import pathlib
 import random
+import shutil
 import subprocess
 import sys
-import tarfile
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -66,20 +66,14 @@ def record(program, commands, path):
     subprocess.run([program, "run", "--verify=all", path.name], **options)
 
 
-def without_owner(member):
-    member.uid = member.gid = member.mtime = 0
-    member.uname = member.gname = ""
-    return member
-
-
 def main(program, release):
     rng = random.Random(release)
-    with tempfile.TemporaryDirectory() as directory, tarfile.open(HERE / f"{release}-free-play.tar.gz", "w:gz") as archive:
+    with tempfile.TemporaryDirectory() as directory:
         for i in range(SESSIONS):
             has_kube, has_fault = i % 3 > 0, i % 2 > 0
             path = pathlib.Path(directory, f"{i + 1:02}-{'kubectl' if has_kube else 'etcdctl'}.scope")
             record(pathlib.Path(program).resolve(), session(rng, has_kube, has_fault), path)
-            archive.add(path, path.name, filter=without_owner)
+            shutil.copy(path, HERE / "free-play")
 
 
 if __name__ == "__main__":
