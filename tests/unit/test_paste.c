@@ -82,7 +82,7 @@ static void several_commands(void **state)
 	check("put a red;get a", "put a red / get a");
 	check("put a x;y", "put a x;y"); /* no command follows */
 	check("put a 1 & put b 2", "put a 1 & / put b 2");
-	check("etcdctl get a 2>/dev/null | head -1", "get a | head -1");
+	check("etcdctl get a 2>/dev/null | head -1", "get a 2>/dev/null | head -1");
 	check("etcdctl put a 1 # why", "put a 1");
 	check("if etcdctl get a; then etcdctl put b 1; fi",
 	      "if is unsupported shell syntax, so nothing was run: type the commands one by one");

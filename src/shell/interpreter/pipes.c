@@ -99,7 +99,7 @@ static void apply_one(struct buf *b, size_t from, const struct pipe *p)
 	uint64_t n = count_lines(in), i = 0;
 	size_t to = from;
 
-	if (p->kind == PIPE_GREP || p->kind == PIPE_GREP_WHOLE || p->kind == PIPE_HEXDUMP) {
+	if (p->kind == PIPE_GREP || p->kind == PIPE_HEXDUMP) {
 		apply_to_copy(b, from, p);
 		return;
 	}
@@ -186,7 +186,7 @@ void pipes_warn(const struct pipe *pipes, size_t n, struct buf *out)
 	    "('a|b', not 'a\\|b'), or -F for literal text";
 
 	for (size_t i = 0; i < n; i++) {
-		bool is_grep = pipes[i].kind == PIPE_GREP || pipes[i].kind == PIPE_GREP_WHOLE;
+		bool is_grep = pipes[i].kind == PIPE_GREP;
 
 		if (is_grep && grep_ignores_expression(&pipes[i].grep, pipes[i].text)) {
 			buf_put_on_new_line(out, bytes_of(warning));

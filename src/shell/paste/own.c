@@ -82,17 +82,17 @@ static bool put_quoted(struct reading *r, struct buf *out)
 	return true;
 }
 
-/* < > << as words of their own are the shell's. */
+/* < > << as words of their own are the shell's.  Scripts have 2>&1 and 2>/dev/null themselves. */
 static bool is_redirection(struct bytes s)
 {
-	enum { TOO_LONG = sizeof "2>/dev/null" };
+	enum { TOO_LONG = sizeof "&>/dev/null" };
 	struct bytes w = s;
 
 	for (w.n = 0; w.n < s.n && w.n < TOO_LONG && !strchr(" \t\n", s.p[w.n]);)
 		w.n++;
-	return bytes_is(w, "<") || bytes_is(w, ">") || bytes_is(w, ">>") || bytes_is(w, "2>&1") ||
+	return bytes_is(w, "<") || bytes_is(w, ">") || bytes_is(w, ">>") ||
 	       bytes_is(w, ">/dev/null") || bytes_is(w, "&>/dev/null") ||
-	       bytes_is(w, "2>/dev/null") || bytes_starts(w, BYTES("<<"));
+	       bytes_starts(w, BYTES("<<"));
 }
 
 /* Whether the text ends like `txn if mod("a") `, so that < and > are comparisons. */

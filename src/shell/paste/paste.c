@@ -242,6 +242,7 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 	size_t from = out->text.n, n = out->v.n, expanded = r->expanded;
 
 	r->silent = r->filtered = false;
+	r->errors = ERRORS_SHOWN;
 	bool ok = read_by_beginning(r, out, when);
 	r->has_input = false;
 	out->expanded += r->expanded - expanded;

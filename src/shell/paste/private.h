@@ -2,6 +2,7 @@
 #ifndef PASTE_PRIVATE_H
 #define PASTE_PRIVATE_H
 
+#include "shell/interpreter/syntax/words.h"
 #include "shell/paste/paste.h"
 
 /* A shell word, after quote removal and variable expansion. */
@@ -19,10 +20,11 @@ struct reading {
 	struct buf words_text;
 	const char *here; /* where the next here-document begins; NULL: there was none so far */
 	struct buf input; /* the command's standard input */
-	bool has_input, silent; /* silent: its output goes to /dev/null */
-	bool filtered;		/* a pipe follows the command */
-	size_t expanded;	/* bytes that variables have added; see pasted_value */
-	int depth;		/* the nesting of sh -c */
+	bool has_input, silent;	 /* silent: its output goes to /dev/null */
+	enum error_route errors; /* ERRORS_PIPED: to where its output went before any >/dev/null */
+	bool filtered;		 /* a pipe follows the command */
+	size_t expanded;	 /* bytes that variables have added; see pasted_value */
+	int depth;		 /* the nesting of sh -c */
 };
 
 static inline bool pasted_in_program(const struct reading *r)

@@ -89,6 +89,11 @@ static bool read_input(struct reading *r)
 	return true;
 }
 
+static bool is_at_pipe(const struct reading *r)
+{
+	return r->s.n > 1 && r->s.p[0] == '|' && r->s.p[1] != '|';
+}
+
 /* digit: 2 of 2>&1. */
 static bool read_output(struct reading *r, char digit)
 {
@@ -96,8 +101,15 @@ static bool read_output(struct reading *r, char digit)
 
 	pasted_skip(r, r->s.n > 1 && r->s.p[1] == '>' ? 2 : 1);
 	if (r->s.n > 1 && r->s.p[0] == '&' && strchr("12", r->s.p[1])) {
-		pasted_skip(r, 2); /* messages go where the output goes, as here */
-		return true;
+		bool to_errors = r->s.p[1] == '2';
+
+		pasted_skip(r, 2);
+		if (digit == '2' && !to_errors)
+			r->errors = r->silent ? ERRORS_DROPPED : ERRORS_PIPED;
+		pasted_skip_blanks(r);
+		return digit == '2' || !to_errors || !is_at_pipe(r) ||
+		       pasted_refuse(r,
+				     ">&2 before | leaves nothing to filter: remove one of them");
 	}
 	if (!take_target(r, &target))
 		return false;
@@ -108,6 +120,8 @@ static bool read_output(struct reading *r, char digit)
 		    command_mode() == IN_CONNECT ? "redirect the output of etcdscope itself"
 						 : "use `save FILE` or `export FILE`");
 	r->silent = r->silent || digit != '2';
+	if (digit == '2' || digit == '&')
+		r->errors = ERRORS_DROPPED;
 	return true;
 }
 
@@ -270,7 +284,14 @@ size_t pasted_leading_flags(const struct bytes *words, size_t n)
 
 bool pasted_put_filters(struct reading *r, struct buf *out)
 {
-	while (r->s.n > 1 && r->s.p[0] == '|' && r->s.p[1] != '|') {
+	if (r->errors == ERRORS_DROPPED)
+		buf_puts(out, " 2>/dev/null");
+	else if (r->errors == ERRORS_PIPED && is_at_pipe(r))
+		buf_puts(out, " 2>&1");
+	while (is_at_pipe(r)) {
+		if (r->silent)
+			return pasted_refuse(
+			    r, ">/dev/null before | leaves nothing to filter: remove one of them");
 		pasted_skip_bar(r);
 		r->filtered = true;
 		if (!pasted_cut_words(r))

@@ -61,7 +61,8 @@ static void filter_early(struct query *q)
 	const struct pipe *first = &q->job.pipes[query_decodes(q)];
 	size_t before = q->out->n;
 
-	if (first->kind == PIPE_GREP)
+	if (first->kind == PIPE_GREP && !first->grep.count && !first->grep.before &&
+	    !first->grep.after)
 		grep_new_output(q, first);
 	else if (first->kind == PIPE_COUNT)
 		count_lines(q);
@@ -89,7 +90,8 @@ void query_flush(struct query *q)
 {
 	struct pipe *first = &q->job.pipes[query_decodes(q)];
 
-	if (q->filtered && first->kind == PIPE_GREP && q->result == INSPECT_OK) {
+	if (q->filtered && first->kind == PIPE_GREP && !first->grep.count && !first->grep.before &&
+	    !first->grep.after && q->result == INSPECT_OK) {
 		grep_new_output(q, first);
 		first->kind = PIPE_CAT;
 	} else if (q->counted) {

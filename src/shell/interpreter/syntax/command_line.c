@@ -165,7 +165,19 @@ static bool check_block(struct command_line *l, struct buf *err)
 	return false;
 }
 
-static bool check_filters(const struct command_line *l, struct buf *err)
+/* A watch and a keep-alive print until they are stopped. */
+static bool prints_without_end(const struct command_line *l)
+{
+	const struct command_row *row = l->row;
+
+	for (size_t i = 0; i < l->nargs; i++)
+		if (is_help_flag(l->args[i]) || bytes_starts(l->args[i], BYTES("--once")))
+			return false;
+	return row->stream && !row->holds &&
+	       (row->subject == SUBJECT_WATCH || row->subject == SUBJECT_LEASE);
+}
+
+bool command_line_check_filters(const struct command_line *l, struct buf *err)
 {
 	for (size_t i = 0; i < l->cut.npipes; i++) {
 		if (l->cut.pipes[i].kind == PIPE_KUBECTL && (i || !l->row->is_program)) {
@@ -176,6 +188,13 @@ static bool check_filters(const struct command_line *l, struct buf *err)
 		if (pipe_decodes(&l->cut.pipes[i]) && (i || !l->row->decodes)) {
 			buf_puts(err,
 				 "auger decode must directly follow get: get KEY | auger decode");
+			return false;
+		}
+		if (pipe_needs_end(&l->cut.pipes[i]) && prints_without_end(l)) {
+			buf_printf(err,
+				   "%s prints until it is stopped, but this filter waits for the "
+				   "end of its input: expected head, or grep without -c",
+				   l->row->name);
 			return false;
 		}
 	}
@@ -197,7 +216,7 @@ bool command_line_read(struct command_line *l, struct bytes text, struct buf *er
 	if (!ok || l->cut.words.n == 0)
 		return ok;
 	ok = words_can_repeat(&l->cut, l->cut.rest, err) && find_row(l, err) &&
-	     check_mode(l->row, err) && check_filters(l, err) &&
+	     check_mode(l->row, err) && command_line_check_filters(l, err) &&
 	     (l->row->layer != LAYER_SHELL || check_block(l, err));
 	if (!ok)
 		l->row = NULL;

@@ -25,6 +25,9 @@ bool command_line_read(struct command_line *l, struct bytes text, struct buf *er
 bool command_line_peek(struct command_line *l, struct bytes text);
 /* The same where only the row of a line that does not run now is wanted; NULL: it has none. */
 const struct command_row *command_row_of(struct bytes text);
+/* Returns false, with a message in err, if the line's command cannot take its filters, as in
+ * `watch k | wc -l`.  l->row must be set.  command_line_read calls it; command_line_peek does not. */
+bool command_line_check_filters(const struct command_line *l, struct buf *err);
 /* Appends a warning if etcdctl would accept the line but ignore a part of it. */
 void command_line_warn(const struct command_line *l, struct buf *out);
 /* Returns true if an argument begins with `prefix`. */

@@ -346,8 +346,7 @@ static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct b
 	} else if (bytes_is(w[0], "grep")) {
 		if (!grep_parse(&p.grep, &p.text, w + 1, n - 1, err))
 			return false;
-		p.kind =
-		    p.grep.count || p.grep.before || p.grep.after ? PIPE_GREP_WHOLE : PIPE_GREP;
+		p.kind = PIPE_GREP;
 	} else if (bytes_is(w[0], "hexdump") && n == 2 && bytes_is(w[1], "-C")) {
 		p.kind = PIPE_HEXDUMP;
 	} else if (bytes_is(w[0], "wc") && n == 2 && bytes_is(w[1], "-l")) {
@@ -491,10 +490,24 @@ static bool separates_groups(const struct cutter *c)
 	       bytes_starts(rest, BYTES("follower"));
 }
 
+/* Skips the word 2>&1 or 2>/dev/null, and returns its route; ERRORS_SHOWN for any other word. */
+static enum error_route take_error_route(struct cutter *c)
+{
+	struct bytes word = {c->s.p, c->s.p[0] == '2' ? plain_length(c->s) : 0};
+	bool is_piped = bytes_is(word, "2>&1");
+
+	if ((!is_piped && !bytes_is(word, "2>/dev/null")) ||
+	    (word.n < c->s.n && !is_blank(c->s.p[word.n])))
+		return ERRORS_SHOWN;
+	skip(c, word.n);
+	return is_piped ? ERRORS_PIPED : ERRORS_DROPPED;
+}
+
 bool words_cut(struct words *l, struct bytes text, struct buf *err)
 {
 	struct cutter c = {.l = l, .s = first_line(text), .err = err};
 	size_t bars[PIPES_MAX + 1], nbars = 0, from = 0;
+	enum error_route errors = ERRORS_SHOWN;
 
 	l->rest = (struct bytes){text.p + c.s.n, text.n - c.s.n};
 	l->words.n = l->owned.n = l->npipes = 0;
@@ -512,11 +525,16 @@ bool words_cut(struct words *l, struct bytes text, struct buf *err)
 			skip(&c, 1);
 			continue;
 		}
+		if (!nbars && !errors)
+			l->filters = c.s;
+		enum error_route route = take_error_route(&c);
+		if (route) {
+			errors = nbars ? errors : route;
+			continue;
+		}
 		if (c.s.p[0] == '|' && nbars <= PIPES_MAX && (nbars || !separates_groups(&c))) {
-			if (nbars == 0) {
+			if (nbars == 0)
 				from = l->words.n;
-				l->filters = c.s;
-			}
 			bars[nbars++] = l->words.n;
 			skip(&c, 1);
 			continue;
@@ -527,6 +545,9 @@ bool words_cut(struct words *l, struct bytes text, struct buf *err)
 	settle_words(l);
 	if (!read_pipes(l, from, bars, nbars, err))
 		return false;
+	if (errors == ERRORS_DROPPED && !l->npipes)
+		l->pipes[l->npipes++] = (struct pipe){.kind = PIPE_CAT};
+	l->pipes[0].errors = errors;
 	drop_paste(l);
 	return true;
 }

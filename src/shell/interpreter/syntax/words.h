@@ -15,7 +15,6 @@ enum pipe_kind {
 	PIPE_HEAD,
 	PIPE_TAIL,
 	PIPE_GREP,
-	PIPE_GREP_WHOLE, /* with context or a count: it needs all of its input at once */
 	PIPE_HEXDUMP,
 	PIPE_KUBECTL, /* run by the kubectl before it */
 	PIPE_COUNT,
@@ -25,9 +24,17 @@ enum pipe_kind {
 	PIPE_JSON
 };
 
+/* Where a command's standard error goes. */
+enum error_route {
+	ERRORS_SHOWN,
+	ERRORS_PIPED,  /* 2>&1 */
+	ERRORS_DROPPED /* 2>/dev/null */
+};
+
 struct pipe {
 	enum pipe_kind kind;
-	uint64_t count; /* of head and tail */
+	enum error_route errors; /* set in the first filter, which is cat if the line has none */
+	uint64_t count;		 /* of head and tail */
 	/* grep's pattern, or kubectl's arguments with a NUL after each; points like a word */
 	struct bytes text;
 	struct grep_options grep;
@@ -40,13 +47,19 @@ static inline bool pipe_decodes(const struct pipe *p)
 	return p->kind == PIPE_YAML || p->kind == PIPE_JSON;
 }
 
+/* Returns true if the filter prints nothing, or not everything, before its input has ended. */
+static inline bool pipe_needs_end(const struct pipe *p)
+{
+	return p->kind == PIPE_GREP ? p->grep.count : p->kind != PIPE_HEAD && p->kind != PIPE_CAT;
+}
+
 enum { PIPES_MAX = 4 };
 
 struct words {
 	VEC(struct bytes) words; /* of the command; point into the line or into text */
 	struct pipe pipes[PIPES_MAX];
 	size_t npipes;
-	struct bytes filters; /* the line from its first | on, as it was typed */
+	struct bytes filters; /* the line from its first | or 2> on, as it was typed */
 	bool keeps_repeats;   /* set by the caller: @repeat is not expanded */
 	bool background;      /* ended in & */
 	struct bytes rest; /* what stood behind the first line of the text: the lines of a block */
