@@ -40,7 +40,7 @@ bool utf8_valid(struct bytes s)
 {
 	for (size_t i = 0; i < s.n;) {
 		uint32_t code;
-		int len = utf8_decode(s.p + i, s.n - i, &code);
+		int len = s.p[i] & 0x80 ? utf8_decode(s.p + i, s.n - i, &code) : 1;
 		if (!len)
 			return false;
 		i += (size_t)len;

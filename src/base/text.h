@@ -18,6 +18,7 @@ size_t text_shared_start(const char *lines, size_t *count);
 
 /* One character of UTF-8 at s (n > 0 bytes left): its length and code point, or 0 if invalid. */
 int utf8_decode(const char *s, size_t n, uint32_t *code);
+enum { UTF8_REPLACEMENT = 0xfffd }; /* stands for bytes that are no character */
 int utf8_encode(char out[4], uint32_t code);
 bool utf8_valid(struct bytes s);
 

@@ -3,11 +3,11 @@
 #include <errno.h>
 #include <sys/stat.h>
 
+#include "base/split.h"
 #include "base/text.h"
 
-#define MARK "\xef\xbb\xbf"
-
-enum { END_OF_FILE = 0x1a }; /* Ctrl-Z, as DOS had it */
+static const char *const marks[] = {
+    [TEXT_UTF8] = "\xef\xbb\xbf", [TEXT_UTF16LE] = "\xff\xfe", [TEXT_UTF16BE] = "\xfe\xff"};
 
 size_t text_drop_cr(char *p, size_t n)
 {
@@ -20,96 +20,44 @@ size_t text_drop_cr(char *p, size_t n)
 	return used;
 }
 
-static uint32_t unit(const char *p, bool big)
+struct text_form text_form_of(struct bytes begin)
 {
-	unsigned char a = (unsigned char)p[0], b = (unsigned char)p[1];
-
-	return big ? (uint32_t)(a << 8 | b) : (uint32_t)(b << 8 | a);
+	for (enum text_code code = TEXT_UTF8; code <= TEXT_UTF16BE; code++)
+		if (bytes_starts(begin, bytes_of(marks[code])))
+			return (struct text_form){.code = code, .mark_length = strlen(marks[code])};
+	return (struct text_form){.code = TEXT_UTF8};
 }
 
-static void from_utf16(struct buf *out, struct bytes s, bool big)
+struct text_form text_decode(struct buf *file)
 {
-	char utf8[4];
+	struct text_form form = text_form_of(buf_bytes(file));
 
-	for (size_t i = 0; i + 1 < s.n; i += 2) {
-		uint32_t code = unit(s.p + i, big);
-		bool first = code >= 0xd800 && code < 0xdc00 && i + 3 < s.n;
-		uint32_t second = first ? unit(s.p + i + 2, big) : 0;
-		if (second >= 0xdc00 && second < 0xe000) {
-			code = 0x10000 + ((code - 0xd800) << 10) + (second - 0xdc00);
-			i += 2;
-		}
-		buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
+	if (form.mark_length) {
+		struct bytes body = {file->p + form.mark_length, file->n - form.mark_length};
+		struct buf text = {0};
+
+		text_convert(&text, TEXT_UTF8, body, form.code);
+		buf_free(file);
+		*file = text;
 	}
+	buf_reserve(file, 1);
+	size_t n = text_drop_cr(file->p, file->n);
+	form.crlf = n < file->n;
+	file->n = n;
+	file->p[n] = 0;
+	return form;
 }
 
-static void put_unit(struct buf *out, uint32_t u, bool big)
+size_t text_invalid_line(struct bytes text)
 {
-	buf_putc(out, (char)(big ? u >> 8 : u & 0xff));
-	buf_putc(out, (char)(big ? u & 0xff : u >> 8));
-}
+	struct bytes line;
+	size_t number = 1;
 
-static void to_utf16(struct buf *out, struct bytes s, bool big)
-{
-	for (size_t i = 0; i < s.n;) {
-		uint32_t code = (unsigned char)s.p[i];
-		int n = utf8_decode(s.p + i, s.n - i, &code);
-		i += n > 0 ? (size_t)n : 1;
-		if (code >= 0x10000) {
-			put_unit(out, 0xd800 + ((code - 0x10000) >> 10), big);
-			code = 0xdc00 + ((code - 0x10000) & 0x3ff);
-		}
-		put_unit(out, code, big);
-	}
-}
-
-/* Without a mark the zeros tell: a script begins with a letter, a blank or #. */
-static enum text_code code_of(struct bytes file, bool *mark)
-{
-	const char *p = file.p;
-
-	*mark = bytes_starts(file, BYTES("\xff\xfe")) || bytes_starts(file, BYTES("\xfe\xff"));
-	if (*mark)
-		return p[0] == '\xff' ? TEXT_UTF16LE : TEXT_UTF16BE;
-	if (file.n >= 2 && !p[0] != !p[1])
-		return p[0] ? TEXT_UTF16LE : TEXT_UTF16BE;
-	*mark = bytes_starts(file, BYTES(MARK));
-	return TEXT_UTF8;
-}
-
-bool text_is_utf16(struct bytes begin)
-{
-	bool mark;
-
-	return code_of(begin, &mark) != TEXT_UTF8;
-}
-
-bool text_take_over(struct buf *out, struct bytes file, struct text_form *form)
-{
-	size_t from = out->n;
-
-	buf_reserve(out, file.n + 1);
-	*form = (struct text_form){0};
-	form->code = code_of(file, &form->mark);
-	bool ends = file.n && file.p[file.n - 1] == END_OF_FILE;
-	if (form->code == TEXT_UTF8 && !form->mark && !ends &&
-	    !(file.n && memchr(file.p, '\r', file.n)))
-		return false;
-	if (form->code == TEXT_UTF8) {
-		size_t skip = form->mark ? sizeof MARK - 1 : 0;
-		buf_add(out, file.p + skip, file.n - skip);
-	} else {
-		size_t skip = form->mark ? 2 : 0;
-		from_utf16(out, (struct bytes){file.p + skip, file.n - skip},
-			   form->code == TEXT_UTF16BE);
-	}
-	size_t n = text_drop_cr(out->p + from, out->n - from);
-	form->crlf = n < out->n - from;
-	out->n = from + n;
-	if (out->n > from && out->p[out->n - 1] == END_OF_FILE)
-		out->n--;
-	out->p[out->n] = 0;
-	return true;
+	if (!text.n || (!memchr(text.p, 0, text.n) && utf8_valid(text)))
+		return 0;
+	while (bytes_split(&text, '\n', &line) && !memchr(line.p, 0, line.n) && utf8_valid(line))
+		number++;
+	return number;
 }
 
 bool text_file_is_too_large(int fd)
@@ -127,8 +75,21 @@ int text_read_raw(struct buf *file, int fd)
 	return -1;
 }
 
+int text_read_file(struct buf *text, const char *path)
+{
+	if (text_read_path(text, path) < 0)
+		return -1;
+	text_decode(text);
+	if (!text_invalid_line(buf_bytes(text)))
+		return 0;
+	errno = EILSEQ;
+	return -1;
+}
+
 const char *text_read_error(int error)
 {
+	if (error == EILSEQ)
+		return "its encoding is invalid: expected UTF-8, or UTF-16 with a byte order mark";
 	return error == EFBIG ? "it is too large: expected at most 1000 MiB" : strerror(error);
 }
 
@@ -141,13 +102,7 @@ void text_give_back(struct buf *out, struct bytes text, const struct text_form *
 			buf_putc(&lines, '\r');
 		buf_putc(&lines, text.p[i]);
 	}
-	if (form->code == TEXT_UTF8) {
-		buf_puts(out, form->mark ? MARK : "");
-		buf_put_bytes(out, buf_bytes(&lines));
-	} else {
-		if (form->mark)
-			put_unit(out, 0xfeff, form->code == TEXT_UTF16BE);
-		to_utf16(out, buf_bytes(&lines), form->code == TEXT_UTF16BE);
-	}
+	buf_add(out, marks[form->code], form->mark_length);
+	text_convert(out, form->code, buf_bytes(&lines), TEXT_UTF8);
 	buf_free(&lines);
 }

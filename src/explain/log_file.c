@@ -42,21 +42,6 @@ static void next_block(struct input *in)
 
 /* ---- text ---- */
 
-/* Appends a later block of a text as UTF-8. */
-static void decode_block(struct buf *text, struct bytes block, struct text_form form)
-{
-	struct buf marked = {0};
-
-	if (form.code == TEXT_UTF8) {
-		buf_put_bytes(text, block);
-		return;
-	}
-	buf_puts(&marked, form.code == TEXT_UTF16LE ? "\xff\xfe" : "\xfe\xff");
-	buf_put_bytes(&marked, block);
-	text_take_over(text, buf_bytes(&marked), &form);
-	buf_free(&marked);
-}
-
 static char line_separator(struct bytes head)
 {
 	return !bytes_find(head, BYTES("\n")) && bytes_find(head, BYTES("\r")) ? '\r' : '\n';
@@ -95,7 +80,7 @@ static bool explain_lines(struct input *in, struct buf *text, struct text_form f
 		split_lines(log, &line, buf_bytes(text), separator);
 		next_block(in);
 		buf_clear(text);
-		decode_block(text, buf_bytes(&in->block), form);
+		text_convert(text, TEXT_UTF8, buf_bytes(&in->block), form.code);
 	}
 	if (line.n)
 		end_line(log, &line);
@@ -105,22 +90,12 @@ static bool explain_lines(struct input *in, struct buf *text, struct text_form f
 	return known;
 }
 
-/* A single NUL at the start would be taken for UTF-16, which has one in every second byte. */
-static struct bytes without_stray_nul(struct bytes head)
-{
-	bool is_stray = head.n > 2 && !head.p[0] && head.p[1] && head.p[2];
-
-	return (struct bytes){head.p + is_stray, head.n - is_stray};
-}
-
 static bool explain_text(struct input *in, struct buf *out)
 {
-	struct bytes head = without_stray_nul(buf_bytes(&in->block));
 	struct buf text = {0};
-	struct text_form form;
 
-	if (!text_take_over(&text, head, &form))
-		buf_put_bytes(&text, head);
+	buf_put_bytes(&text, buf_bytes(&in->block));
+	struct text_form form = text_decode(&text);
 	struct bytes body = buf_bytes(&text);
 	while (body.n && body.p[body.n - 1] == '\n')
 		body.n--;
@@ -130,8 +105,10 @@ static bool explain_text(struct input *in, struct buf *out)
 	bool known = is_message ? error_text_explain_with(in->index, body, out, program)
 				: explain_lines(in, &text, form, out);
 	if (is_binary && !known)
-		buf_puts(out, "note: the input is not text. Convert a log first; `etcdscope open` "
-			      "reads etcd's files.\n");
+		buf_puts(
+		    out,
+		    "note: the input is not text. Convert a log to UTF-8 first; `etcdscope open` "
+		    "reads etcd's files.\n");
 	buf_free(&text);
 	return known;
 }

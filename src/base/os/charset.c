@@ -10,9 +10,6 @@
 
 #include "base/text.h"
 
-/* Letters of western Europe, where nothing says which they are. */
-#define USUAL "CP1252"
-
 static bool is_utf8(const char *name)
 {
 	return strcasecmp(name, "UTF-8") == 0 || strcasecmp(name, "utf8") == 0;
@@ -85,14 +82,17 @@ void charset_init(struct charset *c)
 	*c = (struct charset){.kind = is_utf8(name) ? CHARSET_UTF8
 				      : name[0]	    ? CHARSET_OTHER
 						    : CHARSET_UNKNOWN};
-	fill(c, c->kind == CHARSET_OTHER ? name : USUAL);
+	if (c->kind == CHARSET_OTHER)
+		fill(c, name);
 }
 
 uint32_t charset_byte(const struct charset *c, char byte)
 {
 	unsigned char b = (unsigned char)byte;
 
-	return b < 0x80 ? b : c->high[b - 0x80];
+	if (b < 0x80)
+		return b;
+	return c->high[b - 0x80] ? c->high[b - 0x80] : UTF8_REPLACEMENT;
 }
 
 size_t charset_decode(const struct charset *c, const char *s, size_t n, uint32_t *code)

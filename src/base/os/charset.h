@@ -24,13 +24,13 @@ struct charset {
 
 /* Sets LC_CTYPE to a UTF-8 locale, if one exists.  Call it before any other use of the locale. */
 void charset_begin(void);
-/* Fills `c` from the user's locale.  `high` is CP1252 unless the kind is CHARSET_OTHER. */
+/* Fills `c` from the user's locale. */
 void charset_init(struct charset *c);
 
 /* Decodes the first character of n > 0 bytes into *code, which is 0 if it is invalid.  Returns its
  * length in bytes, or 0 if it may be incomplete. */
 size_t charset_decode(const struct charset *c, const char *s, size_t n, uint32_t *code);
-/* Returns the code point of a byte that is not part of a UTF-8 sequence, or 0 if it has none. */
+/* Returns the code point of a byte that is not part of a UTF-8 sequence, or U+FFFD if it has none. */
 uint32_t charset_byte(const struct charset *c, char byte);
 
 #endif

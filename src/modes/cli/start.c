@@ -169,8 +169,7 @@ static bool add_exercises(struct catalog *c, const char *directory, struct buf *
 {
 	size_t first = catalog_count(c);
 
-	if (!exercises_add_directory(c, directory))
-		buf_printf(err, "cannot read the exercises in %s: %s", directory, strerror(errno));
+	exercises_add_directory(c, directory, err);
 	for (size_t i = first; i < c->all.n && !err->n; i++) {
 		const struct exercise *e = c->all.v[i], *last = catalog_find(c, bytes_of(e->name));
 

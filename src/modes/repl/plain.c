@@ -368,5 +368,7 @@ int plain_run(struct session *s)
 	if (signal_number)
 		return 128 + signal_number;
 	session_end_input(s);
-	return c.loop.out.error ? PROGRAM_FAILED : c.loop.is_utf16 ? PROGRAM_USAGE : PROGRAM_FINE;
+	return c.loop.out.error	      ? PROGRAM_FAILED
+	       : c.loop.is_misencoded ? PROGRAM_USAGE
+				      : PROGRAM_FINE;
 }

@@ -23,17 +23,18 @@ void prompt_loop_say(struct prompt_loop *r, struct bytes text)
 	message_put(text);
 }
 
-/* Returns the first line of a file or pipe without a byte order mark.  Rejects UTF-16. */
+/* Returns a line of a file or pipe, without a byte order mark.  Rejects all but UTF-8. */
 static struct bytes check_encoding(struct prompt_loop *r, struct bytes line)
 {
-	struct bytes mark = BYTES("\xef\xbb\xbf");
+	size_t mark = r->lines_read ? 0 : text_form_of(line).mark_length;
 
-	if (text_is_utf16(line)) {
-		message_printf("standard input is UTF-16: expected UTF-8; convert it, or use "
-			       "`etcdscope run FILE`");
-		r->refused = r->is_utf16 = true;
+	if (text_invalid_line(line)) {
+		sink_flush(&r->out);
+		message_printf("line %zu of standard input has an invalid encoding: expected UTF-8",
+			       r->lines_read + 1);
+		r->refused = r->is_misencoded = true;
 	}
-	return bytes_starts(line, mark) ? (struct bytes){line.p + mark.n, line.n - mark.n} : line;
+	return (struct bytes){line.p + mark, line.n - mark};
 }
 
 static void complain_of_input(struct prompt_loop *r)
@@ -66,7 +67,7 @@ static enum line_result read_unedited(struct prompt_loop *r, bool secret, struct
 	echo_hide(false);
 	if (n > 0) {
 		struct bytes got = {text, (size_t)(n - (text[n - 1] == '\n'))};
-		buf_put_bytes(line, r->lines_read || r->interactive ? got : check_encoding(r, got));
+		buf_put_bytes(line, r->interactive ? got : check_encoding(r, got));
 		r->lines_read++;
 	}
 	free(text);
@@ -102,7 +103,7 @@ void prompt_loop_run(struct prompt_loop *r, const struct prompt_ops *ops, void *
 	for (bool on = true; on && !signals_ending() && !r->out.error; buf_clear(&prompt)) {
 		bool secret = ops->prompt(arg, &prompt);
 		enum line_result got = read_line(r, buf_str(&prompt), secret, &line);
-		if (r->is_utf16) {
+		if (r->is_misencoded) {
 			on = false;
 		} else if (got == LINE_READ) {
 			on = ops->run(arg, (struct bytes){buf_str(&line), line.n});

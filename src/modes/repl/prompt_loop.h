@@ -20,10 +20,10 @@ struct prompt_loop {
 	struct terminal *terminal; /* owned; NULL: lines are read as they come */
 	struct gathered *piped;	   /* its lines to read again come first; may be NULL */
 	struct sink out;
-	bool interactive;  /* the input was a terminal at the start */
-	bool refused;	   /* a line was rejected, or the input could not be read */
-	size_t lines_read; /* without the editor */
-	bool is_utf16;	   /* the input was rejected for its encoding */
+	bool interactive;   /* the input was a terminal at the start */
+	bool refused;	    /* a line was rejected, or the input could not be read */
+	size_t lines_read;  /* without the editor */
+	bool is_misencoded; /* the input was rejected for its encoding */
 };
 
 void prompt_loop_init(struct prompt_loop *r, struct terminal *terminal);

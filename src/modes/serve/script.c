@@ -137,14 +137,16 @@ bool script_feed(struct serving *sv, const char *path, struct buf *err)
 	struct buf text = {0};
 	struct scope s;
 
-	if (script_read_file(&text, path) != 0) {
-		buf_printf(err, "%s:1: the script cannot be read (%s): expected a readable file",
-			   path, text_read_error(errno));
+	int error = script_read_file(&text, path) == 0 ? 0 : errno;
+	struct bytes lines = whole_lines(sv, path, buf_bytes(&text));
+
+	if (error && (error != EILSEQ || text_invalid_line(lines))) {
+		script_put_read_error(err, path, error, lines);
 		buf_free(&text);
 		return false;
 	}
-	bool ok = scope_parse(&s, path, whole_lines(sv, path, buf_bytes(&text)), err) &&
-		  passwords_load(&sv->passwords, path, err) && feed_items(sv, &s, err);
+	bool ok = scope_parse(&s, path, lines, err) && passwords_load(&sv->passwords, path, err) &&
+		  feed_items(sv, &s, err);
 	scope_free(&s);
 	buf_free(&text);
 	return ok;

@@ -65,18 +65,23 @@ void web_add_file(void)
 	put(&files, page.room.p[0] ? page.room.p : SETTINGS_PATH, text_in_room());
 }
 
-int text_read_file(struct buf *text, const char *path)
+int text_read_path(struct buf *file, const char *path)
 {
-	const struct buf *file = find(&files, path);
-	struct text_form form;
+	const struct buf *found = find(&files, path);
 
-	if (!file) {
+	if (!found) {
 		errno = ENOENT;
 		return -1;
 	}
-	if (!text_take_over(text, buf_bytes(file), &form))
-		buf_put_bytes(text, buf_bytes(file));
+	buf_put_bytes(file, buf_bytes(found));
 	return 0;
+}
+
+/* The browser has already decoded a valid file of UTF-16 (work.js), and the page writes none. */
+void text_convert(struct buf *out, enum text_code to, struct bytes text, enum text_code from)
+{
+	(void)to, (void)from;
+	buf_put_bytes(out, text);
 }
 
 bool replace_file(const char *path, struct bytes text, struct buf *err)

@@ -129,8 +129,8 @@ int web_open_file(void)
 	struct buf text = {0}, said = {0}, err = {0};
 	struct restored restored = {0};
 
-	text_read_file(&text, buf_str(&page.room));
-	bool is_hand_in = hand_in_has_heading(buf_bytes(&text));
+	bool is_text = text_read_file(&text, buf_str(&page.room)) == 0;
+	bool is_hand_in = is_text && hand_in_has_heading(buf_bytes(&text));
 	bool ok = is_hand_in || open_named(session_load_file);
 	if (ok && (is_hand_in || player_first_exercise(a->p)))
 		session_restore_solutions(a->session, page.room.p, buf_bytes(&text), &restored,

@@ -213,10 +213,17 @@ function startOver() {
 
 const FILE_BYTES_MAX = 4 << 20;
 
+// Returns a file as text if it is valid UTF-16 with a byte order mark, or else as it is.  The program reads or rejects those bytes.
+async function withoutUtf16(file) {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2)];
+  try { return encoding ? new TextDecoder(encoding, { fatal: true }).decode(bytes) : bytes; } catch { return bytes; }
+}
+
 // The file can then also be named in commands, as in `source FILE`.
 async function openFile(file) {
   if (file.size > FILE_BYTES_MAX) return act(() => notice(`${file.name} is too large: expected a script of at most 4 MiB`));
-  const data = await new Blob([file.name, "\0", file]).arrayBuffer().catch(() => null);
+  const data = await withoutUtf16(file).then((content) => new Blob([file.name, "\0", content]).arrayBuffer()).catch(() => null);
   if (!data) return act(() => notice(`cannot read ${file.name}: expected a script or an exercise`));
   act(() => {
     callWith(new Uint8Array(data), calls.web_add_file);

@@ -1,5 +1,7 @@
 #include "session/exercise/grade.h"
 
+#include <errno.h>
+
 #include "session/attempt/allow.h"
 #include "session/exercise/edit.h"
 #include "session/exercise/notes.h"
@@ -485,8 +487,12 @@ static grade_list grade_file(struct grade_request request, struct bytes file)
 	}
 	buf_put_bytes(&text, file);
 	script_decode(&text);
-	grades = grade_text(request, buf_bytes(&text));
-	retry_as_ascii(&grades, request, buf_bytes(&text));
+	if (text_invalid_line(buf_bytes(&text))) {
+		vec_push(&grades, grade_unread(text_read_error(EILSEQ)));
+	} else {
+		grades = grade_text(request, buf_bytes(&text));
+		retry_as_ascii(&grades, request, buf_bytes(&text));
+	}
 	buf_free(&text);
 	return grades;
 }

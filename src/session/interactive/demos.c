@@ -131,7 +131,7 @@ static void add_file(struct demo_list *list, const char *folder, const char *nam
 	int n = snprintf(d.path, sizeof d.path, "%s/%s", folder, name);
 	if (n < 0 || (size_t)n >= sizeof d.path || stat(d.path, &st) < 0)
 		return;
-	if (S_ISREG(st.st_mode) && script_read_file(&text, d.path) == 0)
+	if (S_ISREG(st.st_mode) && (script_read_file(&text, d.path) == 0 || errno == EILSEQ))
 		add(list, d, name, buf_bytes(&text));
 	buf_free(&text);
 }
@@ -402,6 +402,6 @@ bool demos_read(const struct demo *d, struct buf *text, struct buf *err)
 	}
 	if (script_read_file(text, d->path) == 0)
 		return true;
-	buf_printf(err, "cannot read %s: %s", d->path, strerror(errno));
+	buf_printf(err, "cannot read %s: %s", d->path, text_read_error(errno));
 	return false;
 }

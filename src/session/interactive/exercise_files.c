@@ -34,49 +34,49 @@ static int is_script(const struct dirent *entry)
 	return entry->d_name[0] != '.' && scope_has_extension(entry->d_name);
 }
 
-/* Returns 0, or an errno. */
-static int add_file(struct catalog *c, const char *directory, const char *name)
+/* An empty `err` gets the reason if the file cannot be read. */
+static void add_file(struct catalog *c, const char *directory, const char *name, struct buf *err)
 {
 	struct buf path = {0}, text = {0};
 	struct stat st;
-	int error = 0;
 
 	buf_printf(&path, "%s/%s", directory, name);
-	if (stat(path.p, &st) < 0 || (S_ISREG(st.st_mode) && script_read_file(&text, path.p) < 0))
-		error = errno;
-	else if (exercise_is_text(buf_bytes(&text)))
+	if (stat(path.p, &st) < 0 || (S_ISREG(st.st_mode) && script_read_file(&text, path.p) < 0)) {
+		if (!err->n)
+			buf_printf(err, "cannot read %s: %s", path.p, text_read_error(errno));
+	} else if (exercise_is_text(buf_bytes(&text))) {
 		catalog_add(c, exercise_load(path.p, buf_bytes(&text)));
+	}
 	buf_free(&path);
 	buf_free(&text);
-	return error;
 }
 
-bool exercises_add_directory(struct catalog *c, const char *path)
+void exercises_add_directory(struct catalog *c, const char *path, struct buf *err)
 {
 	struct dirent **entries;
-	int n = scandir(path, &entries, is_script, alphasort), error = 0;
+	int n = scandir(path, &entries, is_script, alphasort);
 
-	if (n < 0)
-		return false;
+	if (n < 0) {
+		buf_printf(err, "cannot read the exercises in %s: %s", path, strerror(errno));
+		return;
+	}
 	for (int i = 0; i < n; i++) {
-		int failure = add_file(c, path, entries[i]->d_name);
-		error = failure ? failure : error;
+		add_file(c, path, entries[i]->d_name, err);
 		free(entries[i]);
 	}
 	free(entries);
-	errno = error;
-	return error == 0;
 }
 
 void exercises_add_all(struct catalog *c)
 {
-	struct buf directory = {0};
+	struct buf directory = {0}, ignored = {0};
 
 	exercises_add_builtin(c);
 	if (files_data(&directory)) {
 		buf_puts(&directory, "/demos");
-		exercises_add_directory(c, directory.p);
+		exercises_add_directory(c, directory.p, &ignored);
 	}
+	buf_free(&ignored);
 	buf_free(&directory);
 }
 

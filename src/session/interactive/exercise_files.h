@@ -7,8 +7,8 @@
 /* Adds the built-in exercises, in the order of their numbers. */
 void exercises_add_builtin(struct catalog *c);
 /* Adds the exercises among a directory's *.scope files, valid or not, in the order of their names.
- * Returns false and sets errno if the directory or one of these files cannot be read. */
-bool exercises_add_directory(struct catalog *c, const char *path);
+ * An empty `err` gets the reason if the directory or one of these files cannot be read. */
+void exercises_add_directory(struct catalog *c, const char *path, struct buf *err);
 /* Adds the built-in exercises, and then those in the user's demo directory. */
 void exercises_add_all(struct catalog *c);
 /* Appends the names of the built-in and the user's exercises, one a line, for completion. */

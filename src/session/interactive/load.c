@@ -230,9 +230,12 @@ bool session_load_file(struct session *s, const char *path, struct buf *err)
 	struct buf text = {0};
 	bool ok = was_then(s, &text) || script_read_file(&text, path) == 0;
 
-	if (!ok)
-		buf_printf(err, "%s:1: the script cannot be read (%s): see `etcdscope --help`",
-			   path, text_read_error(errno));
+	if (!ok) {
+		int error = errno;
+
+		script_put_read_error(err, path, error, buf_bytes(&text));
+		buf_puts(err, error == ENOENT ? ": see `etcdscope --help`" : "");
+	}
 	ok = ok && session_load_text(s, path, buf_bytes(&text), err);
 	if (ok)
 		session_wrote_load(s, path, buf_bytes(&text), err);

@@ -23,19 +23,19 @@ struct opening {
 static struct bytes read_head(const char *path, struct buf *text)
 {
 	char head[HEAD_BYTES];
-	struct text_form form;
 	struct stat st;
 	bool is_long = stat(path, &st) == 0 && S_ISREG(st.st_mode) && st.st_size > LONG_FILE;
 	FILE *f = is_long ? fopen(path, "rb") : NULL;
 
 	if (!f)
 		return BYTES("");
-	struct bytes raw = {head, fread(head, 1, sizeof head, f)};
+	buf_add(text, head, fread(head, 1, sizeof head, f));
 	fclose(f);
-	if (!text_take_over(text, raw, &form))
-		buf_put_bytes(text, raw);
+	text_decode(text);
 	const char *end = bytes_last(buf_bytes(text), '\n');
-	return end ? (struct bytes){text->p, (size_t)(end - text->p)} : BYTES("");
+	struct bytes lines = {text->p, end ? (size_t)(end - text->p) : 0};
+
+	return text_invalid_line(lines) ? BYTES("") : lines;
 }
 
 struct opening *opening_begin(struct session *s, const char *path)

@@ -71,12 +71,12 @@ static bool is_blank(struct bytes file)
 }
 
 /* s->wrong gets one message, of the first mistake. */
-static void take(struct settings *s, const char *path, struct bytes file)
+static void take(struct settings *s, const char *path, const char *text)
 {
-	const char *text = file.p, *end = NULL;
+	const char *end = NULL;
 	cJSON *root = cJSON_ParseWithOpts(text, &end, true);
 
-	if (!root || strlen(text) < file.n) /* cJSON stops at a NUL */
+	if (!root)
 		buf_printf(&s->wrong,
 			   "%s:%zu: invalid JSON: expected an object of strings, as in {\"theme\": "
 			   "\"dark\"}",
@@ -102,10 +102,10 @@ bool settings_load(struct settings *s, struct buf *err)
 	if (path_of(&path)) {
 		int result = text_read_file(&text, buf_str(&path));
 		if (result == 0 && !is_blank(buf_bytes(&text)))
-			take(s, buf_str(&path), (struct bytes){buf_str(&text), text.n});
+			take(s, buf_str(&path), buf_str(&text));
 		else if (result < 0 && errno != ENOENT && errno != ENOTDIR)
 			buf_printf(&s->wrong, "cannot read %s: %s", buf_str(&path),
-				   strerror(errno));
+				   text_read_error(errno));
 	}
 	buf_put_bytes(err, buf_bytes(&s->wrong));
 	buf_free(&path);

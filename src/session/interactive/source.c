@@ -265,7 +265,7 @@ static bool read_script(struct sourced *script, struct buf *err)
 	if (script_read_file(&script->text, script->path) == 0)
 		return scope_parse(&script->scope, script->path, buf_bytes(&script->text), err) &&
 		       check_syntax(script, err);
-	buf_printf(err, "cannot read %s: %s", script->path, text_read_error(errno));
+	script_put_read_error(err, script->path, errno, buf_bytes(&script->text));
 	return false;
 }
 

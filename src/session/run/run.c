@@ -42,11 +42,11 @@ static void complain(struct run *r, struct bytes text, int status)
 	worse(r, status);
 }
 
-static void complain_unreadable(struct run *r, const char *name, int error)
+static void complain_unreadable(struct run *r, const char *name, int error, struct bytes read)
 {
 	struct buf text = {0};
 
-	buf_printf(&text, "%s:1: the script cannot be read (%s)", name, text_read_error(error));
+	script_put_read_error(&text, name, error, read);
 	complain(r, buf_bytes(&text), PROGRAM_USAGE);
 	buf_free(&text);
 }
@@ -66,7 +66,7 @@ static int open_script(struct run *r, const char *name)
 		why = EFBIG;
 	if (!why)
 		return fd;
-	complain_unreadable(r, name, why);
+	complain_unreadable(r, name, why, BYTES(""));
 	if (fd > STDIN_FILENO)
 		close(fd);
 	return -1;
@@ -282,6 +282,11 @@ static void rerun_text(struct run *r, const char *name, struct buf *text)
 	struct buf out = {0}, err = {0};
 	bool flow = r->o->mode == RUN_TRANSCRIPT;
 
+	if (text_invalid_line(buf_bytes(text))) {
+		complain_unreadable(r, name, EILSEQ, buf_bytes(text));
+		r->failed++;
+		return;
+	}
 	if (r->o->target && !begin_on_target(r, name, buf_bytes(text)))
 		return;
 	enum rerun_result result =
@@ -304,7 +309,7 @@ static void rerun_script(struct run *r, const char *name, int fd)
 	if (text_read_raw(&text, fd) == 0) {
 		rerun_text(r, name, &text);
 	} else {
-		complain_unreadable(r, name, errno);
+		complain_unreadable(r, name, errno, BYTES(""));
 		r->failed++;
 	}
 	buf_free(&text);

@@ -66,7 +66,7 @@ static bool is_regular_file(int fd)
  * not what programs do, so even a pipe can be read to its end. */
 static bool needs_whole_text(const struct reader *r, struct bytes begin)
 {
-	return text_is_utf16(begin) ||
+	return text_form_of(begin).code != TEXT_UTF8 ||
 	       (begin.n && begin.n <= SCRIPT_INDENTED_MAX && is_regular_file(r->fd));
 }
 
@@ -108,11 +108,9 @@ static int fill(struct reader *r)
 	r->begun = r->begun || r->end > 2;
 	if (needs_whole_text(r, begin))
 		return take_over(r);
-	if (bytes_starts(begin, BYTES("\xef\xbb\xbf")))
-		r->start = r->at = 3;
+	if (text_form_of(begin).mark_length)
+		r->start = r->at = text_form_of(begin).mark_length;
 	r->end = from + text_drop_cr(r->buf + from, r->end - from);
-	if (r->eof && r->end && r->buf[r->end - 1] == 0x1a) /* Ctrl-Z, as DOS ended a file */
-		r->end--;
 	return 0;
 }
 
@@ -128,6 +126,10 @@ static int next_line(struct reader *r, size_t *begin, size_t *length)
 		if (nl || (r->eof && left)) {
 			*begin = r->at - r->start;
 			*length = nl ? (size_t)(nl - (r->buf + r->at)) : left;
+			if (text_invalid_line((struct bytes){r->buf + r->at, *length})) {
+				errno = EILSEQ;
+				return -1;
+			}
 			r->at += *length + (nl != NULL);
 			r->line++;
 			return 1;

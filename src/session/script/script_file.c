@@ -1,5 +1,6 @@
 #include "session/script/script_file.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include "base/blanks.h"
@@ -117,15 +118,8 @@ void script_unindent(struct buf *text)
 
 struct script_form script_decode(struct buf *file)
 {
-	struct script_form form = {0};
-	struct buf text = {0};
+	struct script_form form = {.text = text_decode(file)};
 
-	if (text_take_over(&text, buf_bytes(file), &form.text)) {
-		buf_free(file);
-		*file = text;
-	} else {
-		buf_free(&text);
-	}
 	unindent(file, &form);
 	return form;
 }
@@ -149,4 +143,10 @@ int script_read_file(struct buf *text, const char *path)
 		return -1;
 	script_unindent(text);
 	return 0;
+}
+
+void script_put_read_error(struct buf *err, const char *path, int error, struct bytes text)
+{
+	buf_printf(err, "%s:%zu: the script cannot be read (%s)", path,
+		   error == EILSEQ ? text_invalid_line(text) : 1, text_read_error(error));
 }

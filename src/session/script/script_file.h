@@ -24,5 +24,8 @@ struct script_form script_decode(struct buf *file);
 void script_encode(struct buf *out, struct bytes text, const struct script_form *form);
 /* Reads a script into an empty buffer.  Returns 0, or -1 with errno (see text_read_error). */
 int script_read_file(struct buf *text, const char *path);
+/* Appends the message for a script that cannot be read.  `text` is what was read; the message names
+ * its first invalid line. */
+void script_put_read_error(struct buf *err, const char *path, int error, struct bytes text);
 
 #endif

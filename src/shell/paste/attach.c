@@ -80,7 +80,7 @@ static void attach_file(struct attachment *a, const char *path, off_t size, bool
 		buf_printf(a->err, "%s is too large: the files of a command may have %d MiB", path,
 			   MOST_MIB);
 	} else if ((a->manifests ? text_read_file : buf_read_file)(&text, on_host(a, path)) < 0) {
-		buf_printf(a->err, "cannot read %s: %s", path, strerror(errno));
+		buf_printf(a->err, "cannot read %s: %s", path, text_read_error(errno));
 	} else {
 		if (a->manifests && text.n && text.p[text.n - 1] != '\n')
 			buf_putc(&text, '\n');

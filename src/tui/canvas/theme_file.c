@@ -239,17 +239,13 @@ static bool read_theme_file(struct theme *t, const char *name, const char *path,
 	struct theme n;
 
 	if (text_read_file(&text, path) < 0) {
+		if (errno == EILSEQ)
+			buf_printf(err, "%s:%zu: %s", path, text_invalid_line(buf_bytes(&text)),
+				   text_read_error(EILSEQ));
 		buf_free(&text);
 		return false;
 	}
 	theme_builtin(&n, "dark");
-	const char *nul = memchr(buf_str(&text), 0, text.n);
-	if (nul) {
-		buf_printf(err, "%s:%zu: a NUL byte: a theme file is text", path,
-			   line_at(text.p, nul));
-		buf_free(&text);
-		return false;
-	}
 	bool ok = theme_parse(&n, path, buf_str(&text), err);
 	if (ok) {
 		snprintf(n.name, sizeof n.name, "%s", name);

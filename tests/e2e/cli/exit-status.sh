@@ -105,9 +105,7 @@ is 'status of a folder' $status 2
 printf 'put a 1\r\nget a\r\n' >"$work/crlf"
 printf '\357\273\277put a 1\nget a\n' >"$work/mark"
 printf '\377\376p\0u\0t\0 \0a\0 \0001\0\r\0\n\0g\0e\0t\0 \0a\0\r\0\n\0' >"$work/utf16"
-tail -c +3 "$work/utf16" >"$work/utf16-without-mark"
-printf 'put a 1\r\nget a\r\n\032' >"$work/dos"
-for form in crlf mark utf16 utf16-without-mark dos; do
+for form in crlf mark utf16; do
 	try run "$work/$form"
 	is "status of a script ($form)" $status 0
 	is "output of a script ($form)" "$(cat "$work/out")" 'OK

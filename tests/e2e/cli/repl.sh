@@ -92,7 +92,7 @@ talk '\357\273\277put a 1\n'
 is 'a byte order mark' "$status $(cat "$work/out")" '0 OK'
 talk '\377\376p\0u\0t\0 \0a\0 \0001\0\n\0g\0e\0t\0 \0a\0\n\0'
 is 'UTF-16' "$status $(wc -l <"$work/err")" '2 1'
-has "$work/err" 'standard input is UTF-16'
+has "$work/err" 'line 1 of standard input has an invalid encoding'
 
 talk "A=x\n$(yes 'A=$A$A' | head -n 34)\n"
 is 'status of a variable that doubles' $status 2

@@ -45,8 +45,8 @@ has "$work/err" 'standard input cannot be read'
 
 # Rotated logs, and those that PowerShell writes.  The log is longer than one read.
 "$ETCDSCOPE" why "$work/log" >"$work/plain"
-for encoding in UTF-16 UTF-16LE UTF-16BE; do
-	awk '{ print $0 "\r" }' "$work/log" | iconv -f UTF-8 -t $encoding | "$ETCDSCOPE" why |
+for encoding in UTF-16LE UTF-16BE; do
+	{ printf '\357\273\277' && awk '{ print $0 "\r" }' "$work/log"; } | iconv -f UTF-8 -t $encoding | "$ETCDSCOPE" why |
 		cmp - "$work/plain" || complain "a log in $encoding is explained differently"
 done
 tr '\n' '\r' <"$work/log" | "$ETCDSCOPE" why | cmp - "$work/plain" || complain 'CR does not end a line'

@@ -230,7 +230,7 @@ static void loading(void **state)
 	assert_int_equal(write(fd, "{}\n\0{", 5), 5);
 	close(fd);
 	assert_false(theme_load(&t, path, &err));
-	assert_non_null(strstr(buf_str(&err), ":2: a NUL byte: a theme file is text"));
+	assert_non_null(strstr(buf_str(&err), ":2: its encoding is invalid"));
 	unlink(path);
 	buf_clear(&err);
 	assert_true(theme_load(&t, "auto", &err));

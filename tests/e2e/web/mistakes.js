@@ -1,6 +1,6 @@
 // node mistakes.js PAGE: see mistakes.sh.
 "use strict";
-const { shows, lacks, open, reload, key, type, run, click, check } = require("./chromium.js");
+const { shows, lacks, open, reload, key, type, run, click, value, check } = require("./chromium.js");
 const page = process.argv[2];
 
 async function commandAfterTheLastGoal() {
@@ -76,5 +76,22 @@ async function correctedSettingKeepsTheDemo() {
   await shows("step 5 of");
 }
 
-check(correctedSettingKeepsTheDemo, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, hintsAfterAWrongLine, lostAttempt,
+async function fileInAnotherEncoding() {
+  const script = "put /k wärme\r\n", utf16 = Buffer.from("\ufeff" + script, "utf16le");
+  const openBytes = (bytes) => value(`openFile(new File([new Uint8Array([${[...bytes]}])], "w.scope"))`);
+  for (const bytes of [utf16, Buffer.from(utf16).swap16(), Buffer.from("\ufeff" + script)]) {
+    await open(page);
+    await openBytes(bytes);
+    await run("goto end");
+    await shows("wärme");
+    await lacks("encoding");
+  }
+  for (const bytes of [Buffer.from(script, "latin1"), utf16.subarray(2), utf16.subarray(0, -1)]) {
+    await open(page);
+    await openBytes(bytes);
+    await shows("its encoding is invalid");
+  }
+}
+
+check(fileInAnotherEncoding, correctedSettingKeepsTheDemo, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, hintsAfterAWrongLine, lostAttempt,
   startPageStays, steppingStaysOutsideTheDemoAfterAReload);

@@ -195,21 +195,6 @@ static bool has_text(const struct left_journal *l)
 	return false;
 }
 
-/* Undoes an editor's conversion to CR LF or UTF-16.  In an unconverted journal a CR is data. */
-static void undo_conversion(struct buf *text)
-{
-	struct buf plain = {0};
-	struct text_form form;
-
-	if (bytes_starts(buf_bytes(text), BYTES(JOURNAL_FIRST_LINE "\n")) ||
-	    !text_take_over(&plain, buf_bytes(text), &form)) {
-		buf_free(&plain);
-		return;
-	}
-	buf_free(text);
-	*text = plain;
-}
-
 /* Returns NULL, or why it cannot be restored. */
 static const char *read_journal(struct left_journal *l)
 {
@@ -217,7 +202,9 @@ static const char *read_journal(struct left_journal *l)
 
 	if (buf_read_fd(&l->text, l->fd) < 0)
 		return strerror(errno);
-	undo_conversion(&l->text);
+	/* An editor may have converted it.  In an unconverted journal a CR is data. */
+	if (!bytes_starts(buf_bytes(&l->text), BYTES(JOURNAL_FIRST_LINE "\n")))
+		text_decode(&l->text);
 	/* A last line without its newline was cut off by the crash. */
 	while (l->text.n && l->text.p[l->text.n - 1] != '\n')
 		l->text.n--;
