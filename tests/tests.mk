@@ -293,9 +293,3 @@ bench-memory-large: all
 	@$(python) tests/bench/memory.py large $(PUTS)
 bench-memory-kube: all
 	@$(python) tests/bench/memory.py kube $(HOURS)
-
-# Names from earlier releases.
-.PHONY: connect-scripts connect-load serve-load
-connect-scripts: real-connect
-connect-load: bench-connect
-serve-load: bench-serve

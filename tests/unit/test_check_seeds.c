@@ -140,7 +140,7 @@ static uint64_t hash_of_script(const struct buf *text)
 	runner_init(&r, &o, "seed", true, false);
 	for (size_t i = 0; i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND &&
-		    !runner_command(&r, &scope.items.v[i], (struct bytes){0}, false, &err))
+		    !runner_command(&r, &scope.items.v[i], (struct bytes){0}, &err))
 			fail_msg("%s", buf_str(&err));
 	uint64_t hash = world_hash(r.stage.sh->w);
 	runner_free(&r);

@@ -397,13 +397,6 @@ bool show_view_pictures_session(struct bytes name)
 	return view_named(usual_name(name))->pictures_session;
 }
 
-bool show_view_marked_step(struct bytes name)
-{
-	const char *view = view_named(usual_name(name))->name;
-
-	return choice_index("store|watch|leases", bytes_of(view)) >= 0;
-}
-
 void show_put_views(struct buf *out)
 {
 	for (const struct show_view *v = views; v < views + VIEWS; v++)

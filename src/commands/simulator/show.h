@@ -14,8 +14,5 @@ bool show_view_is_explanatory(struct bytes name);
 /* Returns true if the view shows the session, whose title, steps and narration `run` does not
  * have. */
 bool show_view_pictures_session(struct bytes name);
-/* Returns true if releases up to 0.4 ended some lines of this view with "*new", to mark what the
- * step had changed. */
-bool show_view_marked_step(struct bytes name);
 
 #endif

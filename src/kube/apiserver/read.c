@@ -172,8 +172,7 @@ static void list_after_wait(struct process *p, struct operation *op)
 	int64_t revision = op->response->header.revision;
 	const struct map *snapshot;
 
-	if (!p->plane->w->cfg.kube_lists_latest &&
-	    cacher_snapshot(p, op->kind, revision, &snapshot) &&
+	if (cacher_snapshot(p, op->kind, revision, &snapshot) &&
 	    !cacher_of(p, op->kind)->unreadable)
 		respond_list(p, op, snapshot, revision, cacher_of(p, op->kind)->cluster, 0);
 	else

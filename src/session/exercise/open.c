@@ -38,7 +38,6 @@ static const struct exercise_command *run_set_up(struct stage *d, const struct e
 
 	config_init(&d->base);
 	d->base.history = base.history;
-	d->base.kube_lists_latest = base.kube_lists_latest;
 	d->numbering = false;
 	stage_replace_world(d, &d->base);
 	for (size_t i = commands.first; !failed && i < commands.first + commands.n; i++)

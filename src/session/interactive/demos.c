@@ -229,74 +229,24 @@ void demos_put_numbers(struct buf *out)
 
 /* --- choosing */
 
-/* Scripts select a demo by a prefix of its title or a part of its file name.  Such a name must keep
- * its meaning when demos are renamed or added, so the original ones are tried first. */
-enum { ORIGINAL_DEMOS = 29, ORIGINAL_INCIDENTS = 15 };
-
-static const char *const renamed_demos[ORIGINAL_DEMOS + 1] = {
-    [7] = "Two reads",
-    [13] = "From one kubectl apply to running Pods",
-    [14] = "Two controllers, one object",
-    [15] = "Two schedulers, one Lease",
-    [16] = "The frozen cluster",
-    [18] = "A follower forwards",
-    [19] = "Reply lost, retried safely",
-    [23] = "Everything else is derivable",
-    [24] = "A node falls silent",
-    [25] = "Who compacts",
-    [26] = "Events with a time to live",
-    [28] = "No space",
-    [29] = "One etcd watch, a hundred informers",
-};
-
-static const char *const renamed_incidents[ORIGINAL_INCIDENTS + 1] = {
-    [1] = "Incident 1 The missed change",     [2] = "Incident 2 A revision that is gone",
-    [3] = "Incident 3 The forgotten lease",   [4] = "Incident 4 The endless lease",
-    [6] = "Incident 6 Failed, and done",      [7] = "Incident 7 The lonely leader",
-    [8] = "Incident 8 A read from yesterday", [9] = "Incident 9 Neither equal nor unequal",
-    [10] = "Incident 10 Version 1 again",     [11] = "Incident 11 What did I delete?",
-    [14] = "Incident 14 The toppled leader",  [15] = "Incident 15 The whole folder",
-};
-
-/* The title by which the first releases knew a demo; NULL if it was added later. */
-static const char *original_title(const struct demo *d)
-{
-	if (d->own || d->number < 0 || d->incident < 0)
-		return d->name;
-	if (d->number > ORIGINAL_DEMOS || d->incident > ORIGINAL_INCIDENTS)
-		return NULL;
-
-	const char *title = d->incident ? renamed_incidents[d->incident] : renamed_demos[d->number];
-
-	return title ? title : d->name;
-}
-
-static bool is_named(const struct demo *d, const char *title, const char *which)
+/* A name is a prefix of the title, or a part of the file name. */
+static bool is_named(const struct demo *d, const char *which)
 {
 	const char *file = base_name(d->path);
 	size_t n = strlen(which);
 
-	if (n == 0 || !title)
+	if (n == 0)
 		return false;
 	if (which[0] == 'i' && d->incident && strtol(which + 1, NULL, 10) == d->incident)
 		return true;
-	return strncasecmp(title, which, n) == 0 || strcmp(file, which) == 0 ||
+	return strncasecmp(d->name, which, n) == 0 ||
 	       (strstr(file, which) && strspn(which, "0123456789") < n);
 }
 
 static bool has_whole_name(const struct demo *d, const char *name)
 {
-	return bytes_is(stem_of(d), name) || strcmp(base_name(d->path), name) == 0;
-}
-
-/* Among the user's demos, a file's whole name wins over `match`, which may be an older copy of it. */
-static const struct demo *prefer_whole_name(const struct demo_list *list, const struct demo *match,
-					    const char *which)
-{
-	for (size_t i = 0; match->own && i < list->v.n; i++)
-		if (list->v.v[i].own && has_whole_name(&list->v.v[i], which))
-			return &list->v.v[i];
-	return match;
+	return bytes_is(stem_of(d), name) || strcmp(base_name(d->path), name) == 0 ||
+	       strcmp(d->path, name) == 0;
 }
 
 const struct demo *demos_named(const struct demo_list *list, const char *which, struct buf *err)
@@ -305,16 +255,13 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 	long number = strtol(which, &end, 10);
 	bool is_number = *which && *end == 0;
 
-	for (size_t i = 0; i < list->v.n; i++)
-		if (strcmp(list->v.v[i].path, which) == 0)
+	/* A file's whole name wins over a part of another name, such as that of an older copy. */
+	for (size_t i = 0; i < list->v.n && !is_number; i++)
+		if (has_whole_name(&list->v.v[i], which))
 			return &list->v.v[i];
 	for (size_t i = 0; i < list->v.n; i++)
 		if (is_number ? list->v.v[i].number == number && !list->v.v[i].incident
-			      : is_named(&list->v.v[i], original_title(&list->v.v[i]), which))
-			return is_number ? &list->v.v[i]
-					 : prefer_whole_name(list, &list->v.v[i], which);
-	for (size_t i = 0; i < list->v.n && !is_number; i++)
-		if (is_named(&list->v.v[i], list->v.v[i].name, which))
+			      : is_named(&list->v.v[i], which))
 			return &list->v.v[i];
 	buf_printf(err,
 		   "unknown demo %s: expected a file, or a number or name that `demo list` shows",

@@ -119,49 +119,6 @@ static bool lines_agree(struct bytes recorded, struct bytes actual, struct outpu
 		     : bytes_eq(recorded, actual);
 }
 
-/* --- changes of earlier releases */
-
-/* In etcdscope 0.2, `show writes` left out old heartbeats and said so.  Returns true if the recorded
- * output is such a list, and each of its other lines is still printed, in the same order. */
-static bool is_abridged_write_list(struct bytes recorded, struct bytes actual)
-{
-	const struct bytes omitted = BYTES(" old heartbeats and leader elections");
-	struct bytes line, found;
-
-	if (!bytes_find(recorded, omitted))
-		return false;
-	while ((line = next_line(&recorded)).n) {
-		if (bytes_starts(line, BYTES("| omitted: ")) && bytes_find(line, omitted))
-			continue;
-		do
-			found = next_line(&actual);
-		while (found.n && !bytes_eq(found, line));
-		if (!found.n)
-			return false;
-	}
-	return true;
-}
-
-/* Up to 0.2, a client without a name was called kube-apiserver.  Returns true if the lines differ
- * only in that it is now etcdctl, or rN. */
-static bool differs_in_client_name(struct bytes recorded, struct bytes actual)
-{
-	const struct bytes old_name = BYTES("kube-apiserver");
-	const char *name;
-
-	while ((name = bytes_find(recorded, old_name))) {
-		size_t before = (size_t)(name - recorded.p), after = before;
-
-		if (!bytes_starts(actual, (struct bytes){recorded.p, before}))
-			return false;
-		while (after < actual.n && isalnum((unsigned char)actual.p[after]))
-			after++;
-		recorded = (struct bytes){name + old_name.n, recorded.n - before - old_name.n};
-		actual = (struct bytes){actual.p + after, actual.n - after};
-	}
-	return bytes_eq(recorded, actual);
-}
-
 /* `check` counts the simulator's own events, as in "(139 events checked)" and "(event 5, 0.000 s)".
  * Returns true if the lines differ only in the first number after their last parenthesis. */
 static bool differs_in_event_count(struct bytes recorded, struct bytes actual)
@@ -182,77 +139,13 @@ static bool differs_in_event_count(struct bytes recorded, struct bytes actual)
 			(struct bytes){actual.p + to, actual.n - to});
 }
 
-/* Up to 0.4, `jobs` called some commands pending that wait for a lock or an election.  Returns true if
- * the lines differ only in that status. */
-static bool differs_in_job_status(struct bytes recorded, struct bytes actual)
-{
-	const struct bytes old_status = BYTES(" pending ");
-	const char *status = bytes_find(recorded, old_status);
-	struct buf renamed = {0};
-
-	if (!status || !bytes_starts(recorded, BYTES("| r")))
-		return false;
-	buf_put_bytes(&renamed, recorded);
-	memcpy(renamed.p + (status - recorded.p), " waiting ", old_status.n);
-	bool is_same = bytes_eq(buf_bytes(&renamed), actual);
-
-	buf_free(&renamed);
-	return is_same;
-}
-
-/* Whether a line of the command differs only as it did in an earlier release. */
-static bool is_earlier_form(const struct command_line *l, struct bytes recorded,
-			    struct bytes actual)
-{
-	if (!l)
-		return false;
-	if (l->row == &cmd_show && l->nargs && bytes_is(l->args[0], "locks"))
-		return differs_in_client_name(recorded, actual);
-	if (l->row == &cmd_jobs)
-		return differs_in_job_status(recorded, actual);
-	return l->row == &cmd_check && differs_in_event_count(recorded, actual);
-}
-
-/* Up to 0.4, a demo or a script with a history ended lines of `show store` and `show watch` with "*new",
- * which could shorten them, and listed the leases that had just ended. */
-static bool differs_in_step_marks(struct bytes recorded, struct bytes actual)
-{
-	const struct bytes mark = BYTES("*new");
-	bool lease_ended = false;
-
-	for (struct bytes old; (old = next_line(&recorded)).n;) {
-		if (bytes_starts(old, BYTES("|  lease ")) &&
-		    (bytes_find(old, BYTES("  EXPIRED at ")) ||
-		     bytes_find(old, BYTES("  revoked at ")))) {
-			lease_ended = true;
-			continue;
-		}
-		struct bytes now = next_line(&actual);
-
-		if (old.n < mark.n || memcmp(old.p + old.n - mark.n, mark.p, mark.n) != 0) {
-			if (!bytes_eq(old, now))
-				return false;
-			continue;
-		}
-		const char *cut = bytes_find(old, BYTES(".."));
-
-		old.n = cut ? (size_t)(cut - old.p) : old.n - mark.n;
-		while (old.p[old.n - 1] == ' ')
-			old.n--;
-		if (!bytes_starts(now, old))
-			return false;
-	}
-	struct bytes rest = next_line(&actual);
-
-	return !rest.n || (lease_ended && bytes_is(rest, "|  leases     none"));
-}
-
 /* A recorded line that agrees with no actual one may be a note that has changed or gone.  Among keys and
  * values, only as many may be as there are notes now. */
 static bool results_agree(const struct command_line *command, struct bytes recorded,
 			  struct bytes actual, struct output output)
 {
 	size_t notes = prints_data(command) ? count_notes(output) : SIZE_MAX;
+	bool counts_events = command && command->row == &cmd_check;
 	struct bytes old;
 
 	for (struct output line; output_next_line(&output, &line);) {
@@ -261,7 +154,8 @@ static bool results_agree(const struct command_line *command, struct bytes recor
 		if (is_note(line))
 			continue;
 		old = next_line(&recorded);
-		while (!lines_agree(old, now, line) && !is_earlier_form(command, old, now)) {
+		while (!lines_agree(old, now, line) &&
+		       !(counts_events && differs_in_event_count(old, now))) {
 			if (!may_be_note(old) || !notes)
 				return false;
 			notes--;
@@ -285,11 +179,6 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 	if (command && command->row == &cmd_whatif && first.n > strlen("| ") &&
 	    whatif_runs_agree((struct bytes){first.p + strlen("| "), first.n - strlen("| ")},
 			      output.text))
-		return true;
-	if (command && command->row == &cmd_show && is_abridged_write_list(recorded, actual))
-		return true;
-	if (command && command->row == &cmd_show && command->nargs &&
-	    show_view_marked_step(command->args[0]) && differs_in_step_marks(recorded, actual))
 		return true;
 	if (command && kind == OUTPUT_HELP && may_be_help(first))
 		return true;

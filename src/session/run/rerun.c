@@ -21,7 +21,6 @@ struct rerun {
 	struct bytes left; /* of the file: not yet copied */
 	bool want_trace;
 	bool differs, printed;
-	bool ran_kube; /* Kubernetes was on after some command */
 	struct buf *out;
 	struct diff diff;
 	struct buf notes;      /* one line for each tolerated difference */
@@ -179,27 +178,6 @@ static bool is_tolerated(const struct rerun *x, struct bytes region, struct byte
 	       differs_within_explanations(&r->explanations, region, output, runner_output(r));
 }
 
-/* Up to release 0.4, control characters beyond ASCII were recorded without escapes. */
-static bool differs_in_escapes(struct bytes region, struct bytes output)
-{
-	struct buf escaped = {0};
-
-	for (struct bytes line; scope_next_line(&region, &line);)
-		if (is_record(line, '|'))
-			scope_put_escaped(&escaped, line);
-	bool is_same = same_records(buf_bytes(&escaped), '|', output);
-
-	buf_free(&escaped);
-	return is_same;
-}
-
-static bool same_output(const struct rerun *x, struct bytes region, struct bytes output)
-{
-	return same_records(region, '|', output) ||
-	       (x->o->mode == RUN_VERIFY && !x->scope.of_this_release &&
-		differs_in_escapes(region, output));
-}
-
 /* Once it is recorded, the error counts as expected, and no mode warns of it. */
 static void warn_of_rejection(struct rerun *x, const struct scope_item *it)
 {
@@ -219,7 +197,7 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 	scope_put_outputs(&out, runner_output(&x->runner).text);
 	x->printed = x->printed || out.n;
 	if (is_joined(region, buf_bytes(&out), traced) ||
-	    (same_output(x, region, buf_bytes(&out)) && same_records(region, '~', traced))) {
+	    (same_records(region, '|', buf_bytes(&out)) && same_records(region, '~', traced))) {
 		keep(x, region);
 	} else if (is_tolerated(x, region, buf_bytes(&out)) && same_records(region, '~', traced)) {
 		keep(x, region);
@@ -228,7 +206,7 @@ static void finish_region(struct rerun *x, const struct scope_item *it, struct b
 	} else {
 		x->differs = true;
 		if (x->o->mode == RUN_UPDATE && x->runner.was_rejected &&
-		    !same_output(x, region, buf_bytes(&out)))
+		    !same_records(region, '|', buf_bytes(&out)))
 			warn_of_rejection(x, it);
 		put_records(x, it, &out, &trace);
 		rewrite_region(x, region, buf_bytes(&out));
@@ -276,28 +254,6 @@ static void put_with_files(struct rerun *x, size_t from)
 	buf_put_bytes(x->out, buf_bytes(&c->text));
 }
 
-/* Before 0.3.0, `pause S1` ignored its argument, so the recorded output is that of a running S1.
- * Before 0.4.0, `wait` without an argument was rejected. */
-static struct bytes as_recorded(const struct rerun *x, const struct scope_item *it)
-{
-	if (x->o->mode != RUN_VERIFY)
-		return it->text;
-	if (x->scope.before_0_3 && bytes_starts(it->text, BYTES("pause ")) &&
-	    pasted_is_plain(it->text))
-		return BYTES("pause");
-	if (!x->scope.since_0_4 && bytes_is(it->text, "wait") &&
-	    bytes_starts(it->output, BYTES("| Error: ")))
-		return BYTES("wait \"\"");
-	return it->text;
-}
-
-/* Before 1.0.17, `why;` was an unknown command, so a transcript skipped its line as prose. */
-static bool was_prose(const struct rerun *x, const struct scope_item *it)
-{
-	return x->o->mode == RUN_VERIFY && bytes_starts(it->text, BYTES("why;")) && !it->output.n &&
-	       release_is_after(BYTES("1.0.17"), x->scope.release);
-}
-
 /* Without these empty lines, the recorded output would be read as the password. */
 static void add_missing_password_lines(struct rerun *x, struct bytes command)
 {
@@ -322,11 +278,7 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	x->runner.expected = it->trace;
 	if (it->trace.n)
 		x->runner.expected.n = (size_t)(end_of_line(x, it->trace) - it->trace.p);
-	struct scope_item command = *it;
-	command.text = as_recorded(x, it);
-	bool ok = runner_command(&x->runner, &command, scope_following(&x->scope, it->text),
-				 was_prose(x, it), &what);
-	x->ran_kube = x->ran_kube || runner_has_kube(&x->runner);
+	bool ok = runner_command(&x->runner, it, scope_following(&x->scope, it->text), &what);
 	put_with_files(x, from);
 	if (!ok)
 		scope_error(err, x->scope.name, it->line, buf_str(&what));
@@ -416,43 +368,18 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	return x->differs ? RERUN_DIFFERS : RERUN_SAME;
 }
 
-/* Since 0.7.0, a recording has an empty line for each missing password. */
-static bool recorded_command_as_password(const struct scope *s)
+enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
+			struct buf *out, struct sink *flow, struct buf *err)
 {
-	return s->lacks_password && s->has_output && !s->of_this_release;
-}
-
-/* Leaves the scope unchanged if its text is invalid by the earlier rule. */
-static void reparse_passwords(struct scope *s)
-{
-	struct scope old;
-	struct buf ignored = {0};
-
-	if (scope_parse_before_0_7(&old, s->name, s->text, &ignored)) {
-		scope_free(s);
-		*s = old;
-	} else {
-		scope_free(&old);
-	}
-	buf_free(&ignored);
-}
-
-/* x has only its options and its output buffer.  The caller frees x->scope afterwards. */
-static enum rerun_result rerun_text(struct rerun *x, const char *name, struct bytes text,
-				    struct sink *flow, struct buf *err)
-{
-	const struct run_options *o = x->o;
-	bool parsed = scope_parse(&x->scope, name, text, err);
+	struct rerun x = {.o = o, .out = out};
+	bool parsed = scope_parse(&x.scope, name, text, err);
 	enum rerun_result result = RERUN_BROKEN;
 
-	if (parsed && o->mode == RUN_VERIFY && !o->target &&
-	    recorded_command_as_password(&x->scope))
-		reparse_passwords(&x->scope);
 	/* What stands before a broken line still has its transcript, and perhaps an earlier
 	 * mistake. */
 	if (parsed || o->mode == RUN_TRANSCRIPT) {
 		struct buf earlier = {0};
-		result = rerun_scope(x, flow, &earlier);
+		result = rerun_scope(&x, flow, &earlier);
 		if (earlier.n) {
 			buf_clear(err);
 			buf_put_bytes(err, buf_bytes(&earlier));
@@ -460,98 +387,6 @@ static enum rerun_result rerun_text(struct rerun *x, const char *name, struct by
 			result = RERUN_BROKEN;
 		}
 		buf_free(&earlier);
-	}
-	return result;
-}
-
-/* --- the Kubernetes of earlier releases */
-
-static void list_latest(struct config *cfg)
-{
-	cfg->kube_lists_latest = true;
-}
-
-/* kube-apiserver retried a rejected watch at once, so later watchers got higher numbers. */
-static void retry_watches_at_once(struct config *cfg)
-{
-	cfg->kube_watch_retry_ms = 0;
-}
-
-/* Results that real Kubernetes can give too, so their recordings must still verify.  The newest is
- * first: a release that has one behaviour also has those above it. */
-static const struct old_behaviour {
-	const char *last_release; /* empty: only recordings without a release line have it */
-	void (*turn_on)(struct config *cfg);
-	const char *note;
-} old_behaviours[] = {
-    {.last_release = "1.0.1",
-     .turn_on = list_latest,
-     .note = "this recording has the Kubernetes lists of etcdscope 1.0.1 and earlier. "
-	     "`etcdscope run --update` records the new output."},
-    {.last_release = "",
-     .turn_on = retry_watches_at_once,
-     .note = "this recording has the watcher numbers of etcdscope 0.1. To keep them, put "
-	     "`set apiserver-watch-retry 0` before `kube on`. "
-	     "`etcdscope run --update` records the new output."},
-};
-
-static bool may_have(const struct scope *s, const struct old_behaviour *b)
-{
-	if (!s->release.n)
-		return true;
-	return *b->last_release && !release_is_after(s->release, bytes_of(b->last_release));
-}
-
-/* Returns true if the script verifies with these options.  Only then does out change: it gets the notes
- * of this run. */
-static bool verifies_with(const struct run_options *o, const struct scope *s, struct buf *out)
-{
-	struct buf notes = {0}, err = {0};
-	struct rerun x = {.o = o, .out = &notes};
-	bool same = rerun_text(&x, s->name, s->text, NULL, &err) == RERUN_SAME;
-
-	if (same) {
-		buf_clear(out);
-		buf_put_bytes(out, buf_bytes(&notes));
-	}
-	scope_free(&x.scope);
-	buf_free(&notes);
-	buf_free(&err);
-	return same;
-}
-
-/* Tries a failed recording again with each behaviour that its release may have had.  Returns true if it
- * verifies; its notes then replace the first run's difference. */
-static bool verifies_with_old_kube(const struct rerun *first)
-{
-	const struct scope *s = &first->scope;
-	struct run_options o = *first->o;
-
-	if (o.mode != RUN_VERIFY || o.verify_all || o.target || !first->ran_kube)
-		return false;
-	for (size_t i = 0; i < sizeof old_behaviours / sizeof *old_behaviours; i++) {
-		const struct old_behaviour *b = &old_behaviours[i];
-
-		if (!may_have(s, b))
-			break;
-		b->turn_on(&o.cfg);
-		if (verifies_with(&o, s, first->out)) {
-			buf_printf(first->out, "%s:1: note: %s\n", s->name, b->note);
-			return true;
-		}
-	}
-	return false;
-}
-
-enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
-			struct buf *out, struct sink *flow, struct buf *err)
-{
-	struct rerun x = {.o = o, .out = out};
-	enum rerun_result result = rerun_text(&x, name, text, flow, err);
-
-	if (result != RERUN_SAME && verifies_with_old_kube(&x)) {
-		buf_clear(err);
-		result = RERUN_SAME;
 	}
 	scope_free(&x.scope);
 	return result;

@@ -134,7 +134,7 @@ static bool print_item(struct run *r, struct runner *x, const char *name,
 		runner_question(x);
 		return true;
 	}
-	bool ok = runner_command(x, it, following, false, &what);
+	bool ok = runner_command(x, it, following, &what);
 	if (ok) {
 		print_command(r, x);
 		put_warning(x, it, &what);

@@ -12,7 +12,6 @@
 #include "base/os/message.h"
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
-#include "kube/components/api.h"
 #include "sim/invariants/check.h"
 #include "session/player/player.h"
 #include "session/player/replica.h"
@@ -152,11 +151,6 @@ void runner_free(struct runner *r)
 const struct attempt *runner_attempt(const struct runner *r)
 {
 	return &stage_of(r)->attempt;
-}
-
-bool runner_has_kube(const struct runner *r)
-{
-	return kube_is_on(stage_of(r)->sh->w);
 }
 
 static bool shell_has_output(const struct runner *r)
@@ -363,7 +357,7 @@ static void report_script_progress(struct runner *r)
 }
 
 bool runner_command(struct runner *r, const struct scope_item *it, struct bytes following,
-		    bool was_prose, struct buf *err)
+		    struct buf *err)
 {
 	struct line_reader *reader = &r->reader;
 	bool is_skipped = r->target && r->target->skips(r->target->arg, it->text);
@@ -378,8 +372,6 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);
-	if (ok && was_prose && !reader->is_output)
-		line_reader_excuse(reader, it->text, following, err);
 	while (ok && line_reader_next(reader, stage_of(r)->sh->exit_status == 0))
 		ok = run_one(r, it->output, err);
 	ok = ok || (!r->target && line_reader_excuse(reader, it->text, following, err));

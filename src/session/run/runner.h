@@ -53,18 +53,16 @@ void runner_init(struct runner *r, const struct run_options *o, const char *name
 void runner_free(struct runner *r);
 
 void runner_question(struct runner *r);
-/* Runs the commands of an item to their end; `following` is for line_reader_read.  With `was_prose`,
- * a transcript skips the item as it skips an unknown command.  False: a script error, which err names. */
+/* Runs the commands of an item to their end; `following` is for line_reader_read.
+ * False: a script error, which err names. */
 bool runner_command(struct runner *r, const struct scope_item *it, struct bytes following,
-		    bool was_prose, struct buf *err);
+		    struct buf *err);
 /* The script is over.  False: a rule was broken; *err names it. */
 bool runner_end(struct runner *r, struct buf *err);
 /* What it printed; valid until the next command. */
 struct output runner_output(const struct runner *r);
 /* Its `~ ` lines. */
 struct bytes runner_trace(const struct runner *r);
-/* Returns true if Kubernetes is on in the script's present cluster. */
-bool runner_has_kube(const struct runner *r);
 /* The attempt at the exercise that the script has opened, if any. */
 const struct attempt *runner_attempt(const struct runner *r);
 

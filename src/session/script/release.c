@@ -21,22 +21,6 @@ struct bytes release_version(struct bytes line)
 	return (struct bytes){line.p + strlen(RELEASE_PREFIX), line.n - strlen(RELEASE_PREFIX)};
 }
 
-bool release_is_current(struct bytes line)
-{
-	return bytes_is(line, RELEASE_LINE);
-}
-
-bool release_is_before_0_3(struct bytes line)
-{
-	return bytes_starts(line, BYTES(RELEASE_PREFIX "0.1.")) ||
-	       bytes_starts(line, BYTES(RELEASE_PREFIX "0.2."));
-}
-
-bool release_is_since_0_4(struct bytes line)
-{
-	return !release_is_before_0_3(line) && !bytes_starts(line, BYTES(RELEASE_PREFIX "0.3."));
-}
-
 bool release_is_after(struct bytes version, struct bytes other)
 {
 	struct bytes a, b;

@@ -1,7 +1,6 @@
 /* The line of a recording that names the release that made it: "# recorded by etcdscope 0.2.0".
  *
- * It may be anywhere in the file.  It is not narration, but releases that do not know it read it as
- * a comment.
+ * It may be anywhere in the file.  It is not narration.
  */
 #ifndef SESSION_SCRIPT_RELEASE_H
 #define SESSION_SCRIPT_RELEASE_H
@@ -16,12 +15,6 @@
 bool release_is_line(struct bytes line);
 /* Returns the version in a line that names a release; it points into the line. */
 struct bytes release_version(struct bytes line);
-/* Returns true if a line names this program's release. */
-bool release_is_current(struct bytes line);
-/* Returns true if a line names a release before 0.3.0. */
-bool release_is_before_0_3(struct bytes line);
-/* Returns true if a line that names a release names 0.4.0 or a later one. */
-bool release_is_since_0_4(struct bytes line);
 /* Returns true if a version such as 0.10.1 is later than the other.  An empty one is not. */
 bool release_is_after(struct bytes version, struct bytes other);
 /* Removes all release lines from a script and appends this program's. */

@@ -89,11 +89,8 @@ static bool find_end(struct parser *p, struct scope_item *it, struct extent *ext
 		bool ends = !more || scope_ends_command(extent, next);
 		if (ends && extent->only_continued)
 			return true;
-		if (!p->reads_commands_as_passwords &&
-		    password_ends_before(extent, it->text, next)) {
-			p->s->lacks_password = true;
+		if (!p->reads_commands_as_passwords && password_ends_before(extent, it->text, next))
 			return true;
-		}
 		p->rest = rest;
 		p->line += more;
 		if (kind == LINE_CR)
@@ -162,9 +159,7 @@ static bool parse_line(struct parser *p, struct bytes line)
 	case LINE_NARRATION:
 		if (release_is_line(line)) {
 			p->s->release = release_version(line);
-			p->s->of_this_release = release_is_current(line);
-			p->s->since_0_4 = release_is_since_0_4(line);
-			p->s->before_0_3 = release_is_before_0_3(line);
+			p->s->of_this_release = bytes_is(line, RELEASE_LINE);
 		} else {
 			add_item(p, ITEM_NARRATION, without_mark(line, 1));
 		}
@@ -188,12 +183,11 @@ static bool parse_line(struct parser *p, struct bytes line)
 	}
 }
 
-/* Before 0.4.0 they were steps, and those recordings keep their numbers. */
 static size_t count_leading_settings(const struct scope *s)
 {
 	size_t n = 0;
 
-	for (size_t i = 0; s->since_0_4 && i < s->items.n; i++) {
+	for (size_t i = 0; s->release.n && i < s->items.n; i++) {
 		if (s->items.v[i].kind != ITEM_COMMAND)
 			continue;
 		const struct command_row *row = command_row_of(s->items.v[i].text);
@@ -339,21 +333,6 @@ void scope_put_output(struct buf *out, struct bytes line)
 	for (size_t i = 0; i < line.n;)
 		i += put_quoted(out, (struct bytes){line.p + i, line.n - i});
 	buf_puts(out, "\"\n");
-}
-
-void scope_put_escaped(struct buf *out, struct bytes recorded)
-{
-	if (bytes_starts(recorded, BYTES("| "))) {
-		scope_put_output(out, (struct bytes){recorded.p + 2, recorded.n - 2});
-		return;
-	}
-	for (size_t i = 0; i < recorded.n;) {
-		if ((unsigned char)recorded.p[i] < 0x80)
-			buf_putc(out, recorded.p[i++]);
-		else
-			i += put_quoted(out, (struct bytes){recorded.p + i, recorded.n - i});
-	}
-	buf_putc(out, '\n');
 }
 
 void scope_put_outputs(struct buf *out, struct bytes text)

@@ -49,10 +49,9 @@ struct scope {
 	bool has_output, has_trace; /* anything recorded at all */
 	size_t steps;		    /* number of #? lines, else of commands */
 	bool has_questions;
-	bool lacks_password; /* a command stands where a password is expected */
 	size_t settings; /* leading `set` commands of a recording, which are set-up and no steps */
 	struct bytes release; /* the version that recorded it; empty: not named */
-	bool of_this_release, before_0_3, since_0_4; /* see release.h */
+	bool of_this_release;
 	/* After a parse error: its line, and the offset in `err` of the text after "NAME:LINE: ". */
 	size_t error_line, error_reason_at;
 };
@@ -79,7 +78,5 @@ bool scope_is_plain(struct bytes text);
 void scope_put_output(struct buf *out, struct bytes line);
 /* The same for every line of a text. */
 void scope_put_outputs(struct buf *out, struct bytes text);
-/* Appends a `|` line of an earlier release, with the escapes that it gets today. */
-void scope_put_escaped(struct buf *out, struct bytes recorded);
 
 #endif

@@ -185,16 +185,16 @@ static bool descends_from_restore(const struct world *w, uint32_t cluster)
 	return cluster != w->booted && world_restored_between(w, 0, cluster);
 }
 
-/* Nobody runs there, or will again: also where a member was removed while it was down.  One that was
- * removed before its start frees its number only after a restore: released scripts rely on that. */
+/* Nobody runs there, or will again: also where a member was removed while it was down, or before its
+ * start. */
 static bool is_free(const struct world *w, unsigned number)
 {
 	const struct member *m = number <= w->nmembers ? world_member(w, number) : NULL;
 
-	if (m && m->condition == MEMBER_UNSTARTED)
-		return descends_from_restore(w, m->cluster) && roster_is_removed(w, m);
-	return !m || m->condition == MEMBER_ABSENT || m->condition == MEMBER_REMOVED ||
-	       (m->condition == MEMBER_DOWN && roster_is_removed(w, m));
+	if (!m || m->condition == MEMBER_ABSENT || m->condition == MEMBER_REMOVED)
+		return true;
+	return (m->condition == MEMBER_DOWN || m->condition == MEMBER_UNSTARTED) &&
+	       roster_is_removed(w, m);
 }
 
 static unsigned number_for(const struct world *w, const struct request *add)

@@ -14,13 +14,14 @@ lists() # names, selector [option]
 lists 'b c a' '*' --sort-by=.spec.score
 lists 'b a c' '*' --sort-by=.spec.weight
 lists c '?(@.spec.load>20.5)'
-try open s.db kubectl get reports -o 'jsonpath={.items[?(@.spec.seen>"2026-01-01T12:00:00Z")].metadata.name}'
-is 'the status after a null' "$status" 2
-has err 'invalid type for comparison'
+# kubectl 1.34 rejects every comparison with a null.
+for operator in '>' == '!='; do
+	try open s.db kubectl get reports -o "jsonpath={.items[?(@.spec.seen$operator\"2026-01-01T12:00:00Z\")].metadata.name}"
+	is "the status after $operator with a null" "$status" 2
+	has err 'invalid type for comparison'
+done
 
 # The real kubectl rejects these, so the results are golden.
-lists a '?(@.spec.seen=="2026-01-01T13:00:00Z")'
-lists 'b c' '?(@.spec.seen!="2026-01-01T13:00:00Z")'
 lists c '?(@.spec.load>20)'
 lists '' '?(@.spec.load==nan)'
 finish

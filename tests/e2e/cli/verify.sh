@@ -153,16 +153,13 @@ done
 verifies 0 --verify 'new --check=step' check '| all rules hold (99999 events checked)' '# recorded by etcdscope 0.4.0'
 verifies 1 --verify 'new --check=step' check '| all rules hold (99999 events checked)' "$release"
 verifies 1 --verify 'new --check=step' check '| a rule is broken (0 events checked)' '# recorded by etcdscope 0.4.0'
-# 0.4.0 called this waiter pending.
-waiter_is() # status of --verify, the waiter's line, release line
-{
-	verifies "$1" --verify 'lock L &' '| r1: L/1' '| r1: ' 'lock L --endpoints=S2 &' 'kill S2' 'interrupt r1' jobs "$2" "$3"
-}
-waiter_is 0 '| r2    pending   lock L --endpoints=S2' '# recorded by etcdscope 0.4.0'
-waiter_is 0 '| r2    waiting   lock L --endpoints=S2' '# recorded by etcdscope 0.5.0'
-waiter_is 1 '| r2    acquired  lock L --endpoints=S2' '# recorded by etcdscope 0.4.0'
-waiter_is 1 '| r2    pending   lock M --endpoints=S2' '# recorded by etcdscope 0.4.0'
-waiter_is 1 '| r2    pending   lock L --endpoints=S2' "$release"
+# Any other result is compared, whichever release recorded it.
+for version in 0.2.0 0.4.0 1.0.1; do
+	verifies 1 --verify 'lock L &' '| r1: L/1' '| r1: ' 'lock L --endpoints=S2 &' 'kill S2' 'interrupt r1' jobs \
+		'| r2    pending   lock L --endpoints=S2' "# recorded by etcdscope $version"
+	has "$work/out" '+| r2    waiting '
+	verifies 1 --verify wait '| Error: old wording' "# recorded by etcdscope $version"
+done
 # One note says why a recording of another release may fail.
 verifies 1 --verify 'put a 1' '| KO' 'put a 2' '| KO' '# recorded by etcdscope 0.4.0'
 is 'notes on the release' "$(grep -c "note: recorded by etcdscope 0.4.0, and this is ${release##* }.*NEWS.md.*--update" "$work/out")" 1
@@ -212,7 +209,7 @@ try run "$work/screen.scope"
 has "$work/out" '> watch a --rev=2'
 is 'the screen of a pipe' "$(sed '' "$work/screen.scope" | "$ETCDSCOPE" run -)" "$(cat "$work/out")"
 
-# Control characters beyond ASCII are recorded as escapes, and a recording of 0.4 without them verifies.
+# Control characters beyond ASCII are recorded as escapes.
 printf '%s\n' 'put a "x\xc2\x9by\xe2\x80\xaez"' 'get a' "save $work/saved.scope" "export $work/exported.scope" | "$ETCDSCOPE" repl >/dev/null 2>&1
 for file in saved exported; do
 	is "raw bytes in $file.scope" "$(LC_ALL=C grep -c '[^ -~]' "$work/$file.scope")" 0
@@ -239,8 +236,9 @@ printf '%s\n' 'goto end' "save $work/listed.scope" | "$ETCDSCOPE" demo "$work/wh
 has "$work/listed" 'Row 0, '
 try run --verify=all "$work/listed.scope"
 is "--verify of a whatif that plain mode saved: $(cat "$work/out")" $status 0
-verifies 0 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\233y')" '# recorded by etcdscope 0.4.0'
-verifies 1 --verify=all 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\234y')" '# recorded by etcdscope 0.4.0'
+# A recording of 0.4 has these characters without escapes.  It opens, and --update escapes them.
+verifies 0 --update 'put a "x\xc2\x9by"' '| OK' 'get a' '| a' "$(printf '| x\302\233y')" '# recorded by etcdscope 0.4.0'
+has "$work/old.scope" '|"x\xc2\x9by"'
 # A recording verifies after a copy has indented it, or an editor has trimmed its lines.
 printf '%s\n' '#? Who waits?' 'lock m &' 'txn' '' 'put a 1' '' '' end 'help put' >"$work/copied.scope"
 try run --update --trace "$work/copied.scope"

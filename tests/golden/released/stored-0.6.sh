@@ -22,13 +22,7 @@ done
 # The errors for invalid numbers.
 "$ETCDSCOPE" run --verify numbers.scope
 
-# That release read commands as passwords.  So does --verify, with a note; --update runs them.
-"$ETCDSCOPE" run --verify passwords.scope 2>note
-grep 'lines 1, 7, 10 were read as passwords' note
-grep -v '# recorded by' passwords.scope >unnamed.scope
-"$ETCDSCOPE" run --verify unnamed.scope
-sed 's/| OK/| stale/' passwords.scope >stale.scope
-"$ETCDSCOPE" run --verify stale.scope | grep -x -e '-| stale'
+# That release read commands as passwords.  --update runs them.
 "$ETCDSCOPE" run --update passwords.scope
 [ "$(grep -cx '| OK' passwords.scope)" = 5 ]
 "$ETCDSCOPE" run --verify passwords.scope

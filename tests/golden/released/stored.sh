@@ -17,7 +17,7 @@ diff expected.txt actual.txt || exit 1
 
 # This journal has the records for a setting, a shell variable and a wait that a key made.
 rm "$XDG_STATE_HOME"/etcdscope/* && cp "$released/1f623311/journal-1" "$XDG_STATE_HOME/etcdscope" || exit 1
-"$ETCDSCOPE" run --verify "$released/1f623311/saved.scope" "$released/1f623311/locks.scope" || exit 1
+"$ETCDSCOPE" run --verify "$released/1f623311/saved.scope" || exit 1
 printf '%s\n' 'put $K 3' 'get b -w json' 'show counters' 'lease timetolive 1' 'show watch' | "$ETCDSCOPE" --restore repl |
 	grep -v '^note: ' | diff "$released/1f623311/expected.txt" - || exit 1
 

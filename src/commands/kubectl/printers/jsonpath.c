@@ -146,10 +146,10 @@ static bool has_one_value(const jsonpath_nodes *side, struct buf *err)
 	return side->n == 1;
 }
 
-/* A null has no order.  kubectl also rejects == and != of one, which released scripts may use. */
+/* kubectl rejects every comparison with a null. */
 static bool check_comparable(const cJSON *node, struct bytes op, struct buf *err)
 {
-	if (cJSON_IsNull(node) && until(op, "<>") < op.n)
+	if (cJSON_IsNull(node) && op.n)
 		return refuse(err, "invalid type for comparison", BYTES(""));
 	return true;
 }
