@@ -116,30 +116,79 @@ struct diff_counts history_count_differences(struct diff_side from, struct diff_
 	return counts;
 }
 
-/* 0: the old side lacks the key, or the key has no lease there. */
-static int64_t old_lease(const struct merge *m)
+/* Fills *kv with a side's key; if the side lacks it, with a deletion at revision 0.  Returns false
+ * if its bytes are gone or were not loaded. */
+static bool fetch_side(const struct merge *m, int side, struct key_value *kv)
 {
-	const struct store *s = m->stores[OLD];
-	struct key_value kv;
+	const struct store *s = m->stores[side];
 
-	return m->at[OLD] && s->ops->fetch(s, m->at[OLD], &kv) ? kv.lease : 0;
+	*kv = (struct key_value){.key = m->key, .deleted = true};
+	return !m->at[side] || (loaded_at(m, side) && s->ops->fetch(s, m->at[side], kv));
 }
 
-/* A key that keeps its lease may have expired when the script runs, and then stays deleted. */
-static void put_transaction(struct buf *out, const struct key_value *kv, bool keeps_lease)
+/* etcdctl 3.4 and 3.5 cannot compare leases, so is_applied reads the lease.  Its get also makes the
+ * transaction linearizable. */
+static const char script_functions[] =
+    "\n"
+    "# txn COMPARE REQUEST ARGUMENT...: succeeds if the compare holds. An error ends the script.\n"
+    "txn() {\n"
+    "\tinput=$1'\n\n'$2\n"
+    "\tshift 2\n"
+    "\treply=$(printf '%s\\n\\n\\n' \"$input\" | etcdctl \"$@\" txn -w fields --hex=false) || "
+    "exit\n"
+    "\tcase $reply in *'\n\"Succeeded\" : true'*) ;; *) false ;; esac\n"
+    "}\n"
+    "\n"
+    "# Succeeds if the key already has the state that the request would give it.\n"
+    "is_applied() {\n"
+    "\tcase $request in del*) txn \"mod($key) = \\\"0\\\"\" \"get -- $key\" \"$@\"; return ;; "
+    "esac\n"
+    "\ttxn \"value($key) = ${request#*-- \"$key\" }\" \"get -- $key\" \"$@\" &&\n"
+    "\t\tprintf '%s\\n' \"$reply\" | grep -x \"\\\"Lease\\\" : $lease\" >/dev/null\n"
+    "}\n"
+    "\n"
+    "# apply MOD_REVISION LEASE ARGUMENT...: reads a key and a request, and runs the request if "
+    "the\n"
+    "# key still has that mod revision (0: it is absent). LEASE is the lease that the key keeps.\n"
+    "apply() {\n"
+    "\trevision=$1 lease=$2\n"
+    "\tshift 2\n"
+    "\tIFS= read -r key\n"
+    "\trequest=$(cat)\n"
+    "\t# A second run begins with applied keys; checking first saves a request for each.\n"
+    "\tif [ $written = 0 ] && is_applied \"$@\"; then\n"
+    "\t\tapplied=$((applied + 1))\n"
+    "\telif txn \"mod($key) = \\\"$revision\\\"\" \"$request\" \"$@\"; then\n"
+    "\t\twritten=$((written + 1))\n"
+    "\telif [ $written != 0 ] && is_applied \"$@\"; then\n"
+    "\t\tapplied=$((applied + 1))\n"
+    "\telse\n"
+    "\t\tprintf 'skipped, because it has changed: %s\\n' \"$key\"\n"
+    "\t\tskipped=$((skipped + 1))\n"
+    "\tfi\n"
+    "}\n"
+    "\n"
+    "written=0 applied=0 skipped=0\n";
+
+static const char script_end[] =
+    "\n"
+    "echo \"written: $written, already applied: $applied, skipped: $skipped\"\n"
+    "[ $skipped = 0 ] && exit\n"
+    "echo 'To overwrite the skipped keys, make a new script from a new snapshot.' >&2\n"
+    "exit 1\n";
+
+static void put_transaction(struct buf *out, const struct key_value *kv, int64_t mod_revision,
+			    bool keeps_lease)
 {
 	buf_putc(out, '\n');
 	if (!keeps_lease)
 		change_put_lease_comment(out, kv);
-	buf_puts(out, "etcdctl \"$@\" txn <<'END'\n");
-	if (keeps_lease) {
-		buf_puts(out, "create(");
-		text_quote(out, kv->key);
-		buf_puts(out, ") > \"0\"\n");
-	}
+	buf_printf(out, "apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", mod_revision,
+		   keeps_lease ? kv->lease : 0);
+	text_quote(out, kv->key);
 	buf_putc(out, '\n');
 	change_put_request(out, kv, keeps_lease);
-	buf_puts(out, "\n\nEND\n");
+	buf_puts(out, "END\n");
 }
 
 /* What the user must be told about a script. */
@@ -152,19 +201,18 @@ struct script_risks {
 static bool put_script(const struct history_call *call, const struct merge *m,
 		       struct script_risks *risks)
 {
-	struct key_value kv = {.key = m->key, .deleted = true};
-	int64_t current_lease = old_lease(m);
+	struct key_value old, kv;
 
-	if (m->at[NEW] && !m->stores[NEW]->ops->fetch(m->stores[NEW], m->at[NEW], &kv)) {
+	if (!fetch_side(m, OLD, &old) || !fetch_side(m, NEW, &kv)) {
 		buf_puts(call->out, "\necho 'This script is incomplete.' >&2; exit 1\n");
 		buf_puts(call->message, error_text(ERR_COMPACTED));
 		return false;
 	}
 	enum leased_key_fate fate =
-	    kv.lease ? leased_keys_decide(&risks->leased, kv.key, kv.lease == current_lease)
+	    kv.lease ? leased_keys_decide(&risks->leased, kv.key, kv.lease == old.lease)
 		     : LEASED_KEY_PERMANENT;
 	if (fate != LEASED_KEY_LEFT_OUT)
-		put_transaction(call->out, &kv, fate == LEASED_KEY_KEEPS_LEASE);
+		put_transaction(call->out, &kv, old.rev.main, fate == LEASED_KEY_KEEPS_LEASE);
 	if (!m->at[OLD] && !kv.lease && object_head(kv.value).form != OBJECT_NONE)
 		risks->adds_objects = true;
 	return true;
@@ -248,13 +296,16 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 			   from.revision, to.revision);
 	if (script)
 		change_begin_script(call->out, to.store,
-				    "Overwrites and deletes keys, whatever they hold now.");
+				    "Puts and deletes keys. A key that has changed meanwhile is "
+				    "named and skipped.");
 	struct merge m = merge_begin(from, to, selection.range);
 	while (complete && history_proceeds(call) && merge_next(&m)) {
 		if (!is_selected(&selection, &m))
 			continue;
-		if (script && !found && !call->recorded)
+		if (script && !found) {
+			buf_puts(call->out, script_functions);
 			change_put_connection_test(call->out);
+		}
 		found = true;
 		if (script)
 			complete = put_script(call, &m, &risks);
@@ -262,6 +313,8 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 			put_difference(call, &m);
 	}
 	merge_end(&m);
+	if (script && found && complete)
+		buf_puts(call->out, script_end);
 	if (complete)
 		report_risks(call, &risks);
 	leased_keys_free(&risks.leased);

@@ -42,11 +42,11 @@ class Texts(Case):
         member.ctl("del", "/", "--prefix")
         owner, left_out = "Kubernetes deletes .*`undelete`.*\n", r"keys with a lease.*: 1 \(/lock\).*\n"
         for line, warnings, ending in (("diff 4 3 --script", owner + left_out, "# " + left_out),
-                                       ("diff 4 3 /object --script", owner, "END\n"),
-                                       ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "END\n"),
+                                       ("diff 4 3 /object --script", owner, "exit 1\n"),
+                                       ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "exit 1\n"),
                                        ("diff 4 3 / --script", "no difference.*\n", "# no difference.*\n"),
                                        ("diff 4 3 /", "", "# no difference.*; --prefix selects.*\n"),
-                                       ("diff 3 4 --script", "", "END\n")):
+                                       ("diff 3 4 --script", "", "exit 1\n")):
             with self.subTest(line):
                 done = subprocess.run([ETCDSCOPE, "connect", endpoints([member]), "--rev=3"], input=line + "\n", env=self.environment,
                                       capture_output=True, text=True, timeout=PATIENCE, check=True)

@@ -8,12 +8,16 @@ import shutil
 import signal
 import subprocess
 import sys
+import threading
 
 sys.path.append("tests/live/connect")
 from harness import ETCDSCOPE, PATIENCE, SeriesCase
+from proxies import Relay
 
 PREFIX = "/app/"
 SHELLS = [shell for shell in ("sh", "bash") if shutil.which(shell)]
+AWKWARD = {b"/app/bytes": bytes(range(256)), b"/app/" + bytes(range(256)): b"key", b"/app/empty": b"", b"/app/lines": b"\nEND\nPUTS\n# x\n",
+           b"/app/$(false) `false` ' \" \\": b"$HOME \\n %s", "/app/ā уй".encode(): "ā €ぁ ".encode()}
 
 
 def summary(keys, restored, skipped=0):
@@ -45,6 +49,23 @@ def finish(process):
     """Returns the exit status, the standard output and the standard error of a script."""
     out, err = process.communicate(timeout=PATIENCE)
     return process.returncode, out, err
+
+
+class LostResponse(Relay):
+    """Holds back the response that makes the member's revision `lost`, and closes that connection when `closes` is set."""
+
+    def __init__(self, case, member, lost):
+        self.client, self.lost = member.client(), lost
+        self.holds, self.closes = threading.Event(), threading.Event()
+        case.addCleanup(self.closes.set)
+        super().__init__(case, member)
+
+    def alter(self, data):
+        if not self.holds.is_set() and self.client.call("KV/Range", {1: "any"})[1, 3] == self.lost:
+            self.holds.set()
+            self.closes.wait()
+            raise ConnectionResetError
+        return data
 
 
 class ScriptCase(SeriesCase):

@@ -2,21 +2,17 @@
 
 import os
 import signal
-import threading
 import types
 import unittest
 
-from scripts import PREFIX, SHELLS, ScriptCase, finish, numbered, revision, stored, summary
+from scripts import AWKWARD, PREFIX, SHELLS, LostResponse, ScriptCase, finish, numbered, revision, stored, summary
 from certificates import certificate
 from harness import PATIENCE, end_process, endpoints
-from proxies import Relay
 from realetcd import free_port
 
 SCRIPTS = "undelete.sh", "diff.sh"
 CA, CLIENT = ["--cacert=ca.pem"], ["--cert=client.pem", "--key=client.key"]
 DOUBT = "A write that got no response may have succeeded"
-AWKWARD = {b"/app/bytes": bytes(range(256)), b"/app/" + bytes(range(256)): b"key", b"/app/empty": b"", b"/app/lines": b"\nEND\nPUTS\n# x\n",
-           b"/app/$(false) `false` ' \" \\": b"$HOME \\n %s", "/app/ā уй".encode(): "ā €ぁ ".encode()}
 
 
 class SecuredCase(ScriptCase):
@@ -65,23 +61,6 @@ class Secured(SecuredCase):
 
 class Secured35(Secured):
     series = "3.5"
-
-
-class LostResponse(Relay):
-    """Holds back the response that makes the member's revision `lost`, and closes that connection when `closes` is set."""
-
-    def __init__(self, case, member, lost):
-        self.client, self.lost = member.client(), lost
-        self.holds, self.closes = threading.Event(), threading.Event()
-        case.addCleanup(self.closes.set)
-        super().__init__(case, member)
-
-    def alter(self, data):
-        if not self.holds.is_set() and self.client.call("KV/Range", {1: "any"})[1, 3] == self.lost:
-            self.holds.set()
-            self.closes.wait()
-            raise ConnectionResetError
-        return data
 
 
 class SharedTransactions(ScriptCase):

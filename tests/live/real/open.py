@@ -83,7 +83,8 @@ def undeleting():
     same("the script's output", run("sh", "undelete.sh", "--endpoints", m.url).decode(),
          'skipped, because it exists: "-k"\nkeys: %d, restored: %d, skipped: 1\n' % (len(before), len(before) - 1))
     same("after undelete", m.values(), {**before, b64(b"-k"): b64(b"newer")})
-    run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleting.db", "diff %d end --script" % (revision - 1)))
+    m.ctl("snapshot", "save", "undeleted.db")
+    run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleted.db", "diff end %d --script" % revision))
     same("after diff --script", m.values(), {})
 
 

@@ -54,7 +54,8 @@ def rolling_back_leased_keys():
     m.post("lease/revoke", ID=3)
     done = attempt("rollback.db", "diff", "end", str(revision), "--script")
     assert b"never expire: 1 (lock/1)" in done.stderr, done
-    run("sh", "-s", "--", "--endpoints", m.url, text=done.stdout)
+    same("the expired key", run("sh", "-c", 'sh -s -- "$@"; echo $?', "sh", "--endpoints", m.url, text=done.stdout),
+         b'skipped, because it has changed: "expires"\nwritten: 1, already applied: 0, skipped: 1\n1\n')
     same("the keys", (m.values(), leases_of(m)), (encoded(changed="old"), {"changed": 2}))
     m.ctl("lock", "lock", "true")
     run("sh", "-s", "--", "--endpoints", m.url, text=ours("rollback.db", "diff end %d lock/1 --script" % revision))
