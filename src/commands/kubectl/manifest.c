@@ -2,6 +2,8 @@
 
 #include <strings.h>
 
+#include "base/blanks.h"
+#include "base/split.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/syntax/words.h"
 #include "kube/components/api.h"
@@ -188,17 +190,23 @@ static void collect_object(struct kubectl *k, const char *file, cJSON *object)
 	}
 }
 
-/* Takes a document and the line of dashes behind it off a text.  Lines count from its own beginning. */
-static struct bytes next_document(struct bytes *text)
+/* Takes a document and the `---` line after it off a text.  A first such line is part of the document,
+ * whose lines count from there.  Stops at one that has more than a comment, and sets *invalid to that. */
+static struct bytes next_document(struct bytes *text, struct bytes *invalid)
 {
-	const char *end = text->p + text->n, *dashes = bytes_find(*text, BYTES("\n---"));
-	const char *behind = dashes ? memchr(dashes + 1, '\n', (size_t)(end - dashes - 1)) : NULL;
-	struct bytes document = {text->p, dashes ? (size_t)(dashes + 1 - text->p) : text->n};
+	const char *start = text->p;
 
-	*text = (struct bytes){behind ? behind + 1 : end, behind ? (size_t)(end - behind - 1) : 0};
-	if (dashes && dashes[1 + strcspn(dashes + 1, "{#\n")] == '{') /* an object on that line */
-		document.n = (size_t)(text->p - document.p); /* is left for the caller to reject */
-	return document;
+	for (struct bytes line; bytes_split(text, '\n', &line);) {
+		if (!bytes_starts(line, BYTES("---")))
+			continue;
+		struct bytes rest =
+		    without_outer_whitespace((struct bytes){line.p + 3, line.n - 3});
+
+		*invalid = rest.n && *rest.p != '#' ? rest : BYTES("");
+		if (invalid->n || line.p > start)
+			return (struct bytes){start, (size_t)(line.p - start)};
+	}
+	return (struct bytes){start, (size_t)(text->p - start)};
 }
 
 /* False: the rest of the file is left unread. */
@@ -210,8 +218,6 @@ static bool collect_document(struct kubectl *k, const char *file, struct bytes t
 				     "error parsing %s: its lines end with CR alone, which does "
 				     "not part documents: save it with LF or CR LF",
 				     file);
-	if (bytes_find(text, BYTES("\n---")))
-		return kubectl_error(k, "error parsing %s: invalid Yaml document separator", file);
 	struct buf *err = kubectl_buf(k);
 	cJSON *document = manifest_parse(k, text, err);
 
@@ -231,7 +237,7 @@ static bool collect_document(struct kubectl *k, const char *file, struct bytes t
 	return true;
 }
 
-/* Collects and removes the text's leading JSON objects, unless a `---` line or `...` follows the first.
+/* Collects and removes the text's leading JSON objects, unless a `---` line follows the first.
  * As in kubectl, YAML may follow one object, but not several.  Returns false after an error. */
 static bool collect_json(struct kubectl *k, const char *file, struct bytes *text)
 {
@@ -244,7 +250,7 @@ static bool collect_json(struct kubectl *k, const char *file, struct bytes *text
 
 		space = strspn(end, " \t\r\n");
 		s = (struct bytes){end + space, s.n - object.n - space};
-		if (!count++ && (strncmp(s.p - 1, "\n---", 4) == 0 || strncmp(s.p, "...", 3) == 0))
+		if (!count++ && strncmp(s.p - 1, "\n---", 4) == 0)
 			return true;
 		if (!collect_document(k, file, object))
 			return false;
@@ -259,8 +265,15 @@ static void collect_file(struct kubectl *k, const char *name)
 	const char *file = strcmp(name, "-") == 0 ? "STDIN" : kubectl_keep_text(k, name);
 	struct bytes text = manifest_text(k, name);
 
-	for (bool ok = collect_json(k, file, &text); ok && text.n;)
-		ok = collect_document(k, file, next_document(&text));
+	for (bool ok = collect_json(k, file, &text); ok && text.n;) {
+		struct bytes invalid = BYTES(""), document = next_document(&text, &invalid);
+
+		ok = invalid.n
+			 ? kubectl_error(k,
+					 "error parsing %s: invalid Yaml document separator: %.*s",
+					 file, (int)invalid.n, invalid.p)
+			 : collect_document(k, file, document);
+	}
 }
 
 void manifest_collect(struct kubectl *k)

@@ -14,5 +14,7 @@
 cJSON *yaml_read(struct bytes text, bool *has_more, struct buf *err);
 /* The null, truth value or number that a word without quotes stands for; NULL: it is a text. */
 cJSON *yaml_resolve(const char *word);
+/* Returns true for a date, a date with a time of day, or RFC 3339. */
+bool yaml_is_timestamp(const char *s);
 
 #endif

@@ -6,8 +6,10 @@
 #include <yaml.h>
 
 #include "base/vec.h"
+#include "kube/object/date.h"
 #include "kube/object/object.h"
 #include "base/go/number.h"
+#include "base/go/quote.h"
 
 enum { DEEPEST = 100, MOST_COPIED = 4 << 20, MOST_ANCHORS = 1000 };
 
@@ -26,6 +28,7 @@ static cJSON *resolve_number(const char *word)
 	struct buf digits = {0};
 	cJSON *node = NULL;
 	int64_t whole;
+	uint64_t large;
 	char *end;
 
 	for (; *word; word++)
@@ -33,6 +36,8 @@ static cJSON *resolve_number(const char *word)
 			buf_putc(&digits, *word);
 	if (go_parse_int(buf_bytes(&digits), 0, &whole, NULL)) {
 		node = tree_new_int(whole);
+	} else if (go_parse_uint(buf_bytes(&digits), 0, &large, NULL)) {
+		node = cJSON_CreateNumber((double)large);
 	} else if (strspn(buf_str(&digits), "0123456789+-.eE") == digits.n) {
 		double real = strtod(buf_str(&digits), &end);
 		node = !*end && isfinite(real) ? cJSON_CreateNumber(real) : NULL;
@@ -54,6 +59,20 @@ cJSON *yaml_resolve(const char *word)
 	if (among(word, " .nan .NaN .NAN "))
 		return cJSON_CreateNumber(HUGE_VAL); /* JSON has neither */
 	return isdigit((unsigned char)*word) || strchr("+-.", *word) ? resolve_number(word) : NULL;
+}
+
+bool yaml_is_timestamp(const char *s)
+{
+	enum { DAY = sizeof "2026-12-24" - 1 };
+	char full[2 * DATE_SIZE];
+	int64_t us;
+
+	if (strspn(s, "0123456789-") != DAY)
+		return false;
+	if (s[DAY] && s[DAY] != ' ')
+		return date_parse(s, &us);
+	snprintf(full, sizeof full, "%.*sT%.30sZ", DAY, s, s[DAY] ? s + DAY + 1 : "00:00:00");
+	return date_parse(full, &us);
 }
 
 struct reader {
@@ -116,14 +135,45 @@ static cJSON *copy(struct reader *r, const cJSON *node, int depth)
 	return cJSON_Duplicate(node, true);
 }
 
+static cJSON *read_binary(struct reader *r, struct bytes text)
+{
+	struct buf bytes = {0};
+
+	if (!go_read_base64(&bytes, text, NULL))
+		fail(r, "yaml: !!binary value contains invalid base64 data");
+	cJSON *node = tree_new_text(buf_bytes(&bytes));
+	buf_free(&bytes);
+	return node;
+}
+
+/* Returns the type of a word, as in "int".  `node` is its result of yaml_resolve. */
+static const char *type_of(const char *word, const cJSON *node)
+{
+	if (!node)
+		return yaml_is_timestamp(word) ? "timestamp" : "str";
+	if (cJSON_IsNull(node) || cJSON_IsBool(node))
+		return cJSON_IsNull(node) ? "null" : "bool";
+	return strpbrk(word, ".eE") && !strpbrk(word, "xX") ? "float" : "int";
+}
+
 static cJSON *read_scalar(struct reader *r)
 {
+	static const char standard[] = "tag:yaml.org,2002:";
 	struct bytes text = {(const char *)r->event.data.scalar.value, r->event.data.scalar.length};
 	const char *tag = (const char *)r->event.data.scalar.tag;
-	bool word = tag ? *tag != '!' && strcmp(tag, YAML_STR_TAG) != 0
-			: r->event.data.scalar.plain_implicit;
-	cJSON *node = word ? yaml_resolve(text.p) : NULL;
+	const char *wanted =
+	    tag && bytes_starts(bytes_of(tag), BYTES(standard)) ? tag + strlen(standard) : "";
 
+	if (strcmp(wanted, "binary") == 0)
+		return read_binary(r, text);
+	bool is_typed = among(wanted, " bool float int null timestamp ");
+	cJSON *node =
+	    is_typed || (!tag && r->event.data.scalar.plain_implicit) ? yaml_resolve(text.p) : NULL;
+	const char *type = is_typed ? type_of(text.p, node) : wanted;
+
+	if (strcmp(type, wanted) != 0 &&
+	    !(strcmp(type, "int") == 0 && strcmp(wanted, "float") == 0))
+		fail(r, "yaml: cannot decode !!%s `%s` as a !!%s", type, text.p, wanted);
 	if (cJSON_IsNumber(node) && isinf(node->valuedouble))
 		fail(r, "json: unsupported value: %s",
 		     tolower(text.p[1]) == 'n' ? "NaN"

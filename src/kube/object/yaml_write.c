@@ -4,7 +4,6 @@
 #include <yaml.h>
 
 #include "base/die.h"
-#include "kube/object/date.h"
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "kube/object/yaml.h"
@@ -54,27 +53,12 @@ static bool is_sexagesimal(const char *s)
 	return !*s || (*s == '.' && !s[1 + strspn(s + 1, DIGITS "_")]);
 }
 
-/* A day, a day and a time of day, or RFC 3339. */
-static bool is_timestamp(const char *s)
-{
-	enum { DAY = sizeof "2026-12-24" - 1 };
-	char full[2 * DATE_SIZE];
-	int64_t us;
-
-	if (strspn(s, DIGITS "-") != DAY)
-		return false;
-	if (s[DAY] && s[DAY] != ' ')
-		return date_parse(s, &us);
-	snprintf(full, sizeof full, "%.*sT%.30sZ", DAY, s, s[DAY] ? s + DAY + 1 : "00:00:00");
-	return date_parse(full, &us);
-}
-
 static yaml_scalar_style_t style_of(const char *text)
 {
 	if (strchr(text, '\n'))
 		return YAML_LITERAL_SCALAR_STYLE;
 	cJSON *other_meaning = yaml_resolve(text);
-	bool quote = other_meaning || is_sexagesimal(text) || is_timestamp(text);
+	bool quote = other_meaning || is_sexagesimal(text) || yaml_is_timestamp(text);
 	cJSON_Delete(other_meaning);
 	return quote ? YAML_DOUBLE_QUOTED_SCALAR_STYLE : YAML_PLAIN_SCALAR_STYLE;
 }

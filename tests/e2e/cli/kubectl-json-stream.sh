@@ -58,16 +58,20 @@ check 'a error' "$a\n[$b]"
 check 'error' "[$a, $b]"
 check 'error' "$yaml--- $a\n"
 check 'error' "$a\n--- $b\n"
+check 'a error' "$a\n...\n"
+
+# A separator has nothing but a comment on its line.
+check 'y1 y1' "---\n$yaml--- \t\n$yaml---#\n"
+check 'error' "$yaml-----END CERTIFICATE-----\n"
+check 'error' "--- x\n$yaml"
+check 'y1 error' "$yaml---\n---x\n$yaml"
+check 'y1 error' "$yaml---\n$yaml-----\n$yaml"
 
 # The real kubectl succeeds too, and loses the last object without a note.
 check 'a note' "# comment\n$a\n$b"
 check 'f note' "$flow\n$a"
 check 'y1 note' "$yaml...\n$a"
 check 'y1 a note' "$yaml---\n$a\n$b"
-
-# The real kubectl rejects `...` after JSON, but earlier releases accepted it.
-check 'a' "$a\n...\n"
-check 'a note' "$a\n...\n$b"
 
 # Each verb reads all objects: of a here-document, a block, a pipe and a file.
 printf '%s\n' "$a" "$b" >"$dir/file"
