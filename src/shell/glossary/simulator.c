@@ -22,7 +22,7 @@ static const struct word words[] = {
     {.names = {"seed", "deterministic", "virtual time"},
      .brief = "determines all random choices",
      .meaning = "The simulation is deterministic: its clock is virtual and all randomness comes "
-		"from the seed. The same commands and seed give the same output."},
+		"from the seed. The same commands, seed and etcd version give the same output."},
     {.names = {"timeline", "ladder"},
      .brief = "the diagram of messages between members",
      .meaning =

@@ -561,8 +561,7 @@ const struct command_row cmd_export = {
     .description = "The file name's extension selects the format. A .txt, .ans or .svg file is a "
 		   "picture of the screen, a .cast file is an asciinema recording, and a .scope "
 		   "file is a script of the session. An .html file is an interactive web page, or "
-		   "a printable handout if you give --worksheet or --answer-key. Before you export "
-		   "the interactive page, run `make web` in etcdscope's source directory.",
+		   "a printable handout if you give --worksheet or --answer-key.",
     .example = "export screen.txt",
     .arguments = "@file",
     .flags = export_flags,
