@@ -229,11 +229,6 @@ size_t web_line_cursor(void)
 	return line_page_cursor(page.app.loop.line);
 }
 
-int web_line_is_secret(void)
-{
-	return session_asks_secret(page.app.session);
-}
-
 void web_line_edit(size_t cursor)
 {
 	app_end_motion(&page.app);

@@ -98,8 +98,7 @@ function placeLine() {
   line.hidden = column < 0;
   document.body.classList.toggle("typing", column >= 0);
   if (column < 0) return;
-  const text = engine.get(calls.web_line_text()), type = calls.web_line_is_secret() ? "password" : "text";
-  if (line.type !== type) line.type = type;
+  const text = engine.get(calls.web_line_text());
   line.style.left = column * cell.w + "px";
   line.style.top = calls.web_line_row() * cell.h + "px";
   line.style.height = cell.h + "px";

@@ -86,7 +86,6 @@ int web_line_row(void);
 const char *web_line_text(void);
 /* In bytes. */
 size_t web_line_cursor(void);
-int web_line_is_secret(void);
 /* The input field has the text in the room, and its cursor after so many bytes. */
 void web_line_edit(size_t cursor);
 /* Adds the line in the room to those that ↑ recalls. */

@@ -54,7 +54,9 @@ const char *session_asks(const struct session *s)
 		return "manifest: (`end` or Ctrl-D ends it) ";
 	case BLOCK_PASSWORD:
 	case BLOCK_PASSWORD_TWICE:
-		return password_line(s) ? "password, again: " : "password: ";
+		if (password_line(s))
+			return "password, again: ";
+		return session_asks_secret(s) ? "password: " : "password (shown and saved): ";
 	default:
 		return "(unfinished quote or line; Ctrl-C discards it) ";
 	}
@@ -62,7 +64,7 @@ const char *session_asks(const struct session *s)
 
 bool session_asks_secret(const struct session *s)
 {
-	return open_block(s) >= BLOCK_PASSWORD;
+	return s->host && open_block(s) >= BLOCK_PASSWORD;
 }
 
 struct bytes session_unfinished_lines(const struct session *s)

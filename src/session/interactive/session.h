@@ -97,10 +97,11 @@ void session_set_screen(struct session *s, struct app *screen);
 /* Lines that a command reads (lines.c): what is asked for, with how it ends, as a prompt; "": none
  * are read. */
 const char *session_asks(const struct session *s);
-/* Is it a password?  Then nobody may read it on the screen, nor in the history. */
+/* Returns true if that is a password which must stay off the screen and out of the history.  Only a
+ * session with a host keeps passwords secret; the simulator saves them, and its prompt says so. */
 bool session_asks_secret(const struct session *s);
 /* The lines that an unfinished command has so far, with newlines between them; empty if there is none,
- * or if it reads a password.  Valid until the next line is given. */
+ * or if it reads a secret.  Valid until the next line is given. */
 struct bytes session_unfinished_lines(const struct session *s);
 /* Text that is pasted at once, before its lines are handed over: without prompts' answers, and with
  * what its commands read.  False: err says what cannot be understood, and nothing of it may run. */

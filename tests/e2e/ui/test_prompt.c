@@ -143,8 +143,8 @@ static void a_pasted_exit_keeps_the_screen(void **state)
 	stop(s);
 }
 
-/* A password can be read nowhere: not as it is typed, not with the arrow up. */
-static void passwords_are_not_shown(void **state)
+/* The simulator saves passwords, so a hidden prompt would promise too much. */
+static void the_prompt_says_that_a_password_is_saved(void **state)
 {
 	struct seen *s = begin();
 
@@ -152,12 +152,8 @@ static void passwords_are_not_shown(void **state)
 	enter(s, "user add bob\r");
 	enter(s, "geheim\r");
 	enter(s, "geheim\r");
-	assert_shows(s, "password, again: ******\n");
+	assert_shows(s, "password (shown and saved): geheim\npassword, again: geheim\n");
 	assert_shows(s, "User bob created");
-	enter(s, "\033[A\r");
-	assert_shows(s, "S1> user add bob\npassword:");
-	enter(s, "\003");
-	assert_null(strstr(buf_str(&s->raw), "geheim"));
 	leave(s);
 }
 
@@ -279,7 +275,7 @@ int main(void)
 	    cmocka_unit_test(a_pasted_user_add_loses_no_command),
 	    cmocka_unit_test(a_pasted_exit_ends_only_the_paste),
 	    cmocka_unit_test(a_pasted_exit_keeps_the_screen),
-	    cmocka_unit_test(passwords_are_not_shown),
+	    cmocka_unit_test(the_prompt_says_that_a_password_is_saved),
 	    cmocka_unit_test(a_pasted_page),
 	    cmocka_unit_test(what_does_not_fit_is_refused),
 	    cmocka_unit_test(a_full_line_says_so_once),

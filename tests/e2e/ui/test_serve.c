@@ -99,7 +99,7 @@ static void errors_of_a_paste_are_shown_without_arguments(void **state)
 }
 
 /* Curses may write a word in parts, so this searches for one letter that only the passwords have. */
-static void assert_passwords_are_never_drawn(struct seen *s)
+static void a_masked_password_is_never_drawn(void **state)
 {
 	static const char *const dialogs[][3] = {
 	    {":user add kim\r", "oneΩ\r", "oneΩ\r"},
@@ -107,7 +107,9 @@ static void assert_passwords_are_never_drawn(struct seen *s)
 	    {":user passwd kim\r", "oneΩ\r", "twoΩ\r"},
 	    {":etcdctl user passwd kim | cat\r", "twoΩ\r", "twoΩ\r"},
 	};
+	struct seen *s = serve();
 
+	(void)state;
 	for (size_t i = 0; i < sizeof dialogs / sizeof *dialogs; i++) {
 		press(s, dialogs[i][0]);
 		press(s, dialogs[i][1]);
@@ -123,21 +125,6 @@ static void assert_passwords_are_never_drawn(struct seen *s)
 	stop(s);
 }
 
-static void a_masked_password_is_never_drawn(void **state)
-{
-	(void)state;
-	assert_passwords_are_never_drawn(serve());
-}
-
-static void a_masked_password_is_never_drawn_in_free_play(void **state)
-{
-	struct seen *s = start(80, 24, (const char *const[]){NULL});
-
-	(void)state;
-	sync_screen(s);
-	assert_passwords_are_never_drawn(s);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -145,7 +132,6 @@ int main(void)
 	    cmocka_unit_test(the_past_is_a_pause_and_leaving_asks),
 	    cmocka_unit_test(errors_of_a_paste_are_shown_without_arguments),
 	    cmocka_unit_test(a_masked_password_is_never_drawn),
-	    cmocka_unit_test(a_masked_password_is_never_drawn_in_free_play),
 	};
 
 	return cmocka_run_group_tests(tests, make_state_dir, remove_state_dir);

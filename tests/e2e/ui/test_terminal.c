@@ -303,9 +303,10 @@ static void an_unfinished_command_is_shown(void **state)
 	assert_shows(s, "SUCCESS");
 	assert_lacks(screen_text(s), "typed so far");
 	press(s, "user add bob\r");
-	press(s, "secret\r");
+	press(s, "secret");
+	assert_shows(s, "password (shown and saved): secret");
+	press(s, "\r");
 	assert_shows(s, "password, again:");
-	assert_lacks(screen_text(s), "secret");
 	press(s, "secret\r");
 	stop(s);
 }
