@@ -27,6 +27,7 @@ enum output_field {
 	OUTPUT_VALUE,
 	OUTPUT_DETAIL,	    /* the numbers of an event */
 	OUTPUT_QUOTE,	    /* in a command, around a clause or an operand */
+	OUTPUT_ORIGIN,	    /* on the screen, the start of the lines of another request */
 	OUTPUT_DELETION,    /* the word DELETE of an event */
 	OUTPUT_CANCELLATION /* of a watcher */
 };

@@ -88,15 +88,33 @@ static void put_level(struct buf *out, struct output_parts *parts, struct output
 	}
 }
 
+/* Returns the text up to the first line of another request that follows a value: in one row, that
+ * line would read as part of the value. */
+static struct output joinable_part(struct output text)
+{
+	struct output rest = output_slice(text, 0, BYTES_READ);
+	bool follows_value = false;
+
+	for (struct output field; output_next_field(&rest, &field);) {
+		enum output_field kind = output_part_at(field, 0).field;
+
+		if (kind == OUTPUT_ORIGIN && follows_value && field.text.p[-1] == '\n')
+			return output_slice(text, 0, field.offset - text.offset - 1);
+		follows_value |= kind == OUTPUT_VALUE;
+	}
+	return text;
+}
+
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns)
 {
-	bool is_cut = text.text.n > BYTES_READ;
+	struct output joined = joinable_part(text);
+	bool is_cut = joined.text.n > BYTES_READ;
 
 	for (enum condense_level level = is_cut ? CONDENSE_BARE : CONDENSE_JOIN;
 	     level < CONDENSE_LEVELS; level++) {
-		put_level(out, parts, text, level);
+		put_level(out, parts, joined, level);
 		if (!is_cut && text_columns(buf_bytes(out)) <= columns)
-			return true;
+			return joined.text.n == text.text.n;
 	}
 	return false;
 }

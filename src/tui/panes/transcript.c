@@ -84,11 +84,18 @@ static const struct call *numbered_call(const struct world *w, uint64_t number)
 	return NULL;
 }
 
+static void mark_origin(struct exchange *e, size_t begin)
+{
+	output_mark(&e->parts, (struct output_part){
+				   .begin = begin, .end = e->reply.n, .field = OUTPUT_ORIGIN});
+}
+
 /* Appends "put /a 2: ", unless that is the exchange's own command. */
 static void put_origin(struct exchange *e, struct origin_of_request origin)
 {
 	const struct canvas measure = {.ascii = false};
 	struct buf typed = {0}, brief = {0};
+	size_t begin = e->reply.n;
 
 	if (origin.command >= e->number)
 		return;
@@ -96,6 +103,7 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
 	canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
 	buf_puts(&e->reply, ": ");
+	mark_origin(e, begin);
 	buf_free(&typed);
 	buf_free(&brief);
 }
@@ -172,9 +180,13 @@ static void add_pending(struct exchange *e, const struct scene *s)
 
 		if (!waits || !label_of(player_shell(s->p), call))
 			continue;
+		size_t begin = e->reply.n;
+
 		put_origin(e, origin_of(s, call->number, call));
-		buf_printf(&e->reply, "waiting for %s to respond ...\n",
+		buf_printf(&e->reply, "waiting for %s to respond ...",
 			   address_name(call_address(call)));
+		mark_origin(e, begin);
+		buf_putc(&e->reply, '\n');
 		shown++;
 	}
 }
@@ -208,6 +220,19 @@ static void add_unprinted_events(struct exchange *e, const struct scene *s)
 	vec_free(&parts);
 }
 
+/* The output of a filter or of kubectl has no fields, but may be a value. */
+static void mark_possible_value(struct exchange *e)
+{
+	struct command_line l = {0};
+
+	if (!e->parts.n && command_line_peek(&l, buf_bytes(&e->command)) && l.row &&
+	    (l.cut.npipes || l.row->is_program))
+		output_mark(&e->parts,
+			    (struct output_part){.end = strcspn(buf_str(&e->reply), "\n"),
+						 .field = OUTPUT_VALUE});
+	command_line_free(&l);
+}
+
 /* The exchange of input `first`, with the output of the inputs up to `end`.  The result of a
  * stepped command precedes what others have printed meanwhile, as it does without stepping. */
 static struct exchange read_exchange(const struct scene *s, size_t first, size_t end)
@@ -225,6 +250,7 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 	for (size_t i = first; i < end; i++)
 		add_output(&e, i == first ? &e : &meanwhile, s, player_input_output(s->p, i),
 			   newest || can_scroll ? reply_bytes_in_sight(s) : EARLIER_BYTES);
+	mark_possible_value(&e);
 	output_append(&e.reply, &e.parts, exchange_reply(&meanwhile));
 	buf_free(&meanwhile.reply);
 	vec_free(&meanwhile.parts);

@@ -198,10 +198,10 @@ static void put_inline(struct buf *out, struct output_parts *parts, const struct
 	}
 }
 
-static void add_packed_row(struct transcript_rows *rows, struct output row, bool ends_in_reply)
+static void add_packed_row(struct transcript_rows *rows, struct output row, bool cuts_reply)
 {
 	add_output_row(rows, ROW_OF_COMMAND, row);
-	last_row(rows)->cuts_reply = ends_in_reply && !fits(rows, row.text);
+	last_row(rows)->cuts_reply = cuts_reply;
 }
 
 /* Packs the n newest exchanges, the newest with that many lines of its reply.  Returns false if the newest had to be cut. */
@@ -210,12 +210,12 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 {
 	struct buf line = {0}, condensed = {0}, shown = {0};
 	struct output_parts of_line = {0}, of_condensed = {0}, of_shown = {0};
-	bool whole = true, ends_in_reply = false;
+	bool whole = true, cuts_reply = false;
 
 	rows->list.n = 0;
 	for (size_t i = n; i-- > 0;) {
 		if (line.n && !rows->joins_commands) {
-			add_packed_row(rows, output_of(&shown, &of_shown), ends_in_reply);
+			add_packed_row(rows, output_of(&shown, &of_shown), cuts_reply);
 			buf_clear(&line);
 		}
 		size_t lines = i ? SIZE_MAX : newest_lines;
@@ -226,7 +226,7 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 		whole =
 		    condense(&condensed, &of_condensed, output_of(&line, &of_line), rows->columns);
 		if (!whole && joins) {
-			add_packed_row(rows, output_of(&shown, &of_shown), ends_in_reply);
+			add_packed_row(rows, output_of(&shown, &of_shown), cuts_reply);
 			buf_clear(&line);
 			put_inline(&line, &of_line, &t->list.v[i], lines);
 			whole = condense(&condensed, &of_condensed, output_of(&line, &of_line),
@@ -234,9 +234,9 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 		}
 		buf_clear(&shown);
 		output_append(&shown, &of_shown, output_of(&condensed, &of_condensed));
-		ends_in_reply = lines && t->list.v[i].reply.n;
+		cuts_reply = !whole && lines && t->list.v[i].reply.n;
 	}
-	add_packed_row(rows, output_of(&shown, &of_shown), ends_in_reply);
+	add_packed_row(rows, output_of(&shown, &of_shown), cuts_reply);
 	buf_free(&line);
 	buf_free(&condensed);
 	buf_free(&shown);

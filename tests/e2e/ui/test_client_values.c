@@ -275,11 +275,45 @@ static void the_prompts_of_txn_leave_room_for_its_result(void **state)
 	client_has("#? q\nput a compares:\nget a\n", "getaacompares:");
 }
 
+/* The other request is pending, or responds after the get. */
+static void a_value_shares_no_row_with_another_request(void **state)
+{
+	static const char *const steps[] = {
+	    "partition S3; put b 1 --endpoints=S3 &; get a",
+	    "partition S3; put b 1 --endpoints=S3 &; get a | tail -1",
+	    "partition S3; put b 1 --endpoints=S3 &; txn if 'mod(\"a\") > \"0\"' then 'get a'",
+	    "pause-member S3; get a --endpoints=S3 &; put b 1 --endpoints=S3 &; resume-member S3",
+	};
+	size_t values = 0;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type(&r, "put a VALUE");
+		rig_type_each(&r, steps[i]);
+		for (int columns = 50; columns <= 110; columns += 30) {
+			rig_draw(&r, columns, 24);
+			struct rect body = r.s.l.body[PANE_CLIENT];
+
+			for (int y = body.y; y < body.y + body.h; y++)
+				if (strstr(rig_row(&r, y), "VALUE")) {
+					assert_lacks(strstr(rig_row(&r, y), "VALUE"), "put b");
+					values++;
+				}
+		}
+		rig_close(&r);
+	}
+	assert_true(values > 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_long_command_continues_before_its_reply),
 	    cmocka_unit_test(values_are_whole_or_marked),
+	    cmocka_unit_test(a_value_shares_no_row_with_another_request),
 	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
 	    cmocka_unit_test(the_prompts_of_txn_leave_room_for_its_result),
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),
