@@ -232,7 +232,7 @@ int web_has_typed(void)
 
 int web_has_attempt(void)
 {
-	return player_has_attempt(page.app.p);
+	return player_has_attempt(page.app.p, true);
 }
 
 int web_has_password(void)

@@ -153,15 +153,18 @@ static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_
 	buf_free(&text);
 }
 
-/* An exercise that is handed out begins anew: what was typed may be its solution. */
-static void put_empty_attempt(struct buf *out, const struct exercise *e)
+/* An exercise that is handed out starts again: what was typed may be its solution. */
+static void put_without_attempt(struct buf *out, const struct player *p,
+				enum lesson_content content)
 {
 	struct buf script = {0};
+	size_t left = content == LESSON_LOADED_SCRIPT ? player_write_loaded(p, &script) : 0;
 
-	buf_printf(&script, "exercise %s\n", e->name);
+	if (!left)
+		buf_printf(&script, "exercise %s\n", player_first_exercise(p)->name);
 	buf_puts(out, ", \"branches\": [{\"parent\": 0, \"left\": 0, \"script\": \"");
 	go_put_base64(out, buf_bytes(&script));
-	buf_puts(out, "\"}], \"here\": 0, \"left\": 0, \"event\": 0}");
+	buf_printf(out, "\"}], \"here\": 0, \"left\": %zu, \"event\": 0}", left);
 	buf_free(&script);
 }
 
@@ -174,10 +177,12 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 	put_string(out, player_lesson_title(p));
 	if (player_first_exercise(p))
 		put_exercise(out, player_first_exercise(p), content);
-	if (player_first_exercise(p) && content == LESSON_WITHOUT_ANSWERS) {
-		put_empty_attempt(out, player_first_exercise(p));
+	if (player_first_exercise(p) && content > LESSON_CURRENT) {
+		put_without_attempt(out, p, content);
 		return;
 	}
+	if (content == LESSON_WITHOUT_ANSWERS && player_step_number(p) == player_steps(p))
+		here = (struct branch_line){.inputs_ahead = player_end(p).input};
 	buf_puts(out, ", \"branches\": [");
 	for (size_t i = 0; i < player_branches(p); i++)
 		if (is_written(p, i, content))
@@ -315,6 +320,7 @@ static bool load_first_branch(struct session *s, const char *title, struct bytes
 {
 	if (!session_load_text(s, title, script, err))
 		return false;
+	s->is_stored_lesson = true;
 	if (strcmp(title, TITLE_OF_FREE_PLAY) == 0)
 		player_resume_free_play(s->player);
 	return true;

@@ -12,8 +12,11 @@
 
 enum lesson_content {
 	LESSON_ALL_BRANCHES,
-	LESSON_CURRENT, /* the branches that lead to the current one */
-	/* Like LESSON_CURRENT without answers and annotations; a page also loses its demos. */
+	LESSON_CURRENT,	      /* the branches that lead to the current one */
+	LESSON_LOADED_SCRIPT, /* of an exercise, at its start and without what was typed */
+	LESSON_BARE_EXERCISE, /* without any command of an attempt */
+	/* Like LESSON_CURRENT without answers and annotations, and never in its last step.  An
+	 * exercise is bare, and a page also loses its demos. */
 	LESSON_WITHOUT_ANSWERS
 };
 

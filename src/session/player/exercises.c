@@ -30,13 +30,14 @@ static bool is_of_attempt(const struct input *in)
 	return in->row && in->row != &cmd_open_exercise && !in->row->sets;
 }
 
-bool player_has_attempt(const struct player *p)
+bool player_has_attempt(const struct player *p, bool counts_loaded)
 {
 	if (!player_first_exercise(p))
 		return false;
 	for (const struct branch *b = p->b; b; b = player_parent_of(p, b))
 		for (size_t i = 0; i < b->inputs.n; i++)
-			if (is_of_attempt(b->inputs.v[i]))
+			if (is_of_attempt(b->inputs.v[i]) &&
+			    (counts_loaded || !b->inputs.v[i]->line))
 				return true;
 	return false;
 }

@@ -12,8 +12,9 @@ void player_set_catalog(struct player *p, struct catalog *c);
  * command. */
 const struct exercise *player_first_exercise(const struct player *p);
 /* Returns true if there is such an exercise, and the present branch or one that leads to it has a
- * further command, undone or not.  Settings do not count. */
-bool player_has_attempt(const struct player *p);
+ * further command, undone or not.  Settings do not count, and the commands of the loaded script count
+ * only with `counts_loaded`. */
+bool player_has_attempt(const struct player *p, bool counts_loaded);
 
 /* Searches the schedules of the program that has been typed; player_submission has the result.  A
  * counterexample becomes a branch, which a player that keeps lessons also switches to.  The search
@@ -29,5 +30,8 @@ void player_next_hint(struct player *p);
 
 /* Appends the inputs before the present position as a script. */
 void player_write_so_far(const struct player *p, struct buf *out, bool with_output);
+/* Appends the lines of the loaded script, without anything that was typed, and returns their
+ * number. */
+size_t player_write_loaded(const struct player *p, struct buf *out);
 
 #endif

@@ -324,6 +324,19 @@ size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 	return parent ? parent->inputs.n - shared : 0;
 }
 
+size_t player_write_loaded(const struct player *p, struct buf *out)
+{
+	const struct branch *b = p->branches.v[0];
+	size_t n = 0;
+
+	for (size_t i = 0; i < b->inputs.n; i++)
+		if (b->inputs.v[i]->line) {
+			write_input(p, b->inputs.v[i], out, false);
+			n++;
+		}
+	return n;
+}
+
 void player_write_all(struct player *p, struct buf *out)
 {
 	struct player_position at = p->at;

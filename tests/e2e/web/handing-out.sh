@@ -1,52 +1,55 @@
-# An exported exercise says if it contains an attempt, and the manual's command writes one with hints and without an attempt.
+# An exported exercise has no typed or restored attempt, but keeps the commands of a loaded file.
 set -eu
 . tests/e2e/web/page.inc
 need_page
 on_terminal=$PWD/tests/e2e/cli/on-terminal
-recipe=$(sed -n 's/\\(aq/"/g; s/^\.Dl \(echo .*export\)/\1/p' man/etcdscope-exercises.7)
 cd "$TMPDIR"
 export XDG_STATE_HOME="$PWD" XDG_DATA_HOME="$PWD" XDG_CONFIG_HOME="$PWD"
 
-# usage: write_exercise HINT
-write_exercise()
-{
-	printf '%s\n' '# Mine' '#! exercise mine safe' '#? Put a and b.' '#! allow put' '#! goal b is put.' '#!   probe get b -> b 1' "#! hint $1" >mine.scope
-}
+printf '%s\n' '# Mine' '#! exercise mine safe' '#? Put a and b.' '#! allow put' '#! goal b is put.' '#!   probe get b -> b 1' '#! hint First' >mine.scope
+printf '%s\n' 'exercise stale-read' 'partition S3' 'put /color blue' >worked.scope
 
-# usage: expect_warnings COUNT LINE...
-expect_warnings()
-{
-	count=$1
-	shift
-	printf '%s\n' "$@" quit | "$on_terminal" "$ETCDSCOPE" --plain >printed
-	grep -q 'exported a page' printed
-	[ "$(grep -c 'hw.html contains your attempt: --no-answers leaves it out' printed)" = "$count" ] || { cat printed && exit 1; }
-}
-
-# Prints the exercise and the scripts in hw.html.
+# Prints the scripts of hw.html's branches on one line, and then its exercise.
 scripts()
 {
-	python3 -c 'import base64, re
-for script in re.findall(r"\"script\": \"([\w+/=]+)\"", open("hw.html", encoding="utf-8").read()): print(base64.b64decode(script).decode())'
+	python3 -c 'import base64, json, re
+lesson = json.loads(re.search(r" id=\"lesson\">([^<]*)", open("hw.html", encoding="utf-8").read())[1])
+text = lambda part: base64.b64decode(part["script"]).decode()
+print("; ".join("".join(map(text, lesson["branches"])).splitlines()))
+print(text(lesson["exercise"]))'
 }
 
-write_exercise First
-expect_warnings 0 'demo mine.scope' 'export hw.html'
-expect_warnings 1 'demo mine.scope' 'put a secret' 'goto start' 'export hw.html --force'
-scripts | grep -x 'put a secret'
-expect_warnings 1 'demo mine.scope' 'export hw.html --force' # the unfinished program has returned
-expect_warnings 0 'demo mine.scope' 'export hw.html --force --no-answers'
-expect_warnings 1 'demo e4' 'put /n 6' submit 'export hw.html --force'
-expect_warnings 1 'demo e1' 'submit 9' 'export hw.html --force'
-expect_warnings 0 'demo e14' 'set view S2' 'export hw.html --force'
-expect_warnings 1 'demo e14' 'kill S3' 'goto start' 'set view S2' 'export hw.html --force'
-expect_warnings 0 'demo 3' 'put a 1' 'export hw.html --force'
-printf '%s\n' 'demo e14' 'kill S3' 'export hw.html --force' | "$ETCDSCOPE" repl >printed 2>&1
-[ "$(grep -c attempt printed)" = 0 ] # a pipe gets no warning
+# usage: expect COMMANDS NOTE LINE...
+expect()
+{
+	commands=$1 note=$2
+	shift 2
+	rm -f hw.html
+	printf '%s\n' "$@" quit | "$on_terminal" "$ETCDSCOPE" --plain >printed
+	[ "$(scripts | sed -n 1p)" = "$commands" ] && [ "$(grep -o 'hw.html [a-z ]* attempt' printed)" = "$note" ] && return
+	cat printed
+	scripts
+	exit 1
+}
 
-etcdscope() { "$ETCDSCOPE" "$@"; }
-for hint in First Corrected; do
-	write_exercise $hint
-	eval "$recipe"
-	[ "$(scripts | grep -e '^#! hint' -e '^put')" = "#! hint $hint" ]
-done
+omits='hw.html omits your attempt' stale='exercise stale-read'
+worked="$stale; partition S3; put /color blue"
+expect 'exercise mine' '' 'demo mine.scope' 'export hw.html'
+expect 'exercise mine' "$omits" 'demo mine.scope' 'put a secret' 'goto start' 'export hw.html'
+grep -q 'save FILE' printed
+expect 'exercise mine' "$omits" 'demo mine.scope' 'export hw.html' # the unfinished program has returned
+scripts | grep -qx '#! hint First'
+expect 'exercise mine' '' 'demo mine.scope' 'export hw.html --no-answers'
+expect 'exercise counter' "$omits" 'demo e4' 'put /n 6' submit 'export hw.html'
+expect 'exercise revisions' "$omits" 'demo e1' 'submit 9' 'export hw.html'
+expect "$stale" "$omits" 'demo e14' 'source worked.scope' 'export hw.html'
+expect "$stale" "$omits" 'demo e14' 'partition S3' 'put /color blue' 'get /color --endpoints=S3 --consistency=s' back 'export hw.html'
+expect "$stale" "$omits" 'demo e14' 'kill S3' 'goto start' 'set view S2' 'export hw.html'
+expect "$worked" 'hw.html contains the loaded attempt' 'demo worked.scope' 'export hw.html'
+expect "$worked" "$omits" 'demo worked.scope' next 'kill S2' 'goto end' 'export hw.html'
+expect "$stale" '' 'demo worked.scope' 'export hw.html --no-answers'
+
+printf '%s\n' 'demo e14' 'kill S3' 'export hw.html --force' | "$ETCDSCOPE" repl >printed 2>&1
+[ "$(scripts | sed -n 1p)" = "$stale" ]
+printf '%s\n' 'goto start' 'export hw.html --force' | "$ETCDSCOPE" repl worked.scope >printed 2>&1
+[ "$(scripts | sed -n 1p)" = "$worked" ]

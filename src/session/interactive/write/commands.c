@@ -397,12 +397,22 @@ static bool export_worksheet(struct session *s, const struct to_write *w, struct
 	return ok;
 }
 
-/* An attempt that has been undone is not on the screen, but SPACE replays it in the page. */
-static void warn_of_attempt(struct session *s, const char *path)
+/* A page must not give away the user's attempt, but a loaded file may be a worked solution. */
+static enum lesson_content page_content(const struct session *s)
 {
-	if (player_has_attempt(s->player) && session_is_typed_at_terminal(s))
+	if (!player_has_attempt(s->player, s->is_stored_lesson))
+		return LESSON_CURRENT;
+	return s->is_stored_lesson ? LESSON_BARE_EXERCISE : LESSON_LOADED_SCRIPT;
+}
+
+static void tell_of_attempt(struct session *s, const char *path, enum lesson_content content)
+{
+	if (content == LESSON_LOADED_SCRIPT || content == LESSON_BARE_EXERCISE)
 		buf_printf(session_warning(s),
-			   "%s contains your attempt: --no-answers leaves it out", path);
+			   "note: %s omits your attempt: `save FILE` writes it as a script", path);
+	else if (content == LESSON_CURRENT && player_has_attempt(s->player, true))
+		buf_printf(session_warning(s),
+			   "note: %s contains the loaded attempt: --no-answers omits it", path);
 }
 
 static bool export_page(struct session *s, const char *path, enum lesson_content content,
@@ -418,8 +428,7 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 		session_wrote_file(s, path);
 		if (any_branch_has_password(s->player))
 			session_warn_of_password(s, path, "contains");
-		if (content == LESSON_CURRENT)
-			warn_of_attempt(s, path);
+		tell_of_attempt(s, path, content);
 		buf_printf(&s->notice,
 			   "exported a page to %s: a browser opens it, and needs no network", path);
 	}
@@ -449,7 +458,7 @@ static bool run_export(struct session *s, const struct typed *t)
 	else if (ok && (w.handout == HANDOUT_WORKSHEET || w.handout == HANDOUT_KEY))
 		ok = export_worksheet(s, &w, t->err);
 	else if (ok && strcmp(form, "html") == 0)
-		ok = export_page(s, w.path, w.handout ? LESSON_WITHOUT_ANSWERS : LESSON_CURRENT,
+		ok = export_page(s, w.path, w.handout ? LESSON_WITHOUT_ANSWERS : page_content(s),
 				 t->err);
 	else if (ok)
 		ok = export_picture(s, &w, form, t->err);
