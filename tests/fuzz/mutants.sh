@@ -67,7 +67,7 @@ mutant commit-counts-half src/etcd/raft/quorum.c 's/return n \/ 2 + 1;/return (n
 mutant vote-not-synced src/etcd/server/ready.c 's/c->must_sync = rd->must_sync/c->must_sync = rd->nentries > 0/' \
 	'Promised After Written,One Vote A Term'
 mutant acknowledged-before-written src/etcd/server/ready.c \
-	's/return env->set->send_parallel \&\& raft_role(m->raft) == STATE_LEADER;/return env->set->send_parallel;/' \
+	's/return is_parallel \&\& raft_role(m->raft) == STATE_LEADER;/return is_parallel;/' \
 	'Promised After Written'
 mutant synced-tail-lost src/etcd/wal/wal.c \
 	'/^void wal_crash/,/^}/s/w->synced);/w->synced - (w->synced > w->records.first + 3)); w->synced = w->records.end;/' \
@@ -128,7 +128,7 @@ mutant previous-of-the-wrong-time src/etcd/server/apply.c 's/r->put.prev = p->pr
 mutant applied-twice-after-a-restart src/etcd/server/apply.c 's/m->applied = e->index;/m->applied = e->index - (e->index % 7 == 0);/' \
 	'State Machine Safety,Applied Never Goes Back,Revisions Count Transactions,Equal Stores,Members Come To Agree'
 mutant acknowledged-before-overwritten src/etcd/server/ready.c \
-	's/return env->set->send_parallel &&/return (m->cycle.entries.n \&\& m->cycle.entries.v[m->cycle.entries.n - 1]->index <= storage_last_index(\&m->storage) \&\& raft_term(m->raft) == m->storage.hard_state.term) || env->set->send_parallel \&\&/' \
+	's/return is_parallel &&/return (m->cycle.entries.n \&\& m->cycle.entries.v[m->cycle.entries.n - 1]->index <= storage_last_index(\&m->storage) \&\& raft_term(m->raft) == m->storage.hard_state.term) || is_parallel \&\&/' \
 	'Promised After Written' 200
 mutant order-is-not-followed src/etcd/server/range.c 's/order == SORT_DESCEND ? -1 : 1/1/' 'Linearizable Read,Serializable Read'
 mutant previous-of-the-same-revision src/etcd/watch/watchable.c 's/row_create(r) == r->main ? NULL/false ? NULL/' \

@@ -235,7 +235,7 @@ static void run(uint64_t seed, bool links, struct tally *t)
 	cfg.snapshot_catchup = any(&s, 8);
 	cfg.boot_etcd = any(&s, 3) == 0;
 	cfg.election_random = any(&s, 2);
-	cfg.send_parallel = any(&s, 2);
+	cfg.leader_send = (enum leader_send)any(&s, SEND_AUTO + 1);
 	s.w = world_new(&cfg, NULL, actor_kinds);
 	s.c = check_new(s.w);
 	for (int i = 0; i < EVENTS; i++) {

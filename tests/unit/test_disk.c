@@ -28,9 +28,9 @@ static void an_fsync_takes_its_time(void **state)
 	change(&k, 2, (struct disk_change){.set_delay = true, .delay_ms = 7, .delay_most_ms = 7});
 	change(&k, 3, (struct disk_change){.set_delay = true, .delay_ms = 50, .delay_most_ms = 50});
 	uint64_t c = put(&k, "a", "1", 0);
-	wait_ms(&k, 26);
+	wait_ms(&k, 19);
 	assert_string_equal(outcome(&k, c), "...");
-	wait_ms(&k, 1); /* the leader's 20, then the faster follower's 7 */
+	wait_ms(&k, 1); /* the leader's 20, during which the faster follower's 7 pass */
 	assert_string_equal(outcome(&k, c), "");
 	assert_int_equal(rev(&k, 3), 1);
 	wait_ms(&k, 50);
@@ -452,7 +452,7 @@ static void storm(uint64_t seed, unsigned *full, unsigned *torn)
 	config_init(&cfg);
 	cfg.seed = test_seed(seed);
 	cfg.members = (uint8_t)(1 + prng_below(&g, 5));
-	cfg.send_parallel = prng_below(&g, 2);
+	cfg.leader_send = (enum leader_send)prng_below(&g, SEND_AUTO + 1);
 	cfg.snapshot_count = 5 + prng_below(&g, 60);
 	struct world *w = world_new(&cfg, NULL, actor_kinds);
 	struct checker *c = check_new(w);

@@ -175,17 +175,6 @@ static void change_events_disk(struct shell *s, struct job *j, const struct pars
 		command_fail(s, j, STATUS_BAD_ARGS, "cannot change the disk of E1: %s", why);
 }
 
-/* By default a leader sends nothing during an fsync.  A slow one can cause an election that loses the write. */
-static void note_send_order(struct shell *s, const bool *members, const struct disk_change *c)
-{
-	unsigned leader = world_leader(s->w);
-
-	if (leader && members[leader - 1] && !s->w->cfg.send_parallel && world_quorum(s->w) > 1 &&
-	    c->delay_most_ms >= s->w->cfg.election_ms / 2)
-		command_note(
-		    s, "a real leader sends during its fsync: type `set leader-send parallel`");
-}
-
 static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	bool members[MEMBERS_MAX] = {0};
@@ -224,7 +213,6 @@ static void disk_run(struct shell *s, struct job *j, const struct parsed *p)
 				     why);
 			return;
 		}
-	note_send_order(s, members, &c);
 }
 
 const struct command_row cmd_disk = {

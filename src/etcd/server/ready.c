@@ -2,7 +2,7 @@
  *
  *   1 soft state, read states         at once, when the Ready is taken
  *   2 committed entries to the applier, a queue beside this cycle
- *   3 the leader sends now            (with leader-send parallel; else after its own fsync)
+ *   3 the leader sends now            (or after its own fsync: enum leader_send)
  *   4 entries and hard state to the WAL, fsync if raft asks for it
  *   5 a follower sends
  *   6 Advance, and the next Ready
@@ -68,7 +68,11 @@ static void cause_fsync(struct member *m, struct server_env *env)
 
 static bool sends_first(const struct member *m, const struct server_env *env)
 {
-	return env->set->send_parallel && raft_role(m->raft) == STATE_LEADER;
+	bool is_parallel = env->set->leader_send == SEND_AUTO
+			       ? m->disk.delay_most_ms > 0
+			       : env->set->leader_send == SEND_PARALLEL;
+
+	return is_parallel && raft_role(m->raft) == STATE_LEADER;
 }
 
 static inline bool leads_alone(const struct member *m)
@@ -259,6 +263,7 @@ static void take_ready(struct member *m, struct server_env *env, const struct re
 	c->must_sync = rd->must_sync || rd->snapshot;
 	if (bug_on(m->bugs, BUG_VOTE_UNSYNCED))
 		c->must_sync = rd->nentries || rd->snapshot;
+	c->fsync_ms = c->must_sync ? m->disk.delay_most_ms : 0;
 	c->has_hard_state = rd->has_hard_state;
 	c->hard_state = rd->hard_state;
 	c->entries.n = 0;

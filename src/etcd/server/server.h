@@ -27,6 +27,7 @@
 #include "etcd/server/cluster/identity.h"
 #include "etcd/server/cluster/membership.h"
 #include "etcd/server/stats.h"
+#include "etcd/server/leader_send.h"
 #include "etcd/wal/wal.h"
 #include "etcd/watch/watchable.h"
 
@@ -128,9 +129,9 @@ struct server_settings {
 	uint32_t watch_channel; /* responses that the channel of a watcher holds */
 	uint32_t watch_batch;	/* revisions that a watcher which is behind gets in a round */
 	uint32_t etcd_version;	/* etcd/api/version.h */
-	bool member_lease_ids;	/* the member makes the id of a lease granted without one */
-	bool send_parallel;	/* the leader sends before its own write is synced */
-	bool lease_checkpoint;	/* the leader writes down how much time leases have left */
+	enum leader_send leader_send;
+	bool member_lease_ids; /* the member makes the id of a lease granted without one */
+	bool lease_checkpoint; /* the leader writes down how much time leases have left */
 };
 
 /* The world around a member, as far as it needs to know it; filled in anew for every event. */

@@ -94,7 +94,7 @@ void profile_draw(struct config *c, struct plan *plan, const struct seed_options
 	c->bugs = o->bugs;
 	c->members = o->members ? o->members : sizes[prng_below(g, 16)];
 	c->election_random = prng_below(g, 2);
-	c->send_parallel = prng_below(g, 2);
+	c->leader_send = (enum leader_send)prng_below(g, SEND_AUTO + 1);
 	c->pre_vote = prng_below(g, 8) != 0;
 	c->etcd_version = ETCD_OLDEST + (uint32_t)prng_below(g, ETCD_NEWEST - ETCD_OLDEST + 1);
 	c->snapshot_count = etcd_release(c->etcd_version)->snapshot_count;

@@ -129,7 +129,7 @@ static void take_settings(struct world *w, const struct config *cfg)
 					       .watch_batch = cfg->watch_batch,
 					       .etcd_version = cfg->etcd_version,
 					       .member_lease_ids = cfg->member_lease_ids,
-					       .send_parallel = cfg->send_parallel,
+					       .leader_send = cfg->leader_send,
 					       .lease_checkpoint = cfg->lease_checkpoint};
 }
 

@@ -93,14 +93,18 @@ static const struct field fields[] = {
      AT(election_random),
      .choices = {{"fixed", 0}, {"random", 1}}},
     {.s = {.name = "leader-send",
-	   .fallback = "after-fsync",
-	   .meaning = "Whether the leader sends an entry to followers after its own fsync of the "
-		      "entry, or in parallel with that fsync.",
+	   .fallback = "auto",
+	   .meaning =
+	       "Whether the leader sends an entry to followers after its own fsync of the "
+	       "entry, or in parallel with that fsync, as etcd does. auto is parallel if the "
+	       "leader's disk has a delay; without one, both orders give the same results.",
 	   .when = SETTING_ANY,
-	   .values = "after-fsync|parallel"},
+	   .values = "auto|after-fsync|parallel"},
      .type = CHOICE,
-     AT(send_parallel),
-     .choices = {{"after-fsync", 0}, {"parallel", 1}}},
+     AT(leader_send),
+     .choices = {{"auto", SEND_AUTO},
+		 {"after-fsync", SEND_AFTER_FSYNC},
+		 {"parallel", SEND_PARALLEL}}},
     {.s = {.name = "quota-backend-bytes",
 	   .fallback = "2147483648",
 	   .meaning = "Database size above which writes are rejected.",

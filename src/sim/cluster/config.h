@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/buf.h"
+#include "etcd/server/leader_send.h"
 
 enum { MEMBERS_MAX = 9 };
 
@@ -22,8 +23,8 @@ struct config {
 	uint32_t etcd_version; /* etcd/api/version.h */
 	bool pre_vote, check_quorum;
 	uint32_t heartbeat_ms, election_ms;
+	enum leader_send leader_send;
 	bool election_random;	    /* else the fixed order S2, S3, ..., S1 */
-	bool send_parallel;	    /* leader-send: false after-fsync, true parallel */
 	bool boot_etcd;		    /* new --boot=etcd: the real first entries */
 	bool kine;		    /* store: false etcd, true kine */
 	int64_t compact_min_retain; /* revisions that kine never compacts */

@@ -71,8 +71,10 @@ static void put_right(struct buf *out, const struct scene *s, int columns)
 		buf_puts(out, "stepping  ");
 	if (names_version(s, columns))
 		buf_printf(out, "etcd %s  ", etcd_release(s->w->cfg.etcd_version)->name);
-	if (s->w->cfg.send_parallel && columns >= 80)
+	if (s->w->cfg.leader_send == SEND_PARALLEL && columns >= 80)
 		buf_puts(out, columns >= 120 ? "leader-send parallel  " : "parallel send  ");
+	if (s->w->cfg.leader_send == SEND_AFTER_FSYNC && columns >= 80)
+		buf_puts(out, columns >= 120 ? "leader-send after-fsync  " : "after-fsync  ");
 	if (s->w->cfg.seed != 1 && columns >= 120)
 		buf_printf(out, "seed %llu  ", (unsigned long long)s->w->cfg.seed);
 	if (s->v->playing && !(s->v->clock_runs && s->v->menu_line))
@@ -161,7 +163,7 @@ void draw_header(const struct scene *s, struct canvas *c, int y)
 		return;
 	canvas_fill(c, (struct rect){0, y, c->columns, 1}, STYLE_HEADER, ' ');
 	/* A long title is worth more than the words around the numbers. */
-	bool crowded = c->columns < 100 && !s->v->speed && !s->w->cfg.send_parallel &&
+	bool crowded = c->columns < 100 && !s->v->speed && s->w->cfg.leader_send == SEND_AUTO &&
 		       c->columns - canvas_width(c, bytes_of(player_title(s->p))) < BESIDE_TITLE;
 	int columns = crowded ? 0 : c->columns;
 

@@ -13,7 +13,7 @@ from real import looks, sorted_keys
 
 IDS = {"8211f1d0f64f3269": "S1", "91bc3c398fb3c146": "S2", "fd422379fda50e48": "S3"}
 NO_REQUESTS = FAULTS + ("wait", "fill", "progress", "unwatch")
-AS_REAL = ["--boot=etcd", "--leader-send=parallel", "--backend-batch-interval=100ms"]  # settings that undo simplifications
+AS_REAL = ["--boot=etcd", "--backend-batch-interval=100ms"]  # settings that undo simplifications
 LATE = 2.0  # seconds by which two clusters may differ
 MARK = re.compile(r"t ([0-9.]+) term \d+ leader .*")
 STILL_WAITING = re.compile(r"interrupted: .* was still waiting after .*|\(still running\)")

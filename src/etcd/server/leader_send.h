@@ -1,0 +1,15 @@
+/* When a leader sends an entry to its followers (the setting leader-send).
+ *
+ * etcd always sends in parallel with its own fsync.  If an fsync takes no time, both orders give the
+ * same results, and one step after the other is easier to follow.
+ */
+#ifndef ETCD_SERVER_LEADER_SEND_H
+#define ETCD_SERVER_LEADER_SEND_H
+
+enum leader_send {
+	SEND_AFTER_FSYNC,
+	SEND_PARALLEL,
+	SEND_AUTO, /* in parallel if the leader's disk has a delay */
+};
+
+#endif
