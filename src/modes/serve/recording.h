@@ -13,9 +13,7 @@
 #include <time.h>
 
 #include "base/buf.h"
-
-/* The first line of every recording. */
-#define RECORDING_TITLE "# Recorded by etcdscope serve. It holds every value that clients wrote.\n"
+#include "session/script/served.h"
 
 /* A place in a recording. */
 struct recording_mark {

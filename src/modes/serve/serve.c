@@ -12,6 +12,7 @@
 #include "modes/serve/pages/pages.h"
 #include "kube/components/view.h"
 #include "kube/object/date.h"
+#include "session/script/release.h"
 
 static bool serve_screen(void *serving, int ms)
 {
@@ -54,7 +55,7 @@ static bool begin_recording(struct serving *sv, struct buf *err)
 	if (!recording_open(r, path, err))
 		return false;
 	player_write(sv->feed.player, &sv->settings, false);
-	recording_add(r, BYTES(RECORDING_TITLE));
+	recording_add(r, BYTES(RECORDING_TITLE RELEASE_LINE "\n"));
 	recording_add(r, buf_bytes(&sv->settings));
 	return true;
 }

@@ -15,6 +15,7 @@
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
 #include "session/script/script_file.h"
+#include "session/script/served.h"
 
 enum { READ_SIZE = 256 << 10, READ_MAX = 16 << 20 };
 
@@ -66,7 +67,7 @@ static bool is_regular_file(int fd)
  * not what programs do, so even a pipe can be read to its end. */
 static bool needs_whole_text(const struct reader *r, struct bytes begin)
 {
-	return text_form_of(begin).code != TEXT_UTF8 ||
+	return text_form_of(begin).code != TEXT_UTF8 || served_is_old(begin) ||
 	       (begin.n && begin.n <= SCRIPT_INDENTED_MAX && is_regular_file(r->fd));
 }
 

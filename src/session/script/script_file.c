@@ -7,6 +7,7 @@
 #include "session/script/open_watch.h"
 #include "session/script/release.h"
 #include "session/script/scope.h"
+#include "session/script/served.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
 
@@ -121,6 +122,7 @@ struct script_form script_decode(struct buf *file)
 	struct script_form form = {.text = text_decode(file)};
 
 	unindent(file, &form);
+	served_migrate(file);
 	return form;
 }
 
@@ -142,6 +144,7 @@ int script_read_file(struct buf *text, const char *path)
 	if (text_read_file(text, path) < 0)
 		return -1;
 	script_unindent(text);
+	served_migrate(text);
 	return 0;
 }
 

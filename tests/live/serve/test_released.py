@@ -1,11 +1,11 @@
-"""The recordings, password files and HTTP routes of `serve` in release 4b10b4f keep working."""
+"""The recordings, password files and HTTP routes of `serve` in earlier releases keep working."""
 
 import os
 import shutil
 import socket
 
 import gateway
-from served import ETCD, Case, main, run
+from served import ETCD, ETCDSCOPE, Case, main, read, run
 from wire import PATIENCE
 
 STORED = os.path.abspath("tests/golden/released/4b10b4f")
@@ -60,6 +60,23 @@ class Released(Case):
         old = "set etcd 3.5\nkill S1 S3\nwait 5\nas c1 grpc S2 -- put k v\nwait 20\nrestart S1 S3\nwait 5\n"
         self.serve(self.file("old.scope", old))
         self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 5], b"v")
+
+    def test_a_slow_leader_of_1_0_20_replays_to_the_acknowledged_values(self):
+        """Its put of "claim" timed out and was lost.  A txn then found no "claim", and stored k=new."""
+        path = shutil.copy("tests/golden/released/744d4d2b/serve-slow-leader.scope", self.file("session.scope"))
+        replayed = self.file("replayed.scope", read(path) + "get k --print-value-only\n")
+        self.assertTrue(run(ETCDSCOPE, "run", replayed)[1].endswith("\nnew\n"))
+        for _ in range(2):  # the second start reads what the first one wrote
+            server = self.serve(path)
+            self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 5], b"new")
+            self.assertEqual(server.type("set leader-send"), "auto\n")
+            server.stop_and_replay()
+        self.assertEqual(read(path).count("set leader-send after-fsync\n"), 1)
+        self.assertEqual(os.listdir(self.folder).count("session-1.scope"), 0)
+
+    def test_a_new_recording_of_a_slow_leader_is_not_migrated(self):
+        server = self.serve()
+        self.assertIn("OK", server.type("disk S1 --delay=2s", "put k v", "disk S1 --reset", "wait 5"))
 
     def test_new_grants_skip_chosen_lease_ids(self):
         self.serve()

@@ -1,0 +1,20 @@
+/* A recording of `serve` holds a server's data, so it must replay to the values that the server acknowledged.
+ *
+ * Before 1.0.21, leader-send was after-fsync by default, and a slow leader could lose a write that it now
+ * keeps.  The migration writes that setting into the text.
+ */
+#ifndef SESSION_SCRIPT_SERVED_H
+#define SESSION_SCRIPT_SERVED_H
+
+#include "base/buf.h"
+
+/* The first line of every recording.  Since 1.0.21, the line that names the release follows it. */
+#define RECORDING_TITLE "# Recorded by etcdscope serve. It holds every value that clients wrote.\n"
+
+/* Returns true if the text is a recording of `serve`, or the start of one, and names no release after 1.0.20. */
+bool served_is_old(struct bytes text);
+/* In an old recording, sets leader-send to after-fsync from a cluster's first `disk` to the end of the file.
+ * Any other text, and a cluster that chooses an order itself, stay as they are. */
+void served_migrate(struct buf *text);
+
+#endif
