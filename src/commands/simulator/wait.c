@@ -5,6 +5,7 @@
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 #include "kube/components/control.h"
+#include "sim/cluster/client/obstacle.h"
 
 /* A simulated day of Kubernetes runs for some ten seconds. */
 enum { KUBE_WAIT_MAX_HOURS = 720, HOUR_MS = 3600000 };
@@ -53,7 +54,7 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 
 	j->resume = reached;
 	if (p->args.n == 1 && bytes_is(p->args.v[0], "leader")) {
-		j->wait = sim_has_leader(s->w) ? WAIT_NOTHING : WAIT_LEADER;
+		j->wait = has_leader_with_quorum(s->w) ? WAIT_NOTHING : WAIT_LEADER;
 		return;
 	}
 	if (p->args.n == 1 && bytes_is(p->args.v[0], "quiet")) {
@@ -85,7 +86,8 @@ const struct command_row cmd_wait = {
     .description =
 	"The time is a duration such as 3s or 500ms; a number without a unit means seconds, and "
 	"the default is 3. `wait "
-	"leader` advances the clock until a leader has been elected. `wait quiet` advances it "
+	"leader` advances the clock until there is a leader that reaches a quorum. `wait quiet` "
+	"advances it "
 	"until no request or message is in flight, apart from heartbeats.",
     .example = "wait 3",
     .range = "a duration of 0s or more",
