@@ -52,7 +52,7 @@ static int64_t oldest(const struct store *s)
 	return s->compacted > 1 ? s->compacted : 1;
 }
 
-/* Such a time is valid for an older backup, but it may also be a local time. */
+/* Such a time is valid for an older backup, but it may also be a mistake. */
 static void warn_if_after_end(const struct dates *dates, int64_t us, struct buf *out)
 {
 	enum { TOLERANCE_US = 60 * 1000000 }; /* several intervals between renewals */
@@ -64,8 +64,7 @@ static void warn_if_after_end(const struct dates *dates, int64_t us, struct buf 
 	date_put_time(out, us);
 	buf_puts(out, " is after the file's last known time, ");
 	date_put_time(out, last.us);
-	buf_printf(out, ", so it selects revision %" PRId64 "; a time without a zone is in UTC\n",
-		   last.revision);
+	buf_printf(out, ", so it selects revision %" PRId64 "\n", last.revision);
 }
 
 static bool parse_time(const struct dates *dates, struct bytes word, int64_t *rev, struct buf *err)
@@ -76,8 +75,8 @@ static bool parse_time(const struct dates *dates, struct bytes word, int64_t *re
 	snprintf(text, sizeof text, "%.*s", (int)word.n, word.p);
 	if (!date_read(text, &us)) {
 		buf_printf(err,
-			   "invalid revision \"%s\": expected a number, start, end, or a time in "
-			   "UTC such as 2026-01-31T14:05:00Z",
+			   "invalid revision \"%s\": expected a number, start, end, or a time with "
+			   "a zone, such as 2026-01-31T14:05:00Z or 2026-01-31T15:05:00+01:00",
 			   text);
 		return false;
 	}

@@ -276,15 +276,26 @@ struct database_status backend_sizes(struct backend *b)
 	return read_status(b, false);
 }
 
-void backend_check_digest(struct backend *b)
+bool backend_digest_step(struct backend *b)
 {
+	enum { PIECE = 1 << 20 };
 	unsigned char digest[SNAPSHOT_DIGEST];
 
 	backend_moved(b);
 	if (b->digest != DIGEST_UNCHECKED || b->file.bytes.n < sizeof digest)
-		return;
+		return false;
 	size_t n = b->file.bytes.n - sizeof digest;
-	mapping_sha256(&b->file, n, digest);
+	if (!b->hashed)
+		SHA256Init(&b->sha);
+	if (b->hashed < n) {
+		struct bytes piece = {b->file.bytes.p + b->hashed,
+				      n - b->hashed < PIECE ? n - b->hashed : PIECE};
+		SHA256Update(&b->sha, (const uint8_t *)piece.p, piece.n);
+		mapping_touch(&b->file, piece);
+		b->hashed += piece.n;
+		return true;
+	}
+	SHA256Final(digest, &b->sha);
 	b->digest =
 	    memcmp(digest, b->file.bytes.p + n, sizeof digest) == 0 ? DIGEST_RIGHT : DIGEST_WRONG;
 	if (b->digest == DIGEST_WRONG)
@@ -292,4 +303,11 @@ void backend_check_digest(struct backend *b)
 			     "byte %zu: SHA-256 mismatch: the snapshot was modified or corrupted "
 			     "after it was saved",
 			     n);
+	return false;
+}
+
+void backend_check_digest(struct backend *b)
+{
+	while (backend_digest_step(b))
+		;
 }

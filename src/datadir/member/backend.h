@@ -9,6 +9,8 @@
 #ifndef DATADIR_BACKEND_H
 #define DATADIR_BACKEND_H
 
+#include <sha2.h>
+
 #include "datadir/bbolt/bolt.h"
 #include "datadir/file/mapping.h"
 #include "datadir/file/notes.h"
@@ -28,9 +30,11 @@ struct backend {
 	struct bolt bolt;
 	struct notes *notes;
 	enum digest_state digest; /* the SHA-256 behind a snapshot */
-	bool is_mangled;	  /* a terminal has converted its line ends */
-	bool is_new;		  /* etcd has exited before it created its buckets */
-	uint64_t moves;		  /* how often the file was seen to have changed */
+	SHA2_CTX sha;		  /* with DIGEST_UNCHECKED: of the first `hashed` bytes */
+	size_t hashed;
+	bool is_mangled; /* a terminal has converted its line ends */
+	bool is_new;	 /* etcd has exited before it created its buckets */
+	uint64_t moves;	 /* how often the file was seen to have changed */
 
 	/* The state when the file was opened.  The store of the image has revisions, but no rows. */
 	struct store_image image;
@@ -61,6 +65,8 @@ void backend_tell_row(struct backend *b, const struct bolt_row *row, const char 
 struct database_status backend_status(struct backend *b);
 /* The same without reading the values: hash and revision are not valid. */
 struct database_status backend_sizes(struct backend *b);
+/* Hashes the next MiB of a snapshot.  Returns false once b->digest is settled. */
+bool backend_digest_step(struct backend *b);
 /* Settles b->digest.  Reads every byte of a snapshot. */
 void backend_check_digest(struct backend *b);
 

@@ -91,7 +91,6 @@ bool database_load(struct store_image *image, const char *path, struct heap *h, 
 		return false;
 	struct database_status *counted = heap_alloc(h, sizeof *counted);
 	source_finish(s);
-	backend_check_digest(&s->backend);
 	bool good = database_image(image, s, h, why);
 	*counted = backend_status(&s->backend);
 	image->counted = counted;

@@ -1,6 +1,7 @@
 #include "datadir/member/dates.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "kube/object/date.h"
 
@@ -99,15 +100,14 @@ void date_put(struct buf *out, struct date date)
 
 bool date_read(const char *text, int64_t *us)
 {
-	static const char *const endings[] = {"", "Z", ":00Z"};
-	char whole[64];
+	enum { MINUTES_END = sizeof "2026-01-31T14:05" - 1 };
+	char with_seconds[64] = "";
 
-	for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
-		snprintf(whole, sizeof whole, "%.50s%s", text, endings[i]);
-		if (date_parse(whole, us)) {
-			*us += SECOND - 1 - *us % SECOND;
-			return true;
-		}
-	}
-	return false;
+	if (strlen(text) > MINUTES_END)
+		snprintf(with_seconds, sizeof with_seconds, "%.*s:00%.40s", MINUTES_END, text,
+			 text + MINUTES_END);
+	if (!date_parse(text, us) && !date_parse(with_seconds, us))
+		return false;
+	*us += SECOND - 1 - *us % SECOND;
+	return true;
 }

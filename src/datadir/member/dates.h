@@ -35,7 +35,7 @@ int64_t dates_revision_at(const struct dates *d, int64_t us);
 void date_put_time(struct buf *out, int64_t us);
 /* The same behind "~", "<" or ">" unless it is exact; nothing for DATE_NONE. */
 void date_put(struct buf *out, struct date date);
-/* Reads such a time, which may lack zone and seconds, as the last microsecond of its second. */
+/* Reads an RFC 3339 time, which may lack the seconds, as the last microsecond of its second. */
 bool date_read(const char *text, int64_t *us);
 
 #endif

@@ -272,10 +272,9 @@ bool source_step(struct source *s)
 	if (s->ready)
 		return false;
 	mapping_guard();
-	if (index_step(&s->index) || disk_log_step(&s->log))
+	if (index_step(&s->index) || disk_log_step(&s->log) ||
+	    (s->has_store && backend_digest_step(&s->backend)))
 		return true;
-	if (s->has_store && source_is_small(s))
-		backend_check_digest(&s->backend);
 	source_note_bad_snap_files(s);
 	if (source_has_log(s))
 		compare_with_log(s);
@@ -284,6 +283,7 @@ bool source_step(struct source *s)
 				     "checked by the rules of 3.7");
 	s->lost_rows = s->index.lost_rows;
 	s->lost = s->backend.lost;
+	s->has_wrong_digest = s->backend.digest == DIGEST_WRONG;
 	s->ready = true;
 	return false;
 }

@@ -51,6 +51,7 @@ struct source {
 	bool replay_is_chosen;	 /* the user has named the last entry to apply */
 	struct buf replayed;	 /* the database, if it was made from the log (database.h) */
 	uint64_t replayed_after; /* with `replayed`: the last entry that the file had applied */
+	bool has_wrong_digest;	 /* of the snapshot, also after a replay has replaced it */
 	bool ready;		 /* source_step has done all */
 };
 
@@ -102,12 +103,6 @@ static inline bool source_is_new(const struct source *s)
 static inline bool source_has_lost_data(const struct source *s)
 {
 	return s->notes.damage > s->log.torn + s->notes.obstacles;
-}
-
-/* A small database is checked whole at once, a large one on request. */
-static inline bool source_is_small(const struct source *s)
-{
-	return s->backend.file.bytes.n <= 16 << 20;
 }
 
 /* Was it written by a later etcd than this program knows? */

@@ -2,6 +2,9 @@
  * A person at a prompt, and an input without any command, get the overview. */
 #include "modes/open/prompt.h"
 
+#include <stdio.h>
+#include <unistd.h>
+
 #include "base/os/message.h"
 #include "base/os/signals.h"
 #include "modes/repl/prompt_loop.h"
@@ -130,14 +133,30 @@ static int leave(struct prompt *p)
 		signals_end();
 	if (signal_number)
 		return 128 + signal_number;
-	return p->loop.refused && !p->loop.interactive ? 2
-						       : p->loop.out.error || p->in->failed_verify;
+	return p->loop.refused && !p->loop.interactive ? 2 : p->loop.out.error || p->in->failed;
+}
+
+/* Hashes the snapshots in advance if a terminal can show the progress. */
+static void show_hashing(const struct inspector *in)
+{
+	enum { MIB = 1 << 20, STEP = 64 * MIB };
+
+	for (size_t i = 0; i < in->n && isatty(STDERR_FILENO); i++) {
+		struct backend *b = &in->sources[i]->backend;
+		while (b->digest == DIGEST_UNCHECKED && backend_digest_step(b))
+			if (b->hashed % STEP == 0)
+				fprintf(stderr, "\retcdscope: checking the SHA-256: %zu of %zu MiB",
+					b->hashed / MIB, b->file.bytes.n / MIB);
+		if (b->hashed >= STEP)
+			fprintf(stderr, "\r%60s\r", "");
+	}
 }
 
 int open_run(struct inspector *in)
 {
 	struct prompt p = {.in = in};
 
+	show_hashing(in);
 	prompt_loop_init(&p.loop,
 			 terminal_open_with(&(struct line_calls){.complete = complete, .arg = in}));
 	if (p.loop.interactive)
@@ -150,6 +169,7 @@ int open_run_line(struct inspector *in, struct bytes line)
 {
 	struct prompt p = {.in = in};
 
+	show_hashing(in);
 	prompt_loop_init(&p.loop, NULL);
 	p.loop.interactive = false;
 	run_line(&p, line);

@@ -75,15 +75,20 @@ has "$work/err" 'auger decode must directly follow a get'
 
 # A time after the last renewal of a Lease object, which is at 16:56:57 in k.db
 cp $db "$work/other.db"
-late=2026-12-24T17:56
-for line in "deleted --since=$late" "history --since=$late" "undelete /registry/deployment --rev=$late" "goto ${late}:00Z" "diff start $late" \
+late=2026-12-24T17:56Z
+for line in "deleted --since=$late" "history --since=$late" "undelete /registry/deployment --rev=$late" "goto $late" "diff start $late" \
 	"diff $late other.db" "deleted --since=$late -w json"; do
 	echo "$line" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" >"$work/out" 2>"$work/err"
 	is "status of $line" $? 0
-	is "warnings of $line" "$(grep -c "WARNING: $late:00Z is after .* 2026-12-24T16:56:57Z.* is in UTC$" "$work/err")" 1
+	is "warnings of $line" "$(grep -c "WARNING: 2026-12-24T17:56:00Z is after .* 2026-12-24T16:56:57Z" "$work/err")" 1
 	is "output of $line" "$(cat "$work/out")" \
-		"$(echo "$line" | sed "s/$late/2026-12-24T16:57/" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" 2>"$work/err")"
-	is "warnings within a minute, of $line" "$(grep -c UTC "$work/err")" 0
+		"$(echo "$line" | sed "s/$late/2026-12-24T17:57+01:00/" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" 2>"$work/err")"
+	is "warnings within a minute, of $line" "$(grep -c 'last known time' "$work/err")" 0
+	for local in 2026-12-24T16:57 2026-12-24T16:57:00 2026-12-24T16:57:00.5; do
+		echo "$line" | sed "s/$late/$local/" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" >"$work/out" 2>"$work/err"
+		is "status and output of $line with $local" "$? $(cat "$work/out")" '2 '
+		has "$work/err" 'a time with a zone'
+	done
 done
 
 printf 'put k%s @repeat(50000,x)\n' 1 2 3 4 5 | sed "\$a\\

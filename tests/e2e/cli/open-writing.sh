@@ -33,7 +33,10 @@ is 'warnings that prefer the backup' "$(grep -c 'WARNING.*lost-db-backup' "$work
 try open $files/lost-db-backup.db $files/lost-db.tar.gz snapshot save "$work/backup.db"
 has "$work/err" 'other paths may have writes that it lacks'
 printf 'goto 3\nsnapshot save %s\n' "$work/goto.db" | "$ETCDSCOPE" open $files/monday.db >"$work/out" 2>&1
-has "$work/out" 'not at the selected revision 3'
+is 'status of a snapshot after goto' "$? $(find "$work" -name goto.db)" '2 '
+has "$work/out" 'revision 3 is selected'
+printf 'goto 3\ngoto end\nsnapshot save %s\n' "$work/goto.db" | "$ETCDSCOPE" open $files/monday.db >"$work/out" 2>&1
+has "$work/out" 'Snapshot saved'
 
 # where nothing is written
 for line in 'snapshot save ' 'undelete -n shop --out=' 'status > '; do
@@ -102,9 +105,18 @@ printf 'set etcd 3.5\nput lost text\nput kept text\ndel lost\ncompact 4\ndel kep
 is 'a search in compacted values' "$(restored "$work/compacted.db" undelete --contains=text)" 'kept '
 has "$work/err" 'their last value is compacted: 1'
 
-# a corrupt snapshot whose SHA-256 is not checked when it is opened
+# a corrupt snapshot of over 16 MiB
 (echo 'put k original' && seq 17 | sed 's/.*/put big& @repeat(1000000,x)/') | make_snapshot large.db
 replace_bytes "$work/large.db" original modified
+for line in 'get k' 'history k' 'lease list' 'snapshot status' 'show keys' verify; do
+	# shellcheck disable=SC2086
+	try open "$work/large.db" $line
+	is "status and warnings of $line" "$status $(cat "$work/out" "$work/err" | grep -c 'SHA-256 mismatch')" '1 1'
+done
+try open "$work/large.db" status
+is 'status of status' "$status $(grep -c '^SHA-256 *wrong' "$work/out")" '0 1'
+try open "$work/large.db" snapshot save "$work/repaired.db"
+is 'status of a rescue' $status 0
 try open "$work/large.db" undelete k
 has "$work/out" 'Made from a DAMAGED file'
 try open "$work/one.db" "$work/large.db" diff --script

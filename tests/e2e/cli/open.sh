@@ -57,11 +57,17 @@ has "$work/err" 'h.db: its SHA-256 is'
 (cd "$work" && printf 'new --from=h.db # my backup\nsave t.scope\n' | HOME=$work "$ETCDSCOPE" repl) >"$work/out" 2>"$work/err"
 is 'the digest beside a comment' "$(grep -c '^new[^#]* --sha256=' "$work/t.scope")" 1
 
+# etcdctl fails for each of these
+for line in 'get a --rev=1' 'get a --rev=999' 'get a --rev=1 -w json' 'watch a --rev=1' 'user get nobody' 'get a --rev=1\nget a'; do
+	ask tests/fixtures/history.db "$line\n"
+	is "status of $line" $status 1
+done
+
 # Damage: a page that is no page, a file that ends early
 cp tests/fixtures/kubernetes.db "$work/k.db"
 dd if=/dev/zero of="$work/k.db" bs=4096 seek=9 count=1 conv=notrunc 2>/dev/null
 ask "$work/k.db" 'get a\n'
-is 'status of a damaged file' $status 0
+is 'status of a damaged file' $status 1
 has "$work/err" 'page 9 is corrupt'
 ask "$work/k.db" 'undelete compact_rev_key\ndiff end start --script\n'
 has "$work/out" 'Made from a DAMAGED file'

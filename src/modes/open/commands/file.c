@@ -69,8 +69,7 @@ static void put_database(struct query *q)
 	buf_printf(out, "hash       %" PRIx32 ", over %" PRIu64 " rows of all buckets\n", s.hash,
 		   s.rows);
 	if (b->digest)
-		buf_printf(out, "SHA-256    %s%s\n", digests[b->digest],
-			   b->digest == DIGEST_UNCHECKED ? ": run `verify` to check it" : "");
+		buf_printf(out, "SHA-256    %s\n", digests[b->digest]);
 	buf_printf(out, "applied    entry %" PRIu64 " (consistent_index)\nmembers   ",
 		   image->consistent_index);
 	for (size_t i = 0; i < cluster.n; i++) {
@@ -253,7 +252,7 @@ static void put_unreadable(struct query *q)
 		} else {
 			buf_printf(q->out, "DAMAGED: %.*s\n", (int)line.n, line.p);
 		}
-		in->failed_verify = true;
+		in->failed = true;
 	}
 	in->told_unreadable = in->unreadable.n;
 }
@@ -286,7 +285,7 @@ static void put_verified(struct query *q, size_t i)
 	put_notes(q, i);
 	verdict_put(q->out, s, q->json);
 	buf_puts(q->out, q->json ? "}" : "");
-	q->in->failed_verify = q->in->failed_verify || !verdict_is_ok(s);
+	q->in->failed = q->in->failed || !verdict_is_ok(s);
 }
 
 static void run_verify(struct query *q)
@@ -366,6 +365,7 @@ const struct reader file_readers[] = {
 	     .summary = "Reports the file's type, contents and any corruption",
 	     .example = "status -w json"},
      .needs = NEEDS_ALL,
+     .accepts_corruption = true,
      .run = run_status},
     {.own = {.name = "verify",
 	     .usage = "verify [--all-objects]",

@@ -269,14 +269,6 @@ uint64_t file_store_rival_entry(const struct store *view, struct bytes key,
 	return rival && !is_settled ? rival->entry : 0;
 }
 
-void file_store_check_digest(struct store *view)
-{
-	const struct file_store *f = view->data;
-
-	backend_check_digest(&f->source->backend);
-	view->damaged = f->source->notes.damage > 0;
-}
-
 void file_store_warn_of_untraced(const struct store *view, struct key_range range, int64_t since,
 				 struct buf *message)
 {

@@ -23,8 +23,6 @@ bool file_store_may_be_last(const struct store *view, const struct change *c, in
  * NULL if the key has no known value.  0: there is none. */
 uint64_t file_store_rival_entry(const struct store *view, struct bytes key,
 				const struct change *put);
-/* Checks a snapshot's SHA-256, whatever its size, and updates view->damaged. */
-void file_store_check_digest(struct store *view);
 /* Appends a warning line if keys of the range may have been deleted since that revision without
  * appearing in a view with the WAL. */
 void file_store_warn_of_untraced(const struct store *view, struct key_range range, int64_t since,

@@ -275,6 +275,8 @@ static void run_watch(struct query *q)
 		buf_printf(q->message,
 			   "the history in this file goes from --rev=%" PRId64 " to %" PRId64,
 			   index_oldest(x), x->revision);
+	if (o.rev < x->compacted)
+		q->in->failed = true;
 	if (q->json)
 		print_watch_json(q, &o, o.rev < x->compacted);
 	else if (o.rev < x->compacted)

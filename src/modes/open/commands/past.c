@@ -91,10 +91,6 @@ static void run_diff(struct query *q)
 	else
 		ok =
 		    query_refuse(q, "usage: %s; for example: %s", cmd_diff.usage, cmd_diff.example);
-	if (ok && query_flag(q, "script").number) {
-		file_store_check_digest(&old);
-		file_store_check_digest(&new);
-	}
 	if (!ok || !history_diff(&call, from, to))
 		q->result = INSPECT_REFUSED;
 }

@@ -133,13 +133,19 @@ static bool need_log(struct query *q)
 	return query_refuse(q, "%s has no log: open a member's data directory", q->source->path);
 }
 
+/* A large database without a SHA-256 is checked only by the commands that read its keys. */
+static bool is_checked_whole(const struct source *s)
+{
+	return s->backend.digest || s->backend.file.bytes.n <= 16 << 20;
+}
+
 bool query_prepare(struct query *q, enum needs needs)
 {
 	if (needs == NEEDS_LOG && !need_log(q))
 		return false;
 	if ((needs == NEEDS_DATABASE || needs == NEEDS_INDEX) && !need_store(q, q->source))
 		return false;
-	if (needs == NEEDS_INDEX || (needs == NEEDS_DATABASE && source_is_small(q->source)))
+	if (needs == NEEDS_INDEX || (needs == NEEDS_DATABASE && is_checked_whole(q->source)))
 		source_finish(q->source);
 	while ((needs == NEEDS_LOG || needs == NEEDS_ALL) && inspector_step(q->in))
 		;

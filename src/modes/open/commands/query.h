@@ -45,7 +45,8 @@ struct reader {
 	struct command_row own;
 	size_t least, most; /* arguments */
 	enum needs needs;
-	bool narrows; /* it takes SELECTION_FLAGS besides those of etcdctl */
+	bool accepts_corruption; /* it succeeds although a snapshot has a wrong SHA-256 */
+	bool narrows;		 /* it takes SELECTION_FLAGS besides those of etcdctl */
 	void (*run)(struct query *q);
 };
 

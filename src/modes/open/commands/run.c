@@ -266,6 +266,8 @@ static void run_reader(struct query *q, const struct reader *r, struct bytes *ar
 		query_refuse(q, "usage: %s; for example: %s", row->usage, described(r).example);
 	else if (check_filters(q) && read_format(q, r) && query_prepare(q, r->needs))
 		r->run(q);
+	for (size_t i = 0; !r->accepts_corruption && i < q->in->n; i++)
+		q->in->failed |= q->in->sources[i]->has_wrong_digest;
 }
 
 static void run_words(struct query *q, struct words *line)
@@ -311,6 +313,7 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 		q.result = INSPECT_REFUSED;
 	else if (line.words.n)
 		run_words(&q, &line);
+	in->failed |= in->shell->exit_status != STATUS_OK;
 	query_warn_of_undecodable(&q, &message);
 	query_flush(&q);
 	if (q.result == INSPECT_OK && in->shell->exit_status == STATUS_OK)

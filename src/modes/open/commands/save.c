@@ -58,12 +58,6 @@ static void report_saved(struct query *q, const char *path, int64_t keys, int64_
 			   "WARNING: the snapshot contains only the data of %s. The other paths "
 			   "may have writes that it lacks: see `compare`\n",
 			   q->source->path);
-	if (inspector_revision(q->in) < q->index->revision)
-		buf_printf(q->message,
-			   "WARNING: the snapshot is at the newest revision, %" PRId64
-			   ", not at the selected revision %" PRId64 "; `diff end %" PRId64
-			   " --script` prints a script that rolls a cluster back\n",
-			   revision, inspector_revision(q->in), inspector_revision(q->in));
 	buf_printf(q->message, "%" PRId64 " key%s, revision %" PRId64 "\n", keys,
 		   keys == 1 ? "" : "s", revision);
 	buf_printf(q->json ? q->message : q->out, "Snapshot saved at %s\n", path);
@@ -80,6 +74,18 @@ static bool check_not_lost(struct query *q, const char *path, int64_t keys)
 	return query_refuse(q, "%s is not written, because it would have no keys; %s", path,
 			    s->index.live_keys ? "the WAL deletes them all: see `undelete`"
 					       : "`verify` says what is wrong");
+}
+
+static bool check_revision(struct query *q)
+{
+	int64_t selected = inspector_revision(q->in);
+
+	return selected >= q->index->revision ||
+	       query_refuse(q,
+			    "a snapshot has the newest revision, but revision %" PRId64
+			    " is selected: type `goto end` first, or `diff end %" PRId64
+			    " --script` for a script that rolls a cluster back",
+			    selected, selected);
 }
 
 static bool save(struct query *q, const char *path)
@@ -113,7 +119,8 @@ static void run_snapshot_save(struct query *q)
 	buf_free(&ignored);
 	if (is_missing)
 		database_add_empty(s);
-	if (!query_prepare(q, NEEDS_INDEX) || !check_destination(q, path) || !save(q, path))
+	if (!query_prepare(q, NEEDS_INDEX) || !check_revision(q) || !check_destination(q, path) ||
+	    !save(q, path))
 		q->result = INSPECT_REFUSED;
 	if (is_missing) {
 		inspector_invalidate(q->in, q->in->shown);
@@ -127,6 +134,7 @@ const struct reader save_readers[] = {
 	     .example = "snapshot save rescued.db"},
      .least = 1,
      .most = 1,
+     .accepts_corruption = true,
      .run = run_snapshot_save},
     {0},
 };

@@ -80,8 +80,6 @@ static bool read_options(struct query *q, struct undelete *u)
 	u->target = query_store_with_wal(q, target);
 	if (!selection_check(&u->selection, &u->store, &u->target, q->message))
 		return false;
-	file_store_check_digest(&u->store);
-	file_store_check_digest(&u->target);
 	u->leased.requested = u->selection.asks_for_leased;
 	u->as_yaml = output.set;
 	return read_revisions(q, u);

@@ -157,6 +157,7 @@ static void draw_tabs(struct browser *b, struct canvas *c)
 /* The rows pass by while they are read. */
 static void draw_progress(const struct browser *b, struct canvas *c, struct rect r)
 {
+	const struct backend *backend = &inspector_source(b->in)->backend;
 	struct index *x = shown_index(b);
 	size_t shown = x->rows.n < (size_t)r.h ? x->rows.n : (size_t)r.h;
 	struct buf text = {0};
@@ -164,6 +165,9 @@ static void draw_progress(const struct browser *b, struct canvas *c, struct rect
 	if (x->build)
 		canvas_printf(c, 1, ROW_CHANGE, STYLE_HINT, "Reading the keys: %d%%, %zu so far",
 			      index_progress(x), x->keys.ends.n);
+	else if (backend->digest == DIGEST_UNCHECKED)
+		canvas_printf(c, 1, ROW_CHANGE, STYLE_HINT, "Checking the SHA-256: %zu of %zu MiB",
+			      backend->hashed >> 20, backend->file.bytes.n >> 20);
 	else
 		canvas_puts(c, 1, ROW_CHANGE, STYLE_HINT, "Reading the files");
 	for (size_t i = 0; i < shown; i++) {
