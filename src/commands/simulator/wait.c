@@ -5,7 +5,6 @@
 #include "shell/interpreter/command.h"
 #include "base/go/number.h"
 #include "kube/components/control.h"
-#include "sim/cluster/client/obstacle.h"
 
 /* A simulated day of Kubernetes runs for some ten seconds. */
 enum { KUBE_WAIT_MAX_HOURS = 720, HOUR_MS = 3600000 };
@@ -54,7 +53,7 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 
 	j->resume = reached;
 	if (p->args.n == 1 && bytes_is(p->args.v[0], "leader")) {
-		j->wait = has_leader_with_quorum(s->w) ? WAIT_NOTHING : WAIT_LEADER;
+		j->wait = sim_leader_has_quorum(s->w) ? WAIT_NOTHING : WAIT_LEADER;
 		return;
 	}
 	if (p->args.n == 1 && bytes_is(p->args.v[0], "quiet")) {

@@ -18,7 +18,6 @@
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/streams.h"
 #include "sim/cluster/client/obstacle.h"
-#include "sim/cluster/client/obstacle.h"
 
 enum { STATUS_SIGINT = 130 };
 
@@ -95,7 +94,7 @@ static bool job_ready(const struct shell *s, struct job *j)
 	case WAIT_TIME:
 		return s->w->now_ms >= j->until_ms && !sim_pending(s->w);
 	case WAIT_LEADER:
-		return has_leader_with_quorum(s->w);
+		return sim_leader_has_quorum(s->w);
 	case WAIT_QUIET:
 		return sim_quiet(s->w);
 	case WAIT_WATCHER:

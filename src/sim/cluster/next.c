@@ -1,4 +1,5 @@
 #include "sim/cluster/next.h"
+#include "sim/cluster/client/obstacle.h"
 
 static bool tick_due(const struct world *w, const struct member *m)
 {
@@ -122,6 +123,11 @@ bool sim_has_leader(const struct world *w)
 		return false;
 	const struct raft *r = world_member(w, leader)->raft;
 	return raft_entry_term(r, raft_commit(r)) == raft_term(r);
+}
+
+bool sim_leader_has_quorum(const struct world *w)
+{
+	return sim_has_leader(w) && !quorum_obstacle(w, world_leader(w)).kind;
 }
 
 static const char *work_name(enum work_kind k)

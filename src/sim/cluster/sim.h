@@ -191,7 +191,9 @@ bool sim_quiet(const struct world *w);
 /* Is anything on its way, or at work, that arrives or ends at a later instant? Heartbeats do not
  * count. */
 bool sim_under_way(const struct world *w);
-/* Has a leader committed an entry of its own term? (`wait leader`) */
+/* Has a leader committed an entry of its own term? */
 bool sim_has_leader(const struct world *w);
+/* Returns true if there is such a leader, and it still reaches a quorum (`wait leader`). */
+bool sim_leader_has_quorum(const struct world *w);
 
 #endif

@@ -151,11 +151,6 @@ struct obstacle quorum_obstacle(const struct world *w, unsigned member)
 	return of_voters(w, server_conf(most_applied_member(w)), world_member(w, member), false, 0);
 }
 
-bool has_leader_with_quorum(const struct world *w)
-{
-	return sim_has_leader(w) && !quorum_obstacle(w, world_leader(w)).kind;
-}
-
 static struct obstacle first_of(const struct obstacle *candidates, size_t n)
 {
 	for (size_t i = 0; i < n; i++)

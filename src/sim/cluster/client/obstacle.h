@@ -14,8 +14,6 @@ const struct member *most_applied_member(const struct world *w);
 /* Returns which voters of the newest configuration a running member cannot reach.  If it reaches a
  * quorum, the kind is OBSTACLE_NONE, but the other fields are still valid. */
 struct obstacle quorum_obstacle(const struct world *w, unsigned member);
-/* Returns true if a running leader has committed an entry of its term, and still reaches a quorum. */
-bool has_leader_with_quorum(const struct world *w);
 
 /* Records the state of a forwarded proposal in its calls.  `msg` is a MSG_PROP from the member
  * `from` to the member `to`. */
