@@ -589,9 +589,9 @@ static void what_cannot_be_restored_is_said_and_kept(void **state)
 	without_lines("|");
 	unlink("gone.scope");
 	s = begin(true, &err);
-	assert_notice(
-	    s, "restored 1 command of the session journal-*, whose journal is kept; stopped at "
-	       "`*/gone.scope`: *cannot be read*");
+	assert_notice(s, "restored 1 command of the session journal-*, whose journal is kept; "
+			 "first of 2 errors: "
+			 "cannot run `demo */gone.scope`: *cannot be read*");
 	assert_exec(s, "get c", "");
 	session_free(s);
 	assert_int_equal(journals(), 1);
@@ -1344,23 +1344,6 @@ static void a_failed_command_is_saved_and_a_rejected_one_is_not(void **state)
 	session_free(s);
 }
 
-/* Release 0.2.0 did not count the failed restart, so position 4 is after `put b 1`. */
-static void an_old_journal_keeps_its_positions(void **state)
-{
-	struct buf err = {0};
-
-	(void)state;
-	write_file(".local/state/etcdscope/journal-1",
-		   "etcdscope journal 1\n> put a 1\n.\n> kill S2\n.\n> disk S2 --flip\n.\n"
-		   "> restart S2\n.\n> put b 1\n.\n> put c 1\n.\n@ main 4 0\n");
-	for (int i = 0; i < 2; i++) { /* and so does the journal that the restore writes */
-		struct session *s = begin(true, &err);
-		assert_string_equal(player_command_text(session_player(s)), "put b 1");
-		(i ? session_free : session_abandon)(s);
-	}
-	buf_free(&err);
-}
-
 static void a_demo_can_be_written_by_playing_it(void **state)
 {
 	(void)state;
@@ -1416,7 +1399,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_terminal_starts_on_3_6_but_its_scripts_do_not),
 	    cmocka_unit_test(a_failed_command_is_saved_and_a_rejected_one_is_not),
-	    cmocka_unit_test(an_old_journal_keeps_its_positions),
 	    cmocka_unit_test(a_demo_can_be_written_by_playing_it),
 	    cmocka_unit_test(waits_made_by_keys_are_merged),
 	    cmocka_unit_test(a_long_run_of_the_clock_is_saved_whole),

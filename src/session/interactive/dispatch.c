@@ -7,6 +7,7 @@
 #include "session/player/live.h"
 #include "session/player/outputs.h"
 #include "session/script/rows.h"
+#include "session/script/stage.h"
 #include "session/run/to_host.h"
 #include "session/interactive/host.h"
 #include "session/interactive/session_state.h"
@@ -20,8 +21,7 @@ static struct app *screen_of(const struct session *s)
 	return s->sourcing ? NULL : s->screen;
 }
 
-/* Keeps each line of the text under the mark, "#" or "#?". */
-static void annotate(struct session *s, const char *mark, struct bytes text)
+void session_annotate_lines(struct session *s, const char *mark, struct bytes text)
 {
 	struct buf marked = {0};
 	struct bytes line;
@@ -46,7 +46,7 @@ static enum session_result call_screen(struct session *s, const struct command_r
 		buf_put_bytes(&argument, args[i]);
 	}
 	if (row->annotates && argument.n)
-		annotate(s, row->annotates, buf_bytes(&argument));
+		session_annotate_lines(s, row->annotates, buf_bytes(&argument));
 	if (screen_of(s))
 		row->on_screen(s->screen, buf_str(&argument));
 	buf_free(&argument);
@@ -119,6 +119,8 @@ static enum session_result set_on_screen(struct session *s, const struct screen_
 struct journaled {
 	bool is;
 	uint64_t interrupts;
+	size_t branches;
+	struct player_position at;
 };
 
 /* The journal has the command before it runs. */
@@ -129,7 +131,8 @@ static struct journaled begin_in_journal(struct session *s, const struct command
 	session_write_place(s);
 	journal_begin(s->journal, l->text, &s->warning);
 	s->executing = true;
-	return (struct journaled){true, player_interrupts(s->player)};
+	return (struct journaled){true, player_interrupts(s->player), player_branches(s->player),
+				  player_at(s->player)};
 }
 
 /* A restore would run such a whatif to its end, and open its run. */
@@ -140,16 +143,27 @@ static bool is_stopped_whatif(const struct session *s, const struct command_line
 	       player_line_status(s->player) != 0;
 }
 
+/* Whether the line has printed an error instead of becoming an input. */
+static bool is_rejected(const struct session *s, const struct command_line *l,
+			struct journaled before)
+{
+	return l->row && stage_runs(l) && !player_only_looks(l) && !session_succeeded(s) &&
+	       player_branches(s->player) == before.branches &&
+	       position_cmp(player_at(s->player), before.at) == 0;
+}
+
 static void end_in_journal(struct session *s, const struct command_line *l, struct journaled before,
 			   bool failed)
 {
 	if (!before.is)
 		return;
 	s->executing = false;
+	s->was_rejected = is_rejected(s, l, before);
 	/* A jump that failed or was stopped has moved, but not to where its line says. */
 	bool fell_short = l->row && l->row->layer == LAYER_PLAYER &&
 			  (failed || player_interrupts(s->player) != before.interrupts);
-	journal_end(s->journal, failed || fell_short || is_stopped_whatif(s, l, before),
+	journal_end(s->journal,
+		    failed || s->was_rejected || fell_short || is_stopped_whatif(s, l, before),
 		    &s->warning);
 	if (fell_short)
 		session_write_place(s);

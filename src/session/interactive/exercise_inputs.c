@@ -67,7 +67,7 @@ static bool only_lists_program(const struct session *s, const struct command_lin
 
 bool session_refuses_edit(const struct session *s, const struct typed *t)
 {
-	return command_edits_program(t->l->row) && !s->restoring && !only_lists_program(s, t->l) &&
+	return command_edits_program(t->l->row) && !only_lists_program(s, t->l) &&
 	       !edit_is_valid(player_stage(s->player), t->l, t->err);
 }
 

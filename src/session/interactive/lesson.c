@@ -286,7 +286,7 @@ static bool type_branch(struct player *p, struct stored_positions *positions, co
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
 			/* A final `stepping` was typed, so it must leave the lesson.  An earlier
 			 * one may have been inserted by the player. */
-			player_reset_stepping(p, i == last ? RESET_AND_BRANCH : RESET_NEVER);
+			player_reset_stepping(p, i == last);
 			ok = command_line_read(&line, scope.items.v[i].text, err) &&
 			     player_replay_in_branch(p, &line, commands == 0, err);
 			commands++;
@@ -349,7 +349,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		ok = type_branch(s->player, &positions, branch, err) &&
 		     restore_annotations(s, &positions, branch, err);
 	}
-	player_reset_stepping(s->player, s->stepping_reset);
+	player_reset_stepping(s->player, s->resets_stepping);
 	if (ok) {
 		go_to(s->player, &positions, root, "here");
 		player_pass_set_up(s->player);

@@ -126,8 +126,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	struct demo d = {0};
 	struct buf kept = {0};
 	bool tells_of_kept = is_worth_returning_to(s);
-	bool ok = s->reads_commands_as_passwords ? scope_parse_before_0_7(&scope, name, text, err)
-						 : scope_parse(&scope, name, text, err);
+	bool ok = scope_parse(&scope, name, text, err);
 
 	ok = ok && check_exercise(s, &scope, err);
 	player_loader_init(&loader, s->player, &scope);

@@ -10,7 +10,6 @@
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/session_state.h"
 #include "session/player/exercises.h"
-#include "session/player/long_runs.h"
 #include "session/interactive/source.h"
 
 /* --- the journal follows */
@@ -66,8 +65,7 @@ static void write_interrupt(void *arg, bool typed, struct player_position at)
 	struct session *s = arg;
 	const char *branch = typed && s->executing ? NULL : player_branch_name(s->player);
 
-	journal_interrupt(s->journal, branch, at, player_uses_legacy_interrupts(s->player),
-			  &s->warning);
+	journal_interrupt(s->journal, branch, at, &s->warning);
 }
 
 static void begin_player(struct session *s, const struct session_options *o)
@@ -114,8 +112,6 @@ struct session *session_new(const struct session_options *options, struct buf *e
 		s->journal = journal_open(err);
 	if (restore)
 		journal_hide(s->journal, left.path.p);
-	if (!restore || !known)
-		journal_rules(s->journal, JOURNAL_RULES_NOW, err);
 	write_settings(s, &o, err);
 	begin_player(s, &o);
 	if (o.keeps_lessons)

@@ -52,23 +52,23 @@ struct session {
 	} course;
 	bool is_stored_lesson; /* lesson_open has loaded the script, which may have been typed */
 	struct demo loaded;    /* the heading of the script that was loaded last */
-	enum stepping_reset stepping_reset; /* as the player and the journal have it */
-	bool informer, remembers_version;   /* see session_options */
-	unsigned chosen_version;	    /* for free play; 0: none */
-	unsigned members;		    /* of a cluster whose script names no number */
-	session_export *export;		    /* NULL: nobody draws */
+	bool resets_stepping;  /* as the player and the journal have it */
+	bool informer, remembers_version; /* see session_options */
+	unsigned chosen_version;	  /* for free play; 0: none */
+	unsigned members;		  /* of a cluster whose script names no number */
+	session_export *export;		  /* NULL: nobody draws */
 	void *export_arg;
 	void (*after_command)(void *arg); /* may be NULL */
 	void *after_command_arg;
 	const char *theme; /* see session_options */
 	bool opening;	   /* the player has the start of a script that is not in the journal yet */
-	bool restored, restore_failed;	  /* see session_was_restored, session_restore_failed */
-	bool restoring;			  /* what a journal holds is run again */
-	bool reads_commands_as_passwords; /* in a script that a journal before 0.7.0 loads */
-	struct bytes script_then;  /* of the script that is loaded now, while restoring; n 0: its
+	bool restored, restore_failed; /* see session_was_restored, session_restore_failed */
+	bool restoring;		       /* what a journal holds is run again */
+	struct bytes script_then; /* of the script that is loaded now, while restoring; n 0: its
 				     file is read */
-	bool executing;		   /* session_exec has written the command down already */
-	struct gathered lines;	   /* of a command that is not finished */
+	bool executing;		  /* session_exec has written the command down already */
+	bool was_rejected;     /* that command has printed an error instead of becoming an input */
+	struct gathered lines; /* of a command that is not finished */
 	struct line_reader reader; /* of typed and pasted lines */
 	struct paste_progress paste;
 	bool joined;		/* restored from a journal without `branches` */
@@ -91,8 +91,8 @@ struct session {
 	struct player_position seen;
 };
 
-/* Runs what a journal that was left behind holds, up to a command that never ended; the notice says
- * how far it came.  False: something could not be done again. */
+/* Replays a journal to its end, and describes the result in the notice.  Returns false if a command could
+ * not run or a position was missing. */
 bool session_bring_back(struct session *s, const struct left_journal *l);
 /* The settings that a journal begins with become the session's.  False: one of them cannot, and the
  * notice says so. */
@@ -140,6 +140,8 @@ enum report_kind session_error_kind(const struct command_line *l);
 bool session_succeeded(const struct session *s);
 /* Keeps a `#`, `#?` or `#=` line in the journal, the recording and every script that is saved. */
 void session_annotate(struct session *s, struct bytes line);
+/* Keeps each line of a text after `mark`, which begins with `#`. */
+void session_annotate_lines(struct session *s, const char *mark, struct bytes text);
 /* The journal knows where the player stands now. */
 void session_remember_place(struct session *s);
 /* Tells the journal where the player stands, if keys have moved it. */
@@ -157,7 +159,7 @@ bool session_open_exercise(struct session *s, const struct typed *t);
 bool session_submit_program(struct session *s, const struct typed *t);
 bool session_edit_program(struct session *s, const struct typed *t);
 /* Whether the line is an invalid edit; t->err then says why.  Ask before the line reaches the journal
- * and the player, which would first leave a running command.  A restore refuses nothing here. */
+ * and the player, which would first leave a running command. */
 bool session_refuses_edit(const struct session *s, const struct typed *t);
 /* If the line edits the program, returns to that from a counterexample or a branch of one, so that it is
  * read as a program's line.  The result is true if it has moved. */
@@ -176,8 +178,8 @@ static inline bool session_is_typed_at_terminal(const struct session *s)
 void session_keep_unplayed(struct session *s, bool on);
 /* Before a command for which it matters, turns that on at a terminal, and off in a pipe. */
 void session_choose_unplayed(struct session *s, const struct command_line *l);
-/* player_reset_stepping, by its name in the journal, where a change is recorded. */
-void session_reset_stepping(struct session *s, struct bytes name);
+/* Calls player_reset_stepping, and records a change in the journal. */
+void session_reset_stepping(struct session *s, bool on);
 /* The etcd version of a new session at a terminal: the saved choice, or else 3.6. */
 unsigned session_start_version(const struct session *s);
 /* True if the cluster is unused, and has its version only by that default. */

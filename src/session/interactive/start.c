@@ -115,22 +115,13 @@ bool session_make_explicit(const struct session *s, const struct command_line *l
 	return true;
 }
 
-static const char *const reset_names[] = {[RESET_NEVER] = "off",
-					  [RESET_AFTER_LESSON] = "on",
-					  [RESET_ALWAYS] = "always",
-					  [RESET_AND_BRANCH] = "branch"};
-
-void session_reset_stepping(struct session *s, struct bytes name)
+void session_reset_stepping(struct session *s, bool on)
 {
-	enum stepping_reset when = RESET_AND_BRANCH;
-
-	while (when != RESET_NEVER && !bytes_is(name, reset_names[when]))
-		when--;
-	if (when == s->stepping_reset)
+	if (on == s->resets_stepping)
 		return;
-	s->stepping_reset = when;
-	player_reset_stepping(s->player, when);
-	journal_setting(s->journal, JOURNAL_RESET_STEPPING, reset_names[when], &s->warning);
+	s->resets_stepping = on;
+	player_reset_stepping(s->player, on);
+	journal_setting(s->journal, JOURNAL_RESET_STEPPING, on ? "branch" : "off", &s->warning);
 }
 
 static bool is_typed(const struct session *s)
@@ -145,8 +136,7 @@ void session_choose_stepping(struct session *s, const struct command_line *l)
 		       player_at(s->player).event;
 
 	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL && matters)
-		session_reset_stepping(
-		    s, bytes_of(reset_names[is_typed(s) ? RESET_AND_BRANCH : RESET_NEVER]));
+		session_reset_stepping(s, is_typed(s));
 }
 
 void session_keep_unplayed(struct session *s, bool on)

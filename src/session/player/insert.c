@@ -1,7 +1,6 @@
 #include "session/player/insert.h"
 
 #include "session/script/escape.h"
-#include "session/player/legacy.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
 #include "shell/interpreter/accounting.h"
@@ -46,8 +45,7 @@ bool player_leaves_lesson(const struct player *p, const struct command_row *row)
 	if (!player_is_narrated(p) || !p->keeps_lessons || !row || row->sets)
 		return false;
 	/* Leaving a run of whatif would omit its fault. */
-	return !row->changes_no_state ||
-	       (p->stepping_reset == RESET_AND_BRANCH && !p->b->is_whatif_run);
+	return !row->changes_no_state || (p->resets_stepping && !p->b->is_whatif_run);
 }
 
 /* True if a new input takes the place of the undone ones, and so needs no branch of its own. */
@@ -154,8 +152,7 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 	accounting_explain(sh); /* an error of this instant has no explanation yet */
 	if (had_error)
 		swap_error(sh, &p->line_error);
-	bool accepted = p->legacy_history ? legacy_shell_try(sh, l) : shell_try(sh, l);
-	bool changes = accepted && !looks;
+	bool changes = shell_try(sh, l) && !looks;
 
 	if (had_error || sh->exit_status)
 		copy_error(&p->line_error, sh);
@@ -171,7 +168,7 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 /* Requests have no numbers in a lesson's set-up.  It ends with a command that no question follows. */
 static bool ends_set_up(const struct player *p, const struct command_line *l, enum source source)
 {
-	if (p->stage.numbering || !p->name || p->legacy_history || !l->row)
+	if (p->stage.numbering || !p->name || !l->row)
 		return false;
 	bool forks = p->at.input < branch_fresh(p->b) && !replaces_undone(p);
 
@@ -193,9 +190,8 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	copy_error(&p->line_error, p->stage.sh);
 	if (ends_set_up(p, l, source))
 		stage_question(&p->stage);
-	enum stage_result result = source != FROM_PERSON ? stage_begin(&p->stage, l, err)
-				   : p->legacy_history	 ? legacy_stage_try(&p->stage, l, err)
-							 : stage_try(&p->stage, l, err);
+	enum stage_result result =
+	    source == FROM_PERSON ? stage_try(&p->stage, l, err) : stage_begin(&p->stage, l, err);
 	struct shell *sh = p->stage.sh;
 	p->line_status = sh->exit_status;
 	if (result == STAGE_REJECTED)

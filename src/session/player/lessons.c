@@ -6,9 +6,9 @@
 #include "session/player/insert.h"
 #include "session/script/rows.h"
 
-void player_reset_stepping(struct player *p, enum stepping_reset when)
+void player_reset_stepping(struct player *p, bool on)
 {
-	p->stepping_reset = when;
+	p->resets_stepping = on;
 }
 
 /* A corrected exercise may reject a stored command.  The command then stays in the branch and prints

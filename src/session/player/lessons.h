@@ -6,15 +6,9 @@
 
 #define STEPPING_OFF "stepping off"
 
-/* When a typed command is preceded by STEPPING_OFF, because the user did not turn stepping on. */
-enum stepping_reset {
-	RESET_NEVER,	    /* the default */
-	RESET_AFTER_LESSON, /* if the command leaves a lesson that turned it on */
-	RESET_ALWAYS,	    /* also if it only holds a command that was left in its middle */
-	RESET_AND_BRANCH    /* likewise, and `stepping` itself leaves a lesson */
-};
-/* Sets that policy for later commands.  It does not turn stepping off itself. */
-void player_reset_stepping(struct player *p, enum stepping_reset when);
+/* If on, STEPPING_OFF precedes a typed command that leaves a lesson, or another command's middle, unless
+ * the user has turned stepping on.  `stepping` itself then leaves a lesson too.  It is off by default. */
+void player_reset_stepping(struct player *p, bool on);
 
 /* Returns true if only added commands, all undone, lie between the position and a script's unplayed
  * steps. */

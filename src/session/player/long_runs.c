@@ -26,13 +26,3 @@ void player_interrupt_set_up(struct player *p, struct player_position at)
 {
 	p->stop_set_up = at;
 }
-
-void player_use_legacy_interrupts(struct player *p, bool on)
-{
-	p->legacy_interrupts = on;
-}
-
-bool player_uses_legacy_interrupts(const struct player *p)
-{
-	return p->legacy_interrupts;
-}

@@ -15,11 +15,5 @@ bool player_is_in_set_up(const struct player *p);
 /* Interrupts the set-up of the next script that is loaded, at this position: inside a command, or,
  * with event 0, before it. */
 void player_interrupt_set_up(struct player *p, struct player_position at);
-/* While on, an interrupted command is never rewritten with `step N`.  The positions in journals of
- * earlier releases depend on that. */
-void player_use_legacy_interrupts(struct player *p, bool on);
-bool player_uses_legacy_interrupts(const struct player *p);
-/* While on, typed lines become inputs by the rules of the releases up to 0.2.0 (legacy.h). */
-void player_use_legacy_history(struct player *p, bool on);
 
 #endif

@@ -145,11 +145,6 @@ uint64_t player_interrupts(const struct player *p)
 	return p->interrupts;
 }
 
-void player_use_legacy_history(struct player *p, bool on)
-{
-	p->legacy_history = on;
-}
-
 void player_rest_when(struct player *p, bool (*rest)(void *arg), void *arg)
 {
 	p->rest = rest;

@@ -94,7 +94,7 @@ static bool may_stop(const struct player *p)
 	if (p->stage.attempt.exercise && p->stage.attempt.state != ATTEMPT_SOLVED)
 		return false; /* RUN_EVENTS_MAX ends it soon */
 	/* It ends soon, and no script could repeat only a part of it. */
-	if (sh->fg && sh->fg->row == &cmd_kube_on && !p->legacy_interrupts)
+	if (sh->fg && sh->fg->row == &cmd_kube_on)
 		return false;
 	return p->at.event > 0 && (sh->in_step || shell_instant_is_long(sh) ||
 				   (sh->fg && !sh->held && !sim_pending(sh->w)));
@@ -106,7 +106,7 @@ static void remember(struct player *p, const struct input *in)
 
 	p->interrupts++;
 	p->stopped = (struct stopped){.is = true, .input = p->at.input};
-	p->stopped.counted = !p->legacy_interrupts && p->at.event > COUNTED_EVENTS &&
+	p->stopped.counted = p->at.event > COUNTED_EVENTS &&
 			     (p->stage.sh->in_step || shell_instant_is_long(p->stage.sh));
 	if (j) {
 		p->stopped.had_job = true;

@@ -42,10 +42,9 @@ static bool is_back_at_lesson(const struct player *p)
  * `stepping` decides for itself. */
 static bool inherits_stepping(const struct player *p, const struct command_row *row)
 {
-	if (p->stepping_reset == RESET_NEVER || !row || row == &cmd_step || row == &cmd_stepping)
+	if (!p->resets_stepping || !row || row == &cmd_step || row == &cmd_stepping)
 		return false;
-	bool leaves = player_leaves_lesson(p, row) ||
-		      (p->stepping_reset == RESET_AND_BRANCH && !row->sets && is_back_at_lesson(p));
+	bool leaves = player_leaves_lesson(p, row) || (!row->sets && is_back_at_lesson(p));
 
 	return leaves && stepping_input(p) && !stepping_input(p)->typed;
 }
@@ -56,7 +55,7 @@ static bool ends_implied_stepping(const struct player *p, const struct command_r
 	const struct shell *sh = p->stage.sh;
 	const struct input *in = stepping_input(p);
 
-	if (p->stepping_reset < RESET_ALWAYS || !in || !in->implied || !row || row == &cmd_stepping)
+	if (!p->resets_stepping || !in || !in->implied || !row || row == &cmd_stepping)
 		return false;
 	return row != &cmd_step || !(sh->held || sim_pending(sh->w));
 }

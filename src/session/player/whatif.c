@@ -190,7 +190,7 @@ static bool exercise_allows(const struct player *p, const struct scope *run, str
 {
 	size_t from = p->whatif.from_input;
 
-	if (!player_exercise(p) || p->whatif.opens_any_run)
+	if (!player_exercise(p))
 		return true;
 	if (attempt_takes_program(player_attempt(p))) {
 		buf_puts(err, "a run cannot be opened inside a program: `new` leaves the exercise");
@@ -227,11 +227,6 @@ static bool open_run(struct player *p, const struct whatif_run *run, struct buf 
 	buf_free(&text);
 	p->whatif.news = opens ? WHATIF_OPENED_RUN : WHATIF_NO_NEWS;
 	return opens;
-}
-
-void player_open_any_whatif_run(struct player *p, bool on)
-{
-	p->whatif.opens_any_run = on;
 }
 
 void player_print_whatif_steps(struct player *p)

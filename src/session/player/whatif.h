@@ -19,7 +19,6 @@ struct player_whatif {
 	const struct whatif_run *opened; /* the run that the current line has opened, or NULL */
 	enum whatif_news news;
 	struct whatif_waiter waiter; /* for typed lines */
-	bool opens_any_run;	     /* see player_open_any_whatif_run */
 	bool prints_list;	     /* see player_list_whatif */
 	bool prints_steps;	     /* see player_print_whatif_steps */
 };
@@ -47,8 +46,6 @@ void player_show_whatif(struct player *p, void (*show)(void *arg, bool first), v
 void player_list_whatif(struct player *p);
 /* Appends player_output, with a list in place of a whatif's table. */
 void player_put_listed_output(const struct player *p, struct buf *out);
-/* While on, a run opens even if the exercise refuses its lines, as in journals of releases up to 0.5.0. */
-void player_open_any_whatif_run(struct player *p, bool on);
 /* Makes `continue` print the steps of an opened run, for a mode that shows them in no other way. */
 void player_print_whatif_steps(struct player *p);
 /* Returns true if the branch replays an opened run. */

@@ -45,7 +45,6 @@ struct parser {
 	struct bytes rest;
 	size_t line;	/* number of the line that was cut last */
 	size_t command; /* index of the item that recorded lines belong to, plus 1 */
-	bool reads_commands_as_passwords;
 	struct quotations quotations;
 	struct unclosed_lines unclosed;
 	struct buf *err;
@@ -89,7 +88,7 @@ static bool find_end(struct parser *p, struct scope_item *it, struct extent *ext
 		bool ends = !more || scope_ends_command(extent, next);
 		if (ends && extent->only_continued)
 			return true;
-		if (!p->reads_commands_as_passwords && password_ends_before(extent, it->text, next))
+		if (password_ends_before(extent, it->text, next))
 			return true;
 		p->rest = rest;
 		p->line += more;
@@ -212,10 +211,10 @@ static void count_steps(struct scope *s)
 	s->steps = questions ? questions : commands - s->settings;
 }
 
-static bool parse(struct parser p, const char *name)
+bool scope_parse(struct scope *s, const char *name, struct bytes text, struct buf *err)
 {
-	struct scope *s = p.s;
-	struct bytes text = p.rest, line;
+	struct parser p = {.s = s, .rest = text, .err = err};
+	struct bytes line;
 	bool ok = true;
 
 	*s = (struct scope){.name = name, .text = text};
@@ -228,18 +227,6 @@ static bool parse(struct parser p, const char *name)
 	unclosed_free(&p.unclosed);
 	count_steps(s);
 	return ok;
-}
-
-bool scope_parse(struct scope *s, const char *name, struct bytes text, struct buf *err)
-{
-	return parse((struct parser){.s = s, .rest = text, .err = err}, name);
-}
-
-bool scope_parse_before_0_7(struct scope *s, const char *name, struct bytes text, struct buf *err)
-{
-	struct parser p = {.s = s, .rest = text, .err = err, .reads_commands_as_passwords = true};
-
-	return parse(p, name);
 }
 
 void scope_free(struct scope *s)

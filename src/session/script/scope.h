@@ -60,9 +60,6 @@ struct scope {
  * wrong: what would be right"; what stood before the broken line is in the scope all the same, and
  * s->text ends there. */
 bool scope_parse(struct scope *s, const char *name, struct bytes text, struct buf *err);
-/* Parses like scope_parse, but reads even a command with a prompt as a password (password_lines.h),
- * as releases before 0.7.0 did. */
-bool scope_parse_before_0_7(struct scope *s, const char *name, struct bytes text, struct buf *err);
 void scope_free(struct scope *s);
 /* The part of the file that follows an item's text. */
 struct bytes scope_following(const struct scope *s, struct bytes text);

@@ -14,23 +14,19 @@ restore() # lines of the journal
 	is "the script after $*" "$(cat "$work/out")" '1 passed, 0 failed'
 }
 
-restore '> check datascale --load=xl' '% 20000 counted'
+restore '> check datascale --load=xl' '% 20000'
 has "$work/saved" 'interrupt r'
 has "$work/saved" '{"header"'
 
 # No script can stop these partway, so they are undone.
-restore '> check datascale --load=xl &' '% 20000 counted'
+restore '> check datascale --load=xl &' '% 20000'
 is 'in the background' "$(head -n 1 "$work/saved")" 'wait 0ms'
-restore '> demo set-up.scope' '^ main 0 20000 counted' '| check datascale --load=xl' '| #? Why?'
+restore '> demo set-up.scope' '^ main 0 20000' '| check datascale --load=xl' '| #? Why?'
 is 'in a set-up' "$(head -n 1 "$work/saved")" 'wait 0ms'
 
-restore '> set patience 1000' . '> step 1000000' '% 11000 counted'
+restore '> set patience 1000' . '> step 1000000' '% 11000'
 is 'a long step' "$(grep '^step' "$work/saved")" 'step 11001'
 
-restore '> kube on' '% 200 counted'
+restore '> kube on' '% 200'
 has "$work/saved" 'Kubernetes is up'
-
-# Positions in the journal of an earlier release count one input for each event.
-restore '> set patience 1000' . '> step 1000000' '% 11000'
-is 'a long step of an earlier release' "$(grep -c '^step$' "$work/saved")" 11000
 finish

@@ -37,19 +37,61 @@ for mode in repl --plain; do
 done
 
 # Releases up to 0.2.0 left out the last empty line of a command.
-journal '> user add bob' '+ ' . '> put a \ # c' . '> put a 1' .
-try --restore repl
-has "$work/err" 'restored 3 commands'
 journal '> user add u --interactive=false' .
 echo "save $work/u.scope" | "$ETCDSCOPE" --restore repl >"$work/out" 2>"$work/err"
 try run --verify "$work/u.scope"
 is 'a script with a restored empty password' $status 0
 
-# Release 0.5.0 began a branch for a refused edit, here in the middle of a put.  SPACE then stepped in that branch.
-journal 'v 2' '* branches' '> put a 1' . '@ main 0 3' '> edit 1 get a' ! '> step' '~' .
-try --restore repl
-is 'status after a refused edit' $status 0
-has "$work/err" 'restored 2 commands'
+restores_as() # what, the lines of the saved script without output, joined by semicolons
+{
+	printf '%s\n' "save --force $work/restored.scope" | "$ETCDSCOPE" --restore repl >"$work/out" 2>"$work/err"
+	status=$?
+	is "$1" "$(grep -vE '^(\||# recorded)' "$work/restored.scope" | paste -sd ';' -)" "$2"
+}
+
+keeps_journal() # the first error
+{
+	is "status and journal after $1" "$status $(cd "$state" && echo journal-*)" '2 journal-1'
+	has "$work/err" "$1"
+}
+
+# A missing position, branch or step becomes the end of the branch.
+for move in '@ main 9 0' '@ c 1 0' '> goto 9' '> goto 1.9999' '> branch c' '^ main 9 5'; do
+	journal '> put a 1' . '> put b 1' . "$move" . '> put c 1' .
+	restores_as "after $move" 'put a 1;put b 1;put c 1'
+	keeps_journal 'whose journal is kept'
+done
+journal '> put a 1' . '@ main 0 0' '@ main 9 0' '> put b 1' .
+restores_as 'a missing position after a step back' 'put a 1;put b 1'
+keeps_journal 'position 9 does not exist in branch main'
+
+# A command that cannot run becomes a comment.
+journal '> put a 1' . '> nonsense' . '> put b 1 --gone' . '> txn --gone' '+ ' '+ put t 1' '+ end' . '> put c 1' .
+restores_as 'rejected commands' 'put a 1;# not run: nonsense;# not run: put b 1 --gone;# not run: txn --gone;# not run: ;# not run: put t 1;# not run: end;put c 1'
+keeps_journal "first of 3 errors: cannot run \`nonsense\`"
+journal '> put a 1' . '> user add eve:secret --gone' .
+restores_as 'a rejected command with a password' 'put a 1;# not run: user add ...'
+keeps_journal 'unknown flag: --gone'
+
+# So do the commands that were typed on a cluster which cannot be restored.
+for load in '< /missing.scope' '> new --from=missing.db'; do
+	journal '> put a 1' . "$load" . '@ main 0 0' '> del a' . '> new' . '> put b 1' .
+	restores_as "after $load" "put a 1;# not run: $(echo "$load" | sed 's/^> //; s/^</demo/');# not run: del a;new;put b 1"
+	keeps_journal missing
+done
+
+# A typing error is journaled as one, so it is no error of the restore.
+journal '> put a 1' .
+mkfifo "$work/input"
+"$ETCDSCOPE" --restore repl <"$work/input" >"$work/out" 2>&1 &
+exec 3>"$work/input"
+printf '%s\n' 'put b' 'put b 1 --gone' 'show nonsense' 'put c 1' "save $work/typed.scope" >&3
+until [ -e "$work/typed.scope" ]; do sleep 0.05; done
+kill -KILL $! && wait
+exec 3>&-
+has "$state"/journal-* "w $("$ETCDSCOPE" --version | cut -d ' ' -f 2)"
+restores_as 'typing errors' 'put a 1;put c 1'
+is 'status after typing errors' $status 0
 
 # The script of the session was edited after the crash.
 echo 'put a 2' >"$work/s.scope"

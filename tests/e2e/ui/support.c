@@ -118,7 +118,7 @@ void rig_open_demo_at(struct rig *r, int number, size_t step)
 {
 	rig_open_demo(r, number);
 	player_keep_lessons(r->p, true);
-	player_reset_stepping(r->p, RESET_ALWAYS);
+	player_reset_stepping(r->p, true);
 	assert_true(player_goto(r->p, step, 0));
 }
 

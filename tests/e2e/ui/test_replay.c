@@ -294,7 +294,7 @@ static void open_random_lesson(struct rig *r, struct prng *prng)
 	assert_int_equal(buf_read_file(&text, found.gl_pathv[prng_below(prng, found.gl_pathc)]), 0);
 	rig_open_script(r, text.p);
 	player_keep_lessons(r->p, true);
-	player_reset_stepping(r->p, RESET_AND_BRANCH);
+	player_reset_stepping(r->p, true);
 	player_goto(r->p, prng_below(prng, player_steps(r->p) + 1), 0);
 	while (prng_below(prng, 2))
 		player_step_event(r->p);

@@ -556,7 +556,7 @@ static void run_session(unsigned long seed, bool is_about_clients)
 	s.prng = (struct prng){test_seed(seed)};
 	rig_open_bare(&s.rig, members);
 	assert_int_equal(player_set_up(s.rig.p, bytes_of(version), &command), SHELL_OK);
-	player_reset_stepping(s.rig.p, RESET_ALWAYS);
+	player_reset_stepping(s.rig.p, true);
 	buf_printf(&s.typed, "seed %lu: new --members=%u; %s", seed, members, version);
 	for (int i = 0; i < COMMANDS; i++) {
 		if (draw(&s, 16) == 1)

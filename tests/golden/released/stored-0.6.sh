@@ -27,7 +27,7 @@ done
 [ "$(grep -cx '| OK' passwords.scope)" = 5 ]
 "$ETCDSCOPE" run --verify passwords.scope
 
-# A journal's transcript is read as its release read it, so `put typed 1` still follows `put b 1`.  Only its path was edited.
+# Likewise in a journal's transcript, so step 3 is now `put a 1`.  Only its path was edited.
 state=$XDG_STATE_HOME/etcdscope
 mkdir -p "$state"
 has_keys()
@@ -36,15 +36,6 @@ has_keys()
 	[ "$keys" = "$1" ] || { echo "expected the keys $1, and not: $keys" && exit 1; }
 }
 cp journal-1 "$state"
-has_keys 'b typed'
-
-# An unknown demo ends the program after the restore, and leaves the rewritten journal.  It keeps
-# the earlier rule for the earlier records, and has the current one for a script that follows them.
-rewrite_journal() { cp journal-1 "$state" && ! "$ETCDSCOPE" --restore demo 999; }
-rewrite_journal
-has_keys 'b typed'
-rewrite_journal
-sed -n '/^</,$p' journal-1 | tee -a "$state"/journal-* >/dev/null
 has_keys 'a typed'
 
 # This journal has views of `show` after a stepped command has ended, and then a put.

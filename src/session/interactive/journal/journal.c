@@ -17,6 +17,7 @@
 
 #include "base/go/quote.h"
 #include "base/os/file_lock.h"
+#include "base/os/program.h"
 #include "base/os/write_all.h"
 #include "session/interactive/files.h"
 
@@ -123,13 +124,6 @@ void journal_branches(struct journal *j, struct buf *err)
 	put(j, err);
 }
 
-void journal_rules(struct journal *j, unsigned rules, struct buf *err)
-{
-	if (j)
-		buf_printf(fresh_line(j), "v %u\n", rules);
-	put(j, err);
-}
-
 void journal_annotation(struct journal *j, struct bytes line, struct buf *err)
 {
 	if (!j)
@@ -150,15 +144,14 @@ void journal_position(struct journal *j, const char *branch, struct player_posit
 }
 
 void journal_interrupt(struct journal *j, const char *branch, struct player_position at,
-		       bool legacy, struct buf *err)
+		       struct buf *err)
 {
 	unsigned long long input = at.input, events = at.event;
-	const char *suffix = legacy ? "" : JOURNAL_COUNTED;
 
 	if (j && branch)
-		buf_printf(fresh_line(j), "^ %s %llu %llu%s\n", branch, input, events, suffix);
+		buf_printf(fresh_line(j), "^ %s %llu %llu\n", branch, input, events);
 	else if (j)
-		buf_printf(fresh_line(j), "%% %llu%s\n", events, suffix);
+		buf_printf(fresh_line(j), "%% %llu\n", events);
 	put(j, err);
 }
 
@@ -294,7 +287,7 @@ struct journal *journal_open(struct buf *err)
 		journal_free(j);
 		j = NULL;
 	} else {
-		buf_puts(fresh_line(j), JOURNAL_FIRST_LINE "\n");
+		buf_puts(fresh_line(j), JOURNAL_FIRST_LINE "\nw " PROGRAM_VERSION "\n");
 		put(j, err);
 	}
 	buf_free(&folder);

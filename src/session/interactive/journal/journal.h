@@ -4,15 +4,10 @@
  * A text file, one line a record, appended with one write each:
  *
  *   etcdscope journal 1
+ *   w 1.0.21               the release that wrote it; releases before 1.0.21 wrote no such line
  *   = members 5            a setting of the session's start
- *   v 2                    from here on, not the history rules of 0.2.0 (player/legacy.h)
- *   v 3                    nor the password rule of 0.6.0 (script/password_lines.h)
- *   v 4                    nor the letter case of a Turkish locale, which 1.0.11 used (restore.c)
  *   * branches             what is typed in a lesson begins a branch
- *   = reset-stepping on    from here on such a branch does not inherit `stepping on`
- *   = reset-stepping always  nor does a branch that begins in the middle of a command
- *   = reset-stepping branch  likewise, and `stepping` begins such a branch too; nor is `stepping on`
- *                          inherited after an undo of the branch's commands
+ *   = reset-stepping branch  until `off`, see player_reset_stepping
  *   = keep-unplayed on     until `off`, a command after an undo keeps a script's unplayed steps
  *   @ main 12 0            the player stands here: branch, inputs, events
  *   > txn                  a command begins ...
@@ -22,14 +17,13 @@
  *   % 345                  ... and was interrupted after so many events
  *   .
  *   ^ main 12 345          so was input 12 of a script that was loaded
- *   ^ main 12 0 counted    the set-up of a script was stopped before input 12
- *   % 345 counted          an interrupt may be rewritten with `step N` (player/long_runs.h)
+ *   ^ main 12 0            the set-up of a script was stopped before input 12
  *   > wait 100ms           a command begins ...
  *   ~                      ... that a key made, at the end of free play
  *   .
  *   > pit a                a command begins ...
  *   !                      ... and is not run again: it was rejected, or is a move or a whatif that
- *                          was stopped (restore.c has an exception for edits)
+ *                          was stopped
  *   #? Which revision?     a line of narration or a question, as a script has it
  *   $ K set "a"            a shell variable was set; `export` if exported, `$ K` alone if unset
  *   < /home/x/y.scope      a script was loaded ...
@@ -69,15 +63,6 @@ void journal_close(struct journal *j, bool keep);
 /* The first of these that cannot write leaves a message; from then on they do nothing. */
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
-/* The numbers of the `v` lines, named after the release that began to write each. */
-enum {
-	JOURNAL_RULES_0_3 = 2,
-	JOURNAL_RULES_0_7 = 3,
-	JOURNAL_RULES_1_0_12 = 4,
-	JOURNAL_RULES_NOW = JOURNAL_RULES_1_0_12
-};
-/* Writes a `v` line, which says by which rules the later records are to be restored. */
-void journal_rules(struct journal *j, unsigned rules, struct buf *err);
 /* line begins with `#`, and has no newline. */
 void journal_annotation(struct journal *j, struct bytes line, struct buf *err);
 void journal_position(struct journal *j, const char *branch, struct player_position at,
@@ -90,14 +75,13 @@ void journal_variable(struct journal *j, struct bytes name, const char *value, b
 void journal_untyped(struct journal *j, struct buf *err);
 /* branch NULL: the command that has begun; else an input of a script. */
 void journal_interrupt(struct journal *j, const char *branch, struct player_position at,
-		       bool legacy, struct buf *err);
+		       struct buf *err);
 void journal_load(struct journal *j, const char *path, struct buf *err);
 /* The text of the script or demo that the last record loads. */
 void journal_script(struct journal *j, struct bytes text, struct buf *err);
 /* refused: a restore does not run it again. */
 void journal_end(struct journal *j, bool refused, struct buf *err);
 
-#define JOURNAL_COUNTED " counted"
 #define JOURNAL_EXPORTED "export"
 #define JOURNAL_FIRST_LINE "etcdscope journal 1"
 

@@ -64,7 +64,6 @@ static void read_interrupt(struct left_journal *l, struct bytes rest)
 
 	read_position(l, RECORD_INTERRUPT, rest);
 	r = &l->records.v[l->records.n - 1];
-	r->counted = bytes_find(rest, BYTES(JOURNAL_COUNTED)) != NULL;
 	if (l->records.n > 1 && r[-1].kind == RECORD_COMMAND && !r[-1].ended) {
 		struct record command = r[-1];
 		r[-1] = *r;
@@ -80,13 +79,6 @@ static void read_variable(struct left_journal *l, struct bytes rest)
 	r->name = first_word(&rest);
 	r->exported = bytes_is(first_word(&rest), JOURNAL_EXPORTED);
 	r->unset = !rest.n || !go_unquote(rest, &used, &r->text);
-}
-
-static unsigned nearest_rules(uint64_t number)
-{
-	if (number < JOURNAL_RULES_0_3)
-		return JOURNAL_RULES_0_3;
-	return number < JOURNAL_RULES_NOW ? (unsigned)number : JOURNAL_RULES_NOW;
 }
 
 static void read_record(struct left_journal *l, struct bytes line)
@@ -115,14 +107,12 @@ static void read_record(struct left_journal *l, struct bytes line)
 	case '#':
 		buf_put_bytes(&add_record(l, RECORD_ANNOTATION)->text, line);
 		break;
-	case 'v':
-		add_record(l, RECORD_RULES)->rules = nearest_rules(number_of(rest));
+	case 'w':
+		l->writer = rest;
 		break;
 	case '%':
-		if (last) {
+		if (last)
 			last->stop = number_of(rest);
-			last->counted = bytes_find(rest, BYTES(JOURNAL_COUNTED)) != NULL;
-		}
 		break;
 	case '~':
 		if (last)

@@ -13,8 +13,7 @@ enum record_kind {
 	RECORD_COMMAND,
 	RECORD_LOAD,
 	RECORD_VARIABLE,
-	RECORD_ANNOTATION,
-	RECORD_RULES
+	RECORD_ANNOTATION
 };
 
 struct record {
@@ -25,14 +24,13 @@ struct record {
 	struct player_position at;
 	/* The events after which a command was interrupted; UINT64_MAX: it was not. */
 	uint64_t stop;
-	unsigned rules; /* of RECORD_RULES: see journal_rules */
-	bool counted;	/* its interrupt has JOURNAL_COUNTED */
 	bool ended, refused, untyped;
 	bool exported, unset; /* of a variable */
 };
 
 struct left_journal {
 	struct buf path, text;
+	struct bytes writer;	 /* its release, in `text`; empty: one before 1.0.21 */
 	struct timespec changed; /* when it was written last */
 	int fd;			 /* holds its lock */
 	VEC(struct record) records;

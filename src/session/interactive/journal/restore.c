@@ -1,21 +1,20 @@
-/* A journal that was left behind is run again, as it was typed.
+/* Replays the journal of an interrupted session to its end, by the rules of this release.
  *
- * Scripts and demos come back with the text that they had then, whatever has become of their files;
- * the notice says which have changed.
+ * Another release may have had other results.  A missing position then becomes the end of the branch,
+ * and a command that cannot run becomes a comment.  If that command would have replaced the cluster,
+ * so do the commands that were typed on its cluster.
  *
- * What cannot be done again (a script that is gone, a command that this version does not know) ends
- * the restoring: whatever followed would run in another world.  Only a recording whose file cannot
- * be written is passed over, since it changes nothing.
+ * Scripts and demos are restored from the journal's copy; the notice says which have changed.
  */
 #include "etcd/api/version.h"
-#include "session/exercise/edit.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
-#include "session/player/whatif.h"
 #include "session/run/progress.h"
+#include "session/script/rows.h"
 #include "session/script/script_file.h"
+#include "session/interactive/write/passwords.h"
 #include "session/interactive/write/recording.h"
 
 #include <string.h>
@@ -67,11 +66,12 @@ struct restoring {
 	struct session *s;
 	const struct left_journal *l;
 	size_t commands;
-	unsigned rules;		      /* see journal_rules; 0: those of 0.2.0 */
-	const struct record *stopped; /* it was not done */
-	struct buf why;		      /* empty: it never ended */
-	struct buf aside;	      /* a recording that does not go on */
-	struct buf changed;	      /* scripts that are not what they were */
+	const struct record *unended; /* it was running when the session ended */
+	bool lacks_cluster;	      /* the last load or `new` has failed */
+	size_t errors;
+	struct buf first_error;
+	struct buf aside;   /* a recording that does not go on */
+	struct buf changed; /* scripts that are not what they were */
 };
 
 /* Older releases left an empty last line out of the journal. */
@@ -81,19 +81,6 @@ static bool lacks_empty_password(struct bytes text)
 
 	return extent_wants_more(&extent, text) &&
 	       (extent.block == BLOCK_PASSWORD || extent.block == BLOCK_PASSWORD_TWICE);
-}
-
-static bool run_again(struct session *s, struct bytes text, struct buf *err)
-{
-	struct buf command = {0}, out = {0};
-
-	buf_put_bytes(&command, text);
-	if (lacks_empty_password(text))
-		buf_putc(&command, '\n');
-	enum session_result result = session_run(s, buf_bytes(&command), &out, err);
-	buf_free(&command);
-	buf_free(&out);
-	return result != SESSION_ERROR;
 }
 
 static void set_variable(struct session *s, const struct record *r)
@@ -121,68 +108,65 @@ static bool seek_exactly(struct player *p, struct player_position at)
 	}
 }
 
-static bool go_to_place(struct session *s, const struct record *r, struct buf *err)
+static bool switch_branch(struct player *p, struct bytes name, struct buf *err)
 {
 	struct buf branch = {0};
 
-	buf_put_bytes(&branch, r->name);
-	bool ok = player_switch(s->player, buf_str(&branch)) && seek_exactly(s->player, r->at);
-	if (!ok)
-		buf_printf(err, "position %zu does not exist in branch %s", r->at.input,
-			   buf_str(&branch));
+	buf_put_bytes(&branch, name);
+	bool exists = player_switch(p, buf_str(&branch));
+	if (!exists)
+		buf_printf(err, "branch %s does not exist", buf_str(&branch));
 	buf_free(&branch);
-	return ok;
+	return exists;
+}
+
+static bool go_to_place(struct player *p, const struct record *r, struct buf *err)
+{
+	if (!switch_branch(p, r->name, err))
+		seek_exactly(p, player_end(p));
+	else if (!seek_exactly(p, r->at))
+		buf_printf(err, "position %zu does not exist in branch %s", r->at.input,
+			   player_branch_name(p));
+	return !err->n;
 }
 
 /* An input of a script is interrupted as soon as it runs: at once, or by the command that comes
  * now. */
-static bool interrupt_input(struct session *s, const struct record *r, struct buf *err)
+static bool interrupt_input(struct player *p, const struct record *r, struct buf *err)
 {
-	struct buf branch = {0};
-
-	buf_put_bytes(&branch, r->name);
-	bool ok =
-	    player_switch(s->player, buf_str(&branch)) && player_interrupt_at(s->player, r->at);
-	if (!ok)
+	if (switch_branch(p, r->name, err) && !player_interrupt_at(p, r->at))
 		buf_printf(err, "no command to interrupt at position %zu of branch %s", r->at.input,
-			   buf_str(&branch));
-	buf_free(&branch);
-	return ok;
+			   player_branch_name(p));
+	return !err->n;
 }
 
-static bool pass_time(struct restoring *g, struct bytes command)
+static bool pass_time(struct session *s, struct bytes command, struct buf *err)
 {
-	if (player_at(g->s->player).event) {
-		buf_puts(&g->why, "the command before it has not ended");
-		return false;
-	}
-	g->commands++;
-	session_note_step(g->s, command);
-	return player_pass_time(g->s->player, command, &g->why) == SHELL_OK;
+	if (player_at(s->player).event)
+		seek_exactly(s->player, player_end(s->player));
+	session_note_step(s, command);
+	return player_pass_time(s->player, command, err) == SHELL_OK;
 }
 
-/* A journal has a refused edit only if the player got it, as in releases up to 0.5.0.  The player may
- * have begun a branch for it, on which the later records depend. */
-static void repeat_refused_edit(struct session *s, struct bytes text)
+static bool run_command(struct session *s, const struct record *r, struct buf *err)
 {
-	struct buf ignored = {0};
+	struct buf command = {0}, out = {0};
 
-	if (command_edits_program(command_row_of(text)))
-		run_again(s, text, &ignored);
-	buf_free(&ignored);
-}
+	buf_put_bytes(&command, buf_bytes(&r->text));
+	if (lacks_empty_password(buf_bytes(&r->text)))
+		buf_putc(&command, '\n');
+	player_interrupt_typed(s->player, r->stop);
+	s->was_rejected = false;
+	bool ok =
+	    session_run(s, buf_bytes(&command), &out, err) != SESSION_ERROR && !s->was_rejected;
+	player_interrupt_typed(s->player, UINT64_MAX);
 
-static bool run_command(struct restoring *g, const struct record *r)
-{
-	if (r->untyped)
-		return pass_time(g, buf_bytes(&r->text));
-	if (r->refused)
-		repeat_refused_edit(g->s, buf_bytes(&r->text));
-	player_interrupt_typed(g->s->player, r->stop);
-	bool ok = r->refused || run_again(g->s, buf_bytes(&r->text), &g->why);
-	player_interrupt_typed(g->s->player, UINT64_MAX);
-
-	g->commands += ok && !r->refused;
+	size_t at;
+	struct output error = output_find_error(session_output(s, &out), &at), line;
+	if (!ok && !err->n && output_next_line(&error, &line))
+		buf_put_bytes(err, line.text);
+	buf_free(&command);
+	buf_free(&out);
 	return ok;
 }
 
@@ -274,61 +258,113 @@ static void doubt_script(struct restoring *g, const struct record *r)
 /* Any interrupt but that of a set-up is followed by a position, or by the command that moved. */
 static bool precedes_load(const struct left_journal *l, const struct record *r)
 {
-	return r->counted && r + 1 < l->records.v + l->records.n && r[1].script.n;
+	return r + 1 < l->records.v + l->records.n && r[1].script.n;
 }
 
-static void use_rules(struct restoring *g, unsigned rules)
+static const struct command_row *row_of(const struct record *r)
 {
-	if (rules != g->rules)
-		journal_rules(g->s->journal, rules, &g->s->warning);
-	g->rules = rules;
-	g->s->reads_commands_as_passwords = rules < JOURNAL_RULES_0_7;
-	player_use_legacy_history(g->s->player, false);
+	return r->kind == RECORD_COMMAND ? command_row_of(buf_bytes(&r->text)) : NULL;
 }
 
-static bool keep_unplayed(struct restoring *g, struct bytes value)
+static bool replaces_cluster(const struct record *r)
 {
-	if (!bytes_is(value, "on") && !bytes_is(value, "off")) {
-		buf_puts(&g->why, "invalid value of " JOURNAL_KEEP_UNPLAYED ": expected on or off");
-		return false;
-	}
-	session_keep_unplayed(g->s, bytes_is(value, "on"));
-	return true;
+	return r->kind == RECORD_LOAD || r->script.n || row_of(r) == &cmd_new;
 }
 
-static bool bring_back(struct restoring *g, const struct record *r)
+/* Older releases had other words for turning reset-stepping on. */
+static bool apply_setting(struct session *s, const struct record *r, struct buf *err)
 {
-	buf_clear(&g->why);
-	if (r->kind == RECORD_INTERRUPT || r->stop != UINT64_MAX)
-		player_use_legacy_interrupts(g->s->player, !r->counted);
+	bool on = !bytes_is(buf_bytes(&r->text), "off");
+
+	if (bytes_is(r->name, JOURNAL_RESET_STEPPING))
+		session_reset_stepping(s, on);
+	if (!bytes_is(r->name, JOURNAL_KEEP_UNPLAYED))
+		return true;
+	if (on && !bytes_is(buf_bytes(&r->text), "on"))
+		buf_puts(err, "invalid value of " JOURNAL_KEEP_UNPLAYED ": expected on or off");
+	session_keep_unplayed(s, on);
+	return !err->n;
+}
+
+static bool replay(struct restoring *g, const struct record *r, struct buf *err)
+{
+	struct session *s = g->s;
+
 	switch (r->kind) {
 	case RECORD_SETTING:
-		if (bytes_is(r->name, JOURNAL_RESET_STEPPING))
-			session_reset_stepping(g->s, buf_bytes(&r->text));
-		return !bytes_is(r->name, JOURNAL_KEEP_UNPLAYED) ||
-		       keep_unplayed(g, buf_bytes(&r->text));
+		return apply_setting(s, r, err);
 	case RECORD_POSITION:
-		return go_to_place(g->s, r, &g->why);
+		return g->lacks_cluster || go_to_place(s->player, r, err);
 	case RECORD_INTERRUPT:
 		if (!precedes_load(g->l, r))
-			return interrupt_input(g->s, r, &g->why);
-		player_interrupt_set_up(g->s->player, r->at);
-		return true;
+			return g->lacks_cluster || interrupt_input(s->player, r, err);
+		player_interrupt_set_up(s->player, r->at);
+		break;
 	case RECORD_LOAD:
-		return session_load_file(g->s, buf_str(&r->text), &g->why);
+		return session_load_file(s, buf_str(&r->text), err);
 	case RECORD_VARIABLE:
-		set_variable(g->s, r);
-		return true;
+		set_variable(s, r);
+		break;
 	case RECORD_ANNOTATION:
-		session_annotate(g->s, buf_bytes(&r->text));
-		return true;
-	case RECORD_RULES:
-		use_rules(g, r->rules);
-		return true;
+		session_annotate(s, buf_bytes(&r->text));
+		break;
 	case RECORD_COMMAND:
-		return r->ended && run_command(g, r);
+		if (g->lacks_cluster && !replaces_cluster(r))
+			return false;
+		return r->untyped ? pass_time(s, buf_bytes(&r->text), err) : run_command(s, r, err);
 	}
 	return true;
+}
+
+/* Appends a record's command.  Comments and notices are shared without a warning, so they omit the
+ * arguments of a command with a password. */
+static void put_command(struct buf *out, const struct record *r)
+{
+	const struct command_row *row = row_of(r);
+
+	if (r->kind == RECORD_LOAD)
+		buf_puts(out, "demo ");
+	if (row && command_has_password(buf_bytes(&r->text)))
+		buf_printf(out, "%s ...", row->name);
+	else if (r->kind != RECORD_SETTING)
+		buf_put_bytes(out, buf_bytes(&r->text));
+}
+
+static void recover(struct restoring *g, const struct record *r, const char *why)
+{
+	const struct command_row *row = row_of(r);
+	struct buf command = {0};
+
+	put_command(&command, r);
+	if (!g->errors++)
+		buf_printf(&g->first_error, command.n ? "cannot run `%s`: %s" : "%s%s",
+			   buf_str(&command), why);
+	if (!row || row->layer != LAYER_PLAYER)
+		session_annotate_lines(g->s, "# not run:", buf_bytes(&command));
+	else if (row != &cmd_back && !g->lacks_cluster)
+		seek_exactly(g->s->player, player_end(g->s->player));
+	buf_free(&command);
+}
+
+static void restore_record(struct restoring *g, const struct record *r)
+{
+	struct buf why = {0};
+
+	g->s->script_then = buf_bytes(&r->script);
+	bool ok = replay(g, r, &why);
+
+	if (replaces_cluster(r))
+		g->lacks_cluster = !ok;
+	g->commands += ok && r->kind == RECORD_COMMAND;
+	if (!ok)
+		recover(g, r, buf_str(&why));
+	else if (!r->script.n && r->kind == RECORD_LOAD)
+		doubt_script(g, r);
+	/* The catalog now has the journal's copy of an exercise, so there is none to compare. */
+	else if (r->script.n &&
+		 (r->kind == RECORD_LOAD || !exercise_is_text(buf_bytes(&r->script))))
+		compare_script(g, r);
+	buf_free(&why);
 }
 
 static void tell(const struct restoring *g)
@@ -338,17 +374,17 @@ static void tell(const struct restoring *g)
 
 	buf_clear(b);
 	buf_puts(b, "restored ");
-	if (g->commands || g->stopped)
+	if (g->commands || g->errors || g->unended)
 		buf_printf(b, "%zu command%s of ", g->commands, g->commands == 1 ? "" : "s");
 	buf_printf(b, "the session %s", journal_name(l));
-	if (g->stopped && g->why.n) {
-		buf_puts(b, ", whose journal is kept; stopped");
-		if (g->stopped->text.n)
-			buf_printf(b, " at `%s`", buf_str(&g->stopped->text));
-		buf_printf(b, ": %s", buf_str(&g->why));
-	} else if (g->stopped)
+	if (g->errors)
+		buf_puts(b, ", whose journal is kept; ");
+	if (g->errors > 1)
+		buf_printf(b, "first of %zu errors: ", g->errors);
+	buf_put_bytes(b, buf_bytes(&g->first_error));
+	if (g->unended)
 		buf_printf(b, "; stopped before `%s`, which never ended",
-			   buf_str(&g->stopped->text));
+			   buf_str(&g->unended->text));
 	if (g->aside.n)
 		buf_printf(b, "; nothing is being recorded: %s", buf_str(&g->aside));
 	buf_put_bytes(b, buf_bytes(&g->changed));
@@ -369,8 +405,7 @@ static size_t records_before_restart(const struct left_journal *l)
 static bool survives_restart(const struct record *r)
 {
 	return r->kind == RECORD_VARIABLE || r->kind == RECORD_ANNOTATION ||
-	       r->kind == RECORD_RULES ||
-	       (r->kind == RECORD_COMMAND && command_row_of(buf_bytes(&r->text)) == &cmd_record);
+	       row_of(r) == &cmd_record;
 }
 
 bool session_bring_back(struct session *s, const struct left_journal *l)
@@ -382,37 +417,24 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	progress_follow(&progress, s->player);
 	player_batch_progress(s->player, true);
 	s->restoring = true;
-	s->reads_commands_as_passwords = true;
-	player_open_any_whatif_run(s->player, true);
-	player_use_legacy_history(s->player, true);
-	for (size_t i = 0; i < l->records.n && !g.stopped; i++) {
+	for (size_t i = 0; i < l->records.n; i++) {
 		const struct record *r = &l->records.v[i];
-		if (i < restart && !survives_restart(r))
-			continue;
+
 		player_show_progress(s->player);
-		s->script_then = buf_bytes(&r->script);
-		if (!bring_back(&g, r))
-			g.stopped = r;
-		else if (r->kind == RECORD_COMMAND && exercise_is_text(buf_bytes(&r->script)))
-			continue; /* the catalog now has the journal's copy, so there is none to compare */
-		else if (r->script.n)
-			compare_script(&g, r);
-		else if (r->kind == RECORD_LOAD)
-			doubt_script(&g, r);
+		if (r->kind == RECORD_COMMAND && !r->ended)
+			g.unended = r;
+		else if (!r->refused && (i >= restart || survives_restart(r)))
+			restore_record(&g, r);
 	}
 	s->script_then = (struct bytes){0};
 	s->restoring = false;
-	player_open_any_whatif_run(s->player, false);
-	use_rules(&g, JOURNAL_RULES_NOW);
-	player_use_legacy_interrupts(s->player, false);
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);
 	session_write_place(s);
 	session_resume_recording(s, &g.aside);
 	tell(&g);
-	bool all = g.why.n == 0 || !g.stopped;
-	buf_free(&g.why);
+	buf_free(&g.first_error);
 	buf_free(&g.aside);
 	buf_free(&g.changed);
-	return all;
+	return !g.errors;
 }
