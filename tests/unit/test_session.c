@@ -9,6 +9,7 @@
 #include <dirent.h>
 #include <fnmatch.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -24,7 +25,7 @@
 #include "session/interactive/journal/left_journal.h"
 #include "base/split.h"
 #include "session/interactive/lesson.h"
-#include "session/interactive/session.h"
+#include "session/interactive/session_state.h"
 #include "session/script/release.h"
 #include "session/interactive/settings.h"
 #include "tui/screen/export.h"
@@ -986,6 +987,41 @@ static void a_deleted_journal_is_reported(void **state)
 	buf_free(&out);
 }
 
+/* The limit cuts each record of the second command at every byte. */
+static void the_journal_resumes_after_a_full_disk(void **state)
+{
+	struct rlimit usual;
+	struct buf out = {0};
+
+	(void)state;
+	assert_int_equal(getrlimit(RLIMIT_FSIZE, &usual), 0);
+	signal(SIGXFSZ, SIG_IGN);
+	for (rlim_t room = 0; room < strlen("> put b 2\n.\n"); room++) {
+		struct session *s = begin_quietly();
+		struct stat st;
+
+		assert_exec(s, "put a 1", "OK\n");
+		assert_int_equal(stat(journal_path(s->journal), &st), 0);
+		setrlimit(RLIMIT_FSIZE,
+			  &(struct rlimit){(rlim_t)st.st_size + room, usual.rlim_max});
+		exec(s, "put b 2", &out);
+		exec(s, "put c 3", &out);
+		setrlimit(RLIMIT_FSIZE, &usual);
+		assert_true(session_lacks_journal(s));
+		exec(s, "put d 4", &out);
+		assert_contains(buf_str(&out), "is complete again");
+		assert_false(session_lacks_journal(s));
+		assert_exec(s, "put e 5", "OK\n");
+		session_abandon(s);
+
+		s = begin(true, &out);
+		assert_exec(s, "get a z --print-value-only", "1\n2\n3\n4\n5\n");
+		assert_false(session_restore_failed(s));
+		session_free(s);
+	}
+	buf_free(&out);
+}
+
 static void the_temporary_file_of_another_process_stays(void **state)
 {
 	struct buf name = {0}, err = {0};
@@ -1432,6 +1468,7 @@ int main(void)
 	    cmocka_unit_test(saving_to_the_recording_is_not_an_edit),
 	    cmocka_unit_test(an_interrupted_export_writes_nothing),
 	    cmocka_unit_test(a_deleted_journal_is_reported),
+	    cmocka_unit_test(the_journal_resumes_after_a_full_disk),
 	    cmocka_unit_test(the_temporary_file_of_another_process_stays),
 	    cmocka_unit_test(slow_every_command_takes_help),
 	    cmocka_unit_test(a_demo_describes_itself),

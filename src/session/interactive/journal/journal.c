@@ -3,6 +3,9 @@
  * Records go out with one write(2) each: when the process dies, what was written is in the kernel's
  * hands.  For the case that the machine dies, an end of a command asks for the disk too, at most
  * once a second, so that a thousand pasted lines do not wait a thousand times.
+ *
+ * Records stay in memory until they are synced.  After a failed write or sync, the end of each command
+ * writes them again, so the journal resumes without a gap.
  */
 #include "session/interactive/journal/journal.h"
 
@@ -23,11 +26,14 @@
 
 struct journal {
 	int fd;
-	bool broken;	/* it could not be written once: what follows would have a gap before it */
+	int error;	/* the errno of the last write or sync; 0: the file has all records */
+	bool is_lost;	/* --restore cannot find the file */
 	bool used;	/* it holds something to bring back */
 	time_t durable; /* when the disk was asked for last */
 	size_t commands;
 	size_t synced_commands; /* as of the last successful fsync */
+	off_t synced_size;	/* likewise */
+	struct buf unsynced;	/* the records after that */
 	struct buf path, line;
 	struct buf hidden_path; /* where it is during a restore; else empty */
 };
@@ -43,29 +49,32 @@ static void cannot(struct buf *err, const char *path, int why)
 /* NFS can accept a write, and report a full disk only here.  False: errno says why. */
 static bool sync_commands(struct journal *j)
 {
-	if (fsync(j->fd) != 0 && errno != EINVAL) { /* EINVAL: the file system has no fsync */
-		j->commands = j->synced_commands;
+	if (fsync(j->fd) != 0 && errno != EINVAL) /* EINVAL: the file system has no fsync */
 		return false;
-	}
 	j->synced_commands = j->commands;
+	j->synced_size += (off_t)j->unsynced.n;
+	buf_clear(&j->unsynced);
 	return true;
 }
 
-static void give_up(struct journal *j, int why, struct buf *err)
+static void suspend(struct journal *j, int why, struct buf *err)
 {
-	j->broken = true;
+	j->error = why;
 	cannot(err, buf_str(&j->path), why);
-	buf_printf(err, " after its first %zu commands", j->commands);
+	buf_printf(err, " after its first %zu commands", j->synced_commands);
 }
 
 static void put(struct journal *j, struct buf *err)
 {
-	if (!journal_works(j) || write_all_bytes(j->fd, buf_bytes(&j->line)))
+	if (!j || j->is_lost)
 		return;
-	int why = errno;
+	if (!j->error && !write_all_bytes(j->fd, buf_bytes(&j->line))) {
+		int why = errno;
 
-	sync_commands(j); /* earlier writes may be lost too */
-	give_up(j, why, err);
+		sync_commands(j); /* earlier writes may be lost too */
+		suspend(j, why, err);
+	}
+	buf_put_bytes(&j->unsynced, buf_bytes(&j->line));
 }
 
 /* Writes to a deleted file still succeed. */
@@ -73,10 +82,9 @@ static void check_not_deleted(struct journal *j, struct buf *err)
 {
 	struct stat st;
 
-	if (!journal_works(j) || fstat(j->fd, &st) != 0 || st.st_nlink > 0)
+	if (j->is_lost || fstat(j->fd, &st) != 0 || st.st_nlink > 0)
 		return;
-	j->broken = true;
-	j->commands = 0;
+	j->is_lost = true;
 	buf_printf(
 	    err,
 	    "%sthe journal %s was deleted, so a crash would lose this session: `record FILE` "
@@ -93,14 +101,18 @@ static void sync_once_a_second(struct journal *j, struct buf *err)
 		return;
 	j->durable = now.tv_sec;
 	if (!sync_commands(j))
-		give_up(j, errno, err);
+		suspend(j, errno, err);
 }
 
 bool journal_sync(struct journal *j)
 {
-	if (journal_works(j))
-		j->broken = !sync_commands(j);
-	return journal_works(j);
+	if (!j || j->is_lost)
+		return false;
+	bool is_written = !j->error || (lseek(j->fd, j->synced_size, SEEK_SET) >= 0 &&
+					write_all_bytes(j->fd, buf_bytes(&j->unsynced)));
+
+	j->error = is_written && sync_commands(j) ? 0 : errno;
+	return !j->error;
 }
 
 static struct buf *fresh_line(struct journal *j)
@@ -221,12 +233,15 @@ void journal_script(struct journal *j, struct bytes text, struct buf *err)
 
 void journal_end(struct journal *j, bool refused, struct buf *err)
 {
-	if (j)
-		buf_puts(fresh_line(j), refused ? "!\n" : ".\n");
+	if (!j)
+		return;
+	buf_puts(fresh_line(j), refused ? "!\n" : ".\n");
 	put(j, err);
-	if (journal_works(j) && !refused)
-		j->commands++;
+	j->commands += !refused;
 	check_not_deleted(j, err);
+	if (j->error && journal_sync(j))
+		buf_printf(err, "%sthe journal %s is complete again", err->n ? "; " : "",
+			   j->path.p);
 	sync_once_a_second(j, err);
 }
 
@@ -241,8 +256,7 @@ static int create(struct journal *j, const char *folder)
 		buf_printf(&j->path, "%s/journal-%ld", folder, (long)getpid());
 		if (i)
 			buf_printf(&j->path, "-%d", i);
-		j->fd = open(buf_str(&j->path), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC,
-			     0600);
+		j->fd = open(buf_str(&j->path), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 		if (j->fd >= 0 || errno != EEXIST)
 			break;
 	}
@@ -268,6 +282,7 @@ static void journal_free(struct journal *j)
 {
 	buf_free(&j->path);
 	buf_free(&j->line);
+	buf_free(&j->unsynced);
 	buf_free(&j->hidden_path);
 	free(j);
 }
@@ -296,7 +311,7 @@ struct journal *journal_open(struct buf *err)
 
 bool journal_works(const struct journal *j)
 {
-	return j && !j->broken;
+	return j && !j->error && !j->is_lost;
 }
 
 const char *journal_path(const struct journal *j)
@@ -310,11 +325,11 @@ void journal_put_recovery(struct journal *j, struct buf *message)
 		buf_printf(message,
 			   "; the session is kept in %s: `etcdscope --restore` recovers it",
 			   j->path.p);
-	else if (j && j->commands)
+	else if (j && !j->is_lost && j->synced_commands)
 		buf_printf(message,
 			   "; %s holds only the first %zu commands: `etcdscope --restore` "
 			   "recovers those",
-			   j->path.p, j->commands);
+			   j->path.p, j->synced_commands);
 }
 
 /* The name depends only on old_path, so it replaces what an interrupted restore has left. */
@@ -334,18 +349,18 @@ void journal_publish(struct journal *j, const char *replaced_path, struct buf *e
 	if (!j || !j->hidden_path.n)
 		return;
 	const char *from = j->hidden_path.p;
-	if (!j->broken && !journal_sync(j))
-		cannot(err, j->path.p, errno);
-	if (j->broken) { /* it would hide the complete one, which is older */
+	bool was_working = journal_works(j);
+
+	if (!journal_sync(j)) { /* it would hide the complete one, which is older */
 		unlink(from);
-		j->commands = 0;
-		return;
+		j->is_lost = true;
+	} else {
+		if (replaced_path && rename(from, replaced_path) == 0)
+			from = replaced_path;
+		j->is_lost = rename(from, j->path.p) != 0;
 	}
-	if (replaced_path && rename(from, replaced_path) == 0)
-		from = replaced_path;
-	j->broken = rename(from, j->path.p) != 0;
-	if (j->broken)
-		cannot(err, j->path.p, errno);
+	if (j->is_lost && was_working)
+		cannot(err, j->path.p, j->error ? j->error : errno);
 }
 
 void journal_close(struct journal *j, bool keep)

@@ -46,9 +46,9 @@ struct journal;
 /* Begins a journal in the state folder.  NULL: *err says why; the session goes on without. */
 struct journal *journal_open(struct buf *err);
 const char *journal_path(const struct journal *j);
-/* False: there is none, or it could not be written once; a crash would lose something. */
+/* False: there is none, or it lacks records; a crash would lose something. */
 bool journal_works(const struct journal *j);
-/* Waits until all records are on disk.  Returns journal_works, which is false if that has failed. */
+/* Writes any missing records, and waits for the disk.  Returns journal_works, which is false if that has failed. */
 bool journal_sync(struct journal *j);
 /* Syncs the journal, and appends to a message what --restore would recover from it, if anything. */
 void journal_put_recovery(struct journal *j, struct buf *message);
@@ -60,7 +60,7 @@ void journal_publish(struct journal *j, const char *replaced_path, struct buf *e
 /* Ends it.  keep: the file stays, for --restore, if it holds anything. */
 void journal_close(struct journal *j, bool keep);
 
-/* The first of these that cannot write leaves a message; from then on they do nothing. */
+/* The first of these that cannot write leaves a message.  So does journal_end when it resumes. */
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
 /* line begins with `#`, and has no newline. */
