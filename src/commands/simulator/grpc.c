@@ -113,6 +113,7 @@ static void grpc_run(struct shell *s, struct job *j, const struct parsed *p)
 
 const struct command_row cmd_grpc = {
     .name = "grpc",
+    .takes_text = true,
     .group = GROUP_ACTORS,
     .usage = "grpc <member> [--logged-in=USER] -- <request>",
     .summary = "Sends one raw gRPC request to a member",

@@ -77,15 +77,13 @@ static const struct setting *find(struct shell *s, struct job *j, const char *na
 	return NULL;
 }
 
-static size_t count_member_faults(struct shell *s)
+/* Whether new members would lack a fault, or the database of `new --from`. */
+static bool has_changed_members(struct shell *s)
 {
 	struct active_faults *faults = &s->account.faults;
-	size_t n = 0;
 
 	active_faults_update(faults, s->w, NULL);
-	while (n < faults->n && faults->v[n].kind < ACTIVE_CUT)
-		n++;
-	return n;
+	return s->w->files.n || (faults->n && faults->v[0].kind < ACTIVE_CUT);
 }
 
 static void change(struct shell *s, struct job *j, const struct setting *row, const char *value)
@@ -104,13 +102,15 @@ static void change(struct shell *s, struct job *j, const struct setting *row, co
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s cannot change in a running cluster: type `new --%s=%s`", row->name,
 			     row->name, value);
+	} else if (!sim_starts_alike(&s->w->cfg, &cfg) && has_changed_members(s)) {
+		j->acted = true; /* it stays in the history, since stored positions count it */
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "%s must be set before any fault or database: type `new --%s=%s`",
+			     row->name, row->name, value);
 	} else {
 		if (!cfg.stepping)
 			shell_release_held(s);
-		size_t faults = row->when == SETTING_START ? count_member_faults(s) : 0;
-
 		sim_configure(s->w, &cfg);
-		s->set_removed_fault = faults && count_member_faults(s) < faults;
 		if (row->when == SETTING_START)
 			rules_begin(s);
 	}
@@ -133,7 +133,6 @@ static void look_at_screen(struct shell *s, struct job *j, const struct screen_s
 static void set_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	command_end(j);
-	s->set_removed_fault = false;
 	if (p->args.n == 0) {
 		list(s);
 		return;

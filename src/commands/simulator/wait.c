@@ -1,5 +1,5 @@
 /* wait: cluster time passes, or until there is a leader, or until nothing is under way. */
-#include <inttypes.h>
+#include <ctype.h>
 
 #include "base/decimal.h"
 #include "shell/interpreter/command.h"
@@ -23,6 +23,8 @@ static bool read_time(const struct parsed *p, int64_t *ms)
 	char text[48];
 	size_t n = 0;
 
+	if (p->args.n == 2 && !(p->args.v[1].n && isalpha((unsigned char)p->args.v[1].p[0])))
+		return false;
 	for (size_t i = 0; i < p->args.n; i++) {
 		if (n + p->args.v[i].n + 2 > sizeof text)
 			return false;
@@ -37,7 +39,10 @@ static bool read_time(const struct parsed *p, int64_t *ms)
 
 static void reject_time(struct shell *s, struct job *j, const struct parsed *p)
 {
-	if (p->args.n <= 2 && decimal_is_quantity(p->args.v[0]))
+	if (p->args.n > 1 && decimal_is_quantity(p->args.v[1]))
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "wait takes one duration, without spaces, as in `wait 1m30s`");
+	else if (p->args.n <= 2 && decimal_is_quantity(p->args.v[0]))
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "invalid duration: expected 0s to %dh, as in `wait 500ms`",
 			     kube_is_on(s->w) ? KUBE_WAIT_MAX_HOURS : WAIT_MAX_HOURS);
@@ -70,9 +75,6 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 			     KUBE_WAIT_MAX_HOURS);
 		return;
 	}
-	if (p->args.n == 2 && go_parse_uint(p->args.v[0], 10, &(uint64_t){0}, NULL) &&
-	    go_parse_uint(p->args.v[1], 10, &(uint64_t){0}, NULL))
-		command_note(s, "the two numbers were read as one: %" PRId64 " s", ms / 1000);
 	command_wait(j, s->w->now_ms + ms, reached);
 }
 

@@ -371,5 +371,6 @@ const struct command_row cmd_why = {
 	"`why w1` explains one watcher, `why r2` one background command, and `why lease 1` one "
 	"lease. With any other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
+    .takes_text = true,
     .run = why_run,
 };

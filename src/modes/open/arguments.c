@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include "base/text.h"
+#include "shell/interpreter/syntax/words.h"
 
 /* The shell has split the words already, so none may be split or expanded again. */
 static void put_word(struct buf *line, const char *word)
@@ -14,7 +14,7 @@ static void put_word(struct buf *line, const char *word)
 	if (*word && !word[strspn(word, plain)])
 		buf_puts(line, word);
 	else
-		text_quote(line, bytes_of(word));
+		words_put_quoted(line, bytes_of(word));
 }
 
 bool open_starts_command(const char *word)

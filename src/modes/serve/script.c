@@ -2,13 +2,13 @@
  * the recording stands alone. */
 #include <errno.h>
 
-#include "etcd/grpc/words.h"
 #include "session/script/from.h"
 #include "session/script/line_reader.h"
 #include "session/script/rows.h"
 #include "modes/serve/serving.h"
 #include "session/script/stage.h"
 #include "session/script/script_file.h"
+#include "shell/interpreter/spelling.h"
 
 /* `new` begins with the program's options, which a replay does not have. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out)
@@ -18,7 +18,7 @@ bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf
 	buf_add(out, sv->settings.p, strcspn(sv->settings.p, "\n"));
 	for (size_t i = 0; i < l->nargs; i++) {
 		buf_putc(out, ' ');
-		rpc_put_word(out, l->args[i]);
+		spelling_put_word(out, l->args[i]);
 	}
 	return true;
 }

@@ -5,10 +5,10 @@
 #include "shell/interpreter/syntax/parse.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
-#include "etcd/grpc/words.h"
 #include "session/script/password_words.h"
 #include "session/script/scope.h"
 #include "modes/serve/passwords.h"
+#include "shell/interpreter/spelling.h"
 
 /* The argument of `user add` that is NAME:PASSWORD, unless a flag decides the password. */
 static bool is_new_user(const struct command_line *l, struct bytes word)
@@ -64,7 +64,7 @@ static void put_argument(struct passwords *p, struct bytes word, ptrdiff_t at, s
 
 	buf_putc(out, ' ');
 	if (open || word.n == 0)
-		rpc_put_word(out, (struct bytes){word.p, open});
+		spelling_put_word(out, (struct bytes){word.p, open});
 	put_stand_in(p, (struct bytes){word.p + open, word.n - open}, out);
 }
 
@@ -81,7 +81,7 @@ static void put_words(struct passwords *p, const struct command_line *l, struct 
 {
 	if (l->client.n) {
 		buf_puts(out, "as ");
-		rpc_put_word(out, l->client);
+		spelling_put_word(out, l->client);
 		buf_putc(out, ' ');
 	}
 	buf_puts(out, l->row->name);

@@ -29,6 +29,7 @@ const struct command_row cmd_submit = {
     .usage = "submit [word]",
     .summary = "Answers a prediction, or tests the program of a safe exercise",
     .example = "submit 3",
+    .takes_text = true,
     .run = reject,
 };
 

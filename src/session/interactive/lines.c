@@ -159,25 +159,6 @@ static void journal_variables(struct session *s)
 	all->committed.n = 0;
 }
 
-/* `txn then put a 1; put b 2` looks like one transaction. */
-static bool has_split_txn(const struct pasted_commands *c)
-{
-	for (size_t i = 1; i < c->v.n; i++) {
-		struct bytes txn = pasted_command(c, i - 1), next = pasted_command(c, i);
-
-		if (c->v.v[i].when == PASTED_ALWAYS && bytes_starts(txn, BYTES("txn ")) &&
-		    (bytes_find(txn, BYTES(" then put ")) ||
-		     bytes_find(txn, BYTES(" then del "))) &&
-		    (bytes_starts(next, BYTES("put ")) || bytes_starts(next, BYTES("del "))))
-			return true;
-	}
-	return false;
-}
-
-static const char split_txn_warning[] =
-    "warning: `;` ended the txn, and the next write ran on its own; "
-    "quote several operations, as in then 'put a 1' 'put b 2'";
-
 /* Whether the command that began at `start` is one of etcdctl, and has failed.  On the screen, a command
  * that has run needs no note: CLIENT shows its flags, and the note would cover STORY. */
 static bool needs_note_on_variables(const struct session *s, struct player_position start)
@@ -225,10 +206,9 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		s->bytes_after_steps = 0;
 	line_reader_printed(r, buf_bytes(out));
 	if (result != SESSION_ERROR) {
-		pasted_lookalikes(buf_bytes(&text), err);
+		if (r->is_typed)
+			pasted_lookalikes(buf_bytes(&text), err);
 		pasted_warn_of_host(buf_bytes(&text), &s->noted_host, err);
-		if (has_split_txn(&r->commands))
-			buf_put_on_new_line(err, bytes_of(split_txn_warning));
 		if (names_variables)
 			variables_put_note(err, &r->pasted.variables);
 	}

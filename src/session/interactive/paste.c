@@ -155,7 +155,7 @@ static bool take_command(struct pasting *p, struct buf *err)
 		buf_put_bytes(p->out, text);
 		return true;
 	}
-	if (!understand(p, text, err))
+	if (!line_reader_check_doubt(&p->reader, text, err) || !understand(p, text, err))
 		return false;
 	buf_put_bytes(p->out, text);
 	if (text.n < n)

@@ -104,7 +104,6 @@ static void put_warning(struct runner *x, const struct scope_item *it, struct bu
 {
 	size_t at;
 
-	pasted_lookalikes(it->text, out);
 	pasted_warn_of_host(it->text, &x->noted_host, out);
 	if (!out->n &&
 	    output_first_kind(output_find_error(runner_output(x), &at)) == OUTPUT_USAGE_ERROR &&

@@ -32,7 +32,7 @@ static bool takes_value(const struct command_line *l, struct bytes flag)
 
 void echo_expect(struct echo *e, const struct command_line *l, bool has_prompt)
 {
-	e->has_key = e->is_foreign = false;
+	e->has_key = e->is_foreign = e->expects_key = false;
 	e->expects_value = l->row == &cmd_get && has_flag(l, "--print-value-only");
 	e->hides_commands = has_prompt && !e->expects_value;
 	if (!l->row || e->expects_value)
@@ -51,6 +51,18 @@ void echo_expect(struct echo *e, const struct command_line *l, bool has_prompt)
 			e->has_key = true;
 		}
 	}
+}
+
+void echo_follow_event(struct echo *e, struct bytes line, bool may_begin_event)
+{
+	if (e->expects_key) {
+		buf_clear(&e->key);
+		buf_put_bytes(&e->key, line);
+		e->has_key = e->has_values = e->hides_commands = true;
+		e->is_range = false;
+	}
+	e->expects_key = may_begin_event && !e->expects_key &&
+			 (bytes_is(line, "PUT") || bytes_is(line, "DELETE"));
 }
 
 bool echo_is_key(const struct echo *e, struct bytes line, bool is_answer)

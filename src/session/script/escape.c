@@ -20,18 +20,6 @@ static struct bytes cut(struct bytes *rest, size_t n)
 
 /* --- the command line, whose syntax is that of words.h */
 
-/* The length of the word or the blank with which s begins. */
-static size_t word_length(struct bytes s)
-{
-	size_t n = 0;
-
-	while (n < s.n && s.p[n] != ' ' && s.p[n] != '\t' && s.p[n] != '\n')
-		n += s.p[n] == '"' || s.p[n] == '\''
-			 ? words_quoted_length((struct bytes){s.p + n, s.n - n})
-			 : 1;
-	return n ? n : 1;
-}
-
 static void escape_word(struct buf *out, struct bytes word)
 {
 	struct buf line = {0}, ignored = {0};
@@ -40,7 +28,7 @@ static void escape_word(struct buf *out, struct bytes word)
 	buf_puts(&line, "put "); /* a first word has rules of its own */
 	buf_put_bytes(&line, word);
 	if (words_cut(&cut, buf_bytes(&line), &ignored) && cut.words.n == 2)
-		text_quote(out, cut.words.v[1]);
+		words_put_quoted(out, cut.words.v[1]);
 	else
 		buf_put_bytes(out, word);
 	words_free(&cut);
@@ -51,7 +39,7 @@ static void escape_word(struct buf *out, struct bytes word)
 static void escape_head(struct buf *out, struct bytes head)
 {
 	while (head.n) {
-		struct bytes word = cut(&head, word_length(head));
+		struct bytes word = cut(&head, words_raw_length(head));
 
 		if (scope_is_plain(word))
 			buf_put_bytes(out, word);

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/text.h"
 #include "datadir/member/database.h"
 #include "sim/cluster/files.h"
 #include "sim/cluster/sim.h"
+#include "shell/interpreter/spelling.h"
 
 bool from_set(struct from *f, struct bytes name, struct bytes value)
 {
@@ -165,7 +165,7 @@ bool from_beside_script(struct buf *out, const struct command_line *l, const cha
 			buf_add(out, word.p, word.n - name.n);
 			word = bytes_of(path);
 		}
-		text_word(out, word);
+		spelling_put_word(out, word);
 	}
 	free(path);
 	return found;

@@ -2,6 +2,7 @@
 
 #include "base/blanks.h"
 #include "base/split.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/whatif/command.h"
 #include "session/script/extent.h"
 #include "session/script/from.h"
@@ -11,6 +12,7 @@
 #include "session/script/password_lines.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
+#include "shell/paste/stray.h"
 
 void line_reader_free(struct line_reader *r)
 {
@@ -26,7 +28,7 @@ void line_reader_free(struct line_reader *r)
 void line_reader_at(struct line_reader *r, size_t line)
 {
 	if (line != r->line + 1) /* a blank line or a comment ends the output */
-		r->echo.expects_value = r->echo.is_foreign = false;
+		r->echo.expects_value = r->echo.expects_key = r->echo.is_foreign = false;
 	r->line = line;
 }
 
@@ -47,17 +49,38 @@ static size_t unknown_after_prompt(const struct line_reader *r, struct bytes lin
 	return mark && !pasted_prompt(line) ? mark : 0;
 }
 
+static bool is_one_word(struct bytes line)
+{
+	return words_raw_length(line) == line.n && !pasted_is_shells(line);
+}
+
+/* A word that may be a key casts doubt on itself, and on the word below it. */
+static void note_doubt(struct line_reader *r, struct bytes line, bool is_expected, bool may_be_key)
+{
+	if (r->is_typed || !is_one_word(line))
+		return;
+	if (is_expected || (r->key_line && r->key_line + 1 == r->line))
+		r->doubtful_line = r->line;
+	if (may_be_key && pasted_is_prose(line))
+		r->key_line = r->line;
+}
+
 static bool is_output(struct line_reader *r, struct bytes line, bool may_be_prose)
 {
 	bool is_value = r->echo.expects_value && may_be_foreign(line);
 	bool is_answer = pasted_is_answer(&r->pasted, line);
+
+	echo_follow_event(&r->echo, line, !r->is_typed && !is_value);
 	bool is_key = !is_value && echo_is_key(&r->echo, line, is_answer) && may_be_foreign(line);
 
+	note_doubt(r, line, is_key || is_value, !is_value && (!is_answer || r->echo.has_key));
 	r->echo.expects_value = is_key && r->echo.has_values;
 	r->follows_answer = is_answer;
 	if (is_answer)
 		return true;
 	r->echo.is_foreign = r->echo.is_foreign || is_key || is_value;
+	if (is_value && r->echo.has_key)
+		return true;
 	if ((is_key || is_value) && (r->echo.hides_commands || pasted_is_prose(line)))
 		return true;
 	return may_be_prose && !r->is_typed && pasted_is_foreign_answer(&r->pasted, line) &&
@@ -124,9 +147,29 @@ static bool is_prose(struct bytes line)
 	       (pasted_is_open(line) && open_line_judge(line) == OPEN_LINE_PROSE);
 }
 
+static bool is_doubtful_change(const struct line_reader *r, struct bytes line)
+{
+	const struct command_row *row =
+	    r->line && r->doubtful_line == r->line ? command_row_of(line) : NULL;
+
+	return row && !row->looks && row->group != GROUP_LOOKING && row->group != GROUP_KEYS &&
+	       row->layer != LAYER_SCREEN && !shell_opens_block(line);
+}
+
+bool line_reader_check_doubt(const struct line_reader *r, struct bytes line, struct buf *err)
+{
+	if (!is_doubtful_change(r, line))
+		return true;
+	buf_printf(err,
+		   "`%.*s` may be a key or value of the output above: remove it, or put "
+		   "an empty line and a prompt before it if it is a command",
+		   (int)line.n, line.p);
+	return false;
+}
+
 static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes following)
 {
-	if (r->is_typed || command_mode() == IN_CONNECT)
+	if (r->is_typed || command_mode() == IN_CONNECT || is_doubtful_change(r, line))
 		return false;
 	if (line_is_other_program(line))
 		return pasted_prompt(line) || has_prompts(r, following) || r->has_fronted ||
@@ -214,6 +257,27 @@ static bool may_follow_edit(const struct command_row *row, struct buf *err)
 	return false;
 }
 
+bool line_splits_txn(const struct pasted_commands *c, size_t i)
+{
+	if (i + 1 >= c->v.n || c->v.v[i + 1].when != PASTED_ALWAYS)
+		return false;
+	struct bytes txn = pasted_command(c, i);
+	const struct command_row *next = command_row_of(pasted_command(c, i + 1));
+
+	return (next == &cmd_put || next == &cmd_del) && command_row_of(txn) == &cmd_txn &&
+	       txn.p[txn.n - 1] != '&' && !shell_opens_block(txn);
+}
+
+static bool check_words(const struct line_reader *r, size_t i, struct buf *err)
+{
+	if (!line_splits_txn(&r->commands, i))
+		return stray_check(pasted_command(&r->commands, i), r->pasted.is_program, err);
+	buf_puts(err,
+		 "`;` would end the txn, and the next write would ignore its condition: remove "
+		 "the `;`, or put that write on a line of its own");
+	return false;
+}
+
 /* In `whatif A; B`, B is whatif's too, so the two become one command.  r->command is command i, the
  * whatif, and becomes the joined one. */
 static bool join_to_whatif(struct line_reader *r, size_t i, struct buf *err)
@@ -228,7 +292,8 @@ static bool join_to_whatif(struct line_reader *r, size_t i, struct buf *err)
 			      "`whatif put k v; get k`: put anything else on a line of its own");
 		return false;
 	}
-	if (!command_line_read(&r->command, pasted_command(c, i + 1), err))
+	if (!check_words(r, i + 1, err) ||
+	    !command_line_read(&r->command, pasted_command(c, i + 1), err))
 		return false;
 	buf_add(&joined, c->text.p, c->v.v[i].at + c->v.v[i].n);
 	while (joined.p[joined.n - 1] == ' ')
@@ -250,7 +315,7 @@ static bool parse_all(struct line_reader *r, struct buf *err)
 		return false;
 	bool follows_edit = false;
 	for (size_t i = 0; i < c->v.n; i++) {
-		if (!parse(r, pasted_command(c, i), err) ||
+		if (!check_words(r, i, err) || !parse(r, pasted_command(c, i), err) ||
 		    (follows_edit && !may_follow_edit(r->command.row, err)))
 			return false;
 		if (r->command.row == &cmd_whatif && i + 1 < c->v.n && !join_to_whatif(r, i, err))
@@ -304,6 +369,27 @@ static bool read_without_password(struct line_reader *r, struct bytes line, bool
 	return read_shell_syntax(r, buf_bytes(&r->closed), is_program, err);
 }
 
+/* The text after `why` is someone else's, so nothing in it may run. */
+static bool check_why(struct bytes line, struct buf *err)
+{
+	struct bytes rest = bytes_starts(line, BYTES("why ")) ? line : BYTES("");
+
+	for (; rest.n > 1; rest = (struct bytes){rest.p + 1, rest.n - 1}) {
+		bool is_list = bytes_starts(rest, BYTES("&& ")) || bytes_starts(rest, BYTES("|| "));
+		size_t n = is_list ? 2 : rest.p[0] == ';';
+
+		if (n && line_is_command(
+			     without_leading_blanks((struct bytes){rest.p + n, rest.n - n}))) {
+			buf_printf(err,
+				   "why takes the rest of its line as text: put the command after "
+				   "`%.*s` on a line of its own, or remove it",
+				   (int)n, rest.p);
+			return false;
+		}
+	}
+	return true;
+}
+
 static bool read_commands(struct line_reader *r, struct bytes line, bool is_program,
 			  struct buf *err)
 {
@@ -314,7 +400,7 @@ static bool read_commands(struct line_reader *r, struct bytes line, bool is_prog
 	if (!r->is_plain)
 		return read_shell_syntax(r, line, is_program, err);
 	pasted_ran_plain(&r->pasted);
-	return count_expansion(r, line, err) && parse(r, line, err);
+	return count_expansion(r, line, err) && check_why(line, err) && parse(r, line, err);
 }
 
 /* The command gets its `end`, so that it can be saved. */
@@ -354,7 +440,10 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 		return true;
 	r->was_fronted = r->pasted.fronted;
 	r->was_prompted = r->pasted.prompted;
-	r->echo.has_key = r->follows_answer = false;
+	r->echo.has_key = r->echo.expects_key = r->follows_answer = false;
+	r->is_misread = !line_reader_check_doubt(r, line, err);
+	if (r->is_misread)
+		return false;
 	bool is_quoted = pasted_has_bare_prompt(line);
 
 	if (is_quoted && command_mode() == IN_CONNECT) {
@@ -373,6 +462,8 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	}
 	r->count = r->is_plain ? 1 : r->commands.v.n;
 	r->has_commands = r->has_commands || r->count;
+	if (!r->is_plain && !r->is_typed)
+		transcript_note_lookalikes(&r->note, r->line, line);
 	if (r->count)
 		transcript_note_run(&r->note, r->line,
 				    is_quoted		 ? PROMPT_BARE

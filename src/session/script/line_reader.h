@@ -41,7 +41,8 @@ struct line_reader {
 	struct pasted_commands commands; /* unless the line is plain */
 	struct buf relocated, closed;	 /* a command, and a line, as they were rewritten */
 	size_t line, next;
-	uint64_t repeated; /* bytes that @repeat has added */
+	size_t key_line, doubtful_line; /* the last word that may be a key, and a key or value */
+	uint64_t repeated;		/* bytes that @repeat has added */
 	bool is_output, has_commands;
 	bool follows_answer;		/* the previous line repeated a line of the output */
 	bool was_fronted, was_prompted; /* the fields of `pasted` before the line */
@@ -81,12 +82,18 @@ bool line_reader_skip_expected(struct line_reader *r, struct bytes line);
 /* Skips like line_reader_skip_output, but only if both this line and the previous one repeat the
  * last command's output. */
 bool line_reader_skip_answer(struct line_reader *r, struct bytes line);
+/* For a line that was not skipped: returns false, with a message in `err`, if it is one word that may be
+ * output, but would change the state.  line_reader_read calls it. */
+bool line_reader_check_doubt(const struct line_reader *r, struct bytes line, struct buf *err);
 /* Call it when the line that was read last is rejected, by the reader or by the mode.  Returns true
  * if the script may continue with the next line; `err` is then cleared, and the note lists the
  * line.  That holds only for a transcript, and not for a mistyped or unfinished command
  * (mistyped.h). */
 bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes following,
 			struct buf *err);
+
+/* Returns true if command i is a one-line txn that `;` and a write follow.  Such a line is rejected. */
+bool line_splits_txn(const struct pasted_commands *c, size_t i);
 
 /* These return true if the next command's condition needs the previous exit status, or if reading
  * `line` needs the previous output.  They are for a caller that reads ahead. */

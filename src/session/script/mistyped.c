@@ -312,6 +312,11 @@ static enum mistyped judge_with_apostrophe(struct bytes command)
 	return judge_as_typed(command, true);
 }
 
+bool line_is_command(struct bytes line)
+{
+	return judge_commands(line, 1, judge_with_apostrophe);
+}
+
 bool line_is_unfinished_command(struct bytes line)
 {
 	return pasted_is_open(line) &&

@@ -25,5 +25,7 @@ bool line_is_other_program(struct bytes line);
 
 /* Returns true if the line is a shell's command for etcdctl, and not a sentence about one. */
 bool line_is_etcdctl_command(struct bytes line);
+/* Returns true if the line begins with a command that has valid arguments, and is not a sentence. */
+bool line_is_command(struct bytes line);
 
 #endif

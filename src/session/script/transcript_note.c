@@ -7,11 +7,13 @@
 #include "base/split.h"
 #include "base/text.h"
 #include "session/script/mistyped.h"
+#include "shell/paste/paste.h"
 
 void transcript_note_free(struct transcript_note *n)
 {
 	buf_free(&n->example);
 	buf_free(&n->output);
+	buf_free(&n->lookalike);
 	*n = (struct transcript_note){0};
 }
 
@@ -101,6 +103,18 @@ void transcript_note_comment(struct transcript_note *n, size_t line, struct byte
 	buf_free(&comment);
 }
 
+void transcript_note_lookalikes(struct transcript_note *n, size_t line, struct bytes text)
+{
+	struct buf warning = {0};
+
+	pasted_lookalikes(text, &warning);
+	if (warning.n)
+		line_list_add(&n->lookalikes, line);
+	if (!n->lookalike.n)
+		buf_put_bytes(&n->lookalike, buf_bytes(&warning));
+	buf_free(&warning);
+}
+
 /* --- writing */
 
 /* "lines 2 (`PUT`), 5-7 and 90 more" */
@@ -177,6 +191,8 @@ static void write_clauses(struct buf *out, const struct transcript_note *n)
 		buf_printf(out, "stopped at `exit`: any lines after line %zu did not run",
 			   n->exit_line);
 	}
+	add_clause(out, "check ", &n->lookalikes, ". ");
+	buf_put_bytes(out, buf_bytes(&n->lookalike));
 }
 
 void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name)

@@ -1,6 +1,6 @@
 /* The one note that ends a transcript.  It lists the lines that were skipped and are not the real output,
- * and, if some command has a prompt, the lines without one that ran.  It also names doubtful passwords, an
- * unknown lease and a shell's `exit`.  Its memory is bounded: lines beyond the first ranges
+ * and, if some command has a prompt, the lines without one that ran.  It also names doubtful passwords, 
+ * characters that only look like ASCII, an unknown lease and a shell's `exit`.  Its memory is bounded: lines beyond the first ranges
  * are only counted. */
 #ifndef SESSION_SCRIPT_TRANSCRIPT_NOTE_H
 #define SESSION_SCRIPT_TRANSCRIPT_NOTE_H
@@ -40,9 +40,11 @@ struct transcript_note {
 	struct line_list command_as_password; /* commands whose password looks like a command */
 	struct line_list prompts_as_password; /* commands whose password is etcdctl's prompts */
 	size_t lost_commands; /* the number of password lines that look like commands */
-	int64_t lease;	      /* the first ID that was used but never granted; 0: none */
-	size_t lease_line;    /* the line that used it */
-	size_t exit_line;     /* the line whose `exit` ended the transcript; 0: none */
+	struct buf lookalike; /* the warning about the first line with one (pasted_lookalikes) */
+	struct line_list lookalikes;
+	int64_t lease;	   /* the first ID that was used but never granted; 0: none */
+	size_t lease_line; /* the line that used it */
+	size_t exit_line;  /* the line whose `exit` ended the transcript; 0: none */
 };
 
 /* Frees it, and leaves it zeroed. */
@@ -57,6 +59,8 @@ void transcript_note_output(struct transcript_note *n, struct bytes output);
 /* Reports skipped text that begins at this line.  It is left out if it repeats the output, apart from
  * blanks around it, or is a fence of Markdown. */
 void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes text);
+/* Reports a line that runs.  It is listed if a character only looks like a dash, a quote or a space. */
+void transcript_note_lookalikes(struct transcript_note *n, size_t line, struct bytes text);
 /* Reports a comment, without its #.  It is listed as skipped if the # may be root's prompt. */
 void transcript_note_comment(struct transcript_note *n, size_t line, struct bytes text);
 

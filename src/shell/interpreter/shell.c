@@ -198,12 +198,9 @@ void shell_warn(const struct shell *s, const struct command_line *l, int status,
 {
 	size_t before = out->n;
 
-	if (l->row && l->row->sets && l->nargs == 2 && s->set_removed_fault)
-		buf_printf(out,
-			   "warning: this setting created the members again, without their faults: "
-			   "repeat the faults, or begin with `new --%.*s=%.*s`",
-			   (int)l->args[0].n, l->args[0].p, (int)l->args[1].n, l->args[1].p);
-	else if (filters_watch(l) && status == STATUS_OK)
+	(void)s;
+
+	if (filters_watch(l) && status == STATUS_OK)
 		buf_puts(out, "warning: filters do not apply to a watcher's events, so all of them "
 			      "are printed");
 	else

@@ -103,8 +103,7 @@ struct shell {
 	bool error_is_unexplained;
 	uint64_t unexplained_read;
 	struct account account;
-	bool set_removed_fault; /* the latest `set` has replaced a member that had a fault */
-	int exit_status;	/* of the last command, as etcdctl's */
+	int exit_status; /* of the last command, as etcdctl's */
 	/* by the last command: its status is 5 if that is canceled at once */
 	uint32_t started_watch;
 	int status_before; /* of the last one that did more than look (show exit) */

@@ -3,6 +3,7 @@
 #include "base/split.h"
 #include "base/text.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/syntax/words.h"
 
 struct given_flag {
 	const struct flag_row *row;
@@ -160,6 +161,6 @@ void spelling_put_word(struct buf *out, struct bytes word)
 		buf_put_bytes(out, word);
 		buf_putc(out, '\'');
 	} else {
-		text_quote(out, word);
+		words_put_quoted(out, word);
 	}
 }

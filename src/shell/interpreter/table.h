@@ -196,6 +196,7 @@ struct command_row {
 	bool changes_no_state; /* it changes only how far later commands run */
 	bool sets;	       /* NAME VALUE of a setting, maybe one that shapes a new world */
 	const char *setting;   /* that its one argument sets, as `set` would; or NULL */
+	bool takes_text;       /* its arguments are free text, in which > and $( mean nothing */
 	bool takes_line;       /* its arguments end with a line of a program */
 	enum stopped_as stopped_as; /* when it is interrupted */
 	enum rewind_kind rewinds;

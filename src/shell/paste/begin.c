@@ -1,4 +1,6 @@
 /* How a command begins: its first words decide by which rules the rest is read. */
+#include "base/blanks.h"
+#include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/private.h"
 
 static const char *const sources[] = {"echo", "printf", "cat", NULL};
@@ -14,6 +16,24 @@ bool pasted_names_command(struct bytes w)
 
 	buf_free(&ignored);
 	return row && row->group != GROUP_KEYS; /* common words, in output and prompts too */
+}
+
+bool pasted_is_full_name(struct bytes w)
+{
+	struct buf ignored = {0};
+	size_t used;
+	const struct command_row *row = w.n > 2 ? command_find(&w, 1, &used, &ignored) : NULL;
+
+	buf_free(&ignored);
+	return pasted_is_etcdctl(w) || (w.n && command_is_group(w)) ||
+	       (row && row->group != GROUP_KEYS && bytes_is(w, row->name));
+}
+
+bool pasted_takes_text(struct bytes command)
+{
+	const struct command_row *row = command_row_of(command);
+
+	return row && row->takes_text;
 }
 
 /* export, unset and set; `export plan.txt` and `set quiz on` are the program's own. */
@@ -112,10 +132,11 @@ static bool is_recorded(struct bytes first, struct bytes text)
 /* The position of the next sign of a shell or newline, from n on; text.n if there is none. */
 static size_t skip_plain(struct bytes text, size_t n)
 {
-	/* 0xe2 is the first byte of the arrows that prompts have. */
+	/* 0xe2 is the first byte of the arrows that prompts have, and with the others of lookalikes. */
 	static const bool signs[256] = {
-	    [0] = 1,   ['\''] = 1, ['"'] = 1, ['\\'] = 1, [';'] = 1, ['&'] = 1,	 ['<'] = 1,
-	    ['>'] = 1, ['$'] = 1,  ['#'] = 1, ['%'] = 1,  ['|'] = 1, [0xe2] = 1, ['\n'] = 1};
+	    [0] = 1,   ['\''] = 1, ['"'] = 1,  ['\\'] = 1, [';'] = 1,  ['&'] = 1,
+	    ['<'] = 1, ['>'] = 1,  ['$'] = 1,  ['#'] = 1,  ['%'] = 1,  ['|'] = 1,
+	    ['`'] = 1, [0xc2] = 1, [0xe2] = 1, [0xe3] = 1, [0xef] = 1, ['\n'] = 1};
 
 	while (n < text.n && !signs[(unsigned char)text.p[n]])
 		n++;
@@ -133,8 +154,11 @@ bool pasted_is_plain(struct bytes text)
 	struct bytes first = {text.p, n};
 	if (bytes_is(first, "set") && pasted_beginning(text) != OWN)
 		return false;
-	if (bytes_is(first, "why")) /* a text of somebody else's follows, as it is (words.c) */
-		return !bytes_starts(text, BYTES("why;"));
+	if (bytes_is(first, "why")) {
+		struct bytes rest = without_leading_blanks((struct bytes){text.p + n, text.n - n});
+
+		return words_why_length(rest) == rest.n;
+	}
 	if (is_recorded(first, text))
 		return true;
 	if (n == 0 || (n < text.n && text.p[n] != ' ') || pasted_is_one_of(first, others) ||
@@ -142,7 +166,7 @@ bool pasted_is_plain(struct bytes text)
 	    pasted_is_one_of(first, compounds))
 		return false;
 	n = skip_plain(text, n);
-	while (n < text.n && text.p[n] == '|' && text.p[n - 1] != '|')
+	while (n < text.n && text.p[n] == '|' && text.p[n - 1] == ' ')
 		n = skip_plain(text, n + 1);
 	if (n < text.n && text.p[n] != '\n')
 		return false;

@@ -16,16 +16,11 @@ static bool ends_own(struct bytes s)
 /* `red;get a`: a semicolon inside a word ends the command if a command follows. */
 static bool command_follows(struct bytes s)
 {
-	struct buf ignored = {0};
-	size_t used;
-
 	while (s.n && strchr("; \t", s.p[0]))
 		s = (struct bytes){s.p + 1, s.n - 1};
 	struct bytes w = pasted_raw_word(s);
-	const struct command_row *row = w.n > 2 ? command_find(&w, 1, &used, &ignored) : NULL;
-	buf_free(&ignored);
-	return s.n == 0 || pasted_is_etcdctl(w) ||
-	       (row && row->group != GROUP_KEYS && bytes_is(w, row->name));
+
+	return s.n == 0 || (pasted_is_full_name(w) && !command_is_group(w));
 }
 
 /* A variable that has been set; others are text, as in scripts. */
@@ -103,7 +98,7 @@ static bool expects_operator(struct bytes text)
 	return text.n && text.p[text.n - 1] == ')' && bytes_find(text, BYTES(" if "));
 }
 
-static bool copy_own(struct reading *r, struct buf *out, bool *shell)
+static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shell)
 {
 	bool start = true, in_program = pasted_in_program(r);
 
@@ -111,7 +106,8 @@ static bool copy_own(struct reading *r, struct buf *out, bool *shell)
 		char c = r->s.p[0];
 		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';
 		if (start && is_redirection(r->s) && !expects_operator(buf_bytes(out)) &&
-		    (!in_program || bytes_starts(r->s, BYTES("<<"))))
+		    (!in_program || bytes_starts(r->s, BYTES("<<"))) &&
+		    !pasted_takes_text((struct bytes){buf_str(out) + from, out->n - from}))
 			return *shell = true;
 		if ((start || c == ';' || (in_program && c != '#')) && ends_own(r->s))
 			return true;
@@ -180,7 +176,7 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 		pasted_skip_blanks(r);
 	}
 	struct bytes all = r->s;
-	if (!copy_own(r, &out->text, &shell))
+	if (!copy_own(r, &out->text, from, &shell))
 		return false;
 	struct bytes copied = {buf_str(&out->text) + from, out->text.n - from};
 	if (out->expansion_limit && words_expanded_size(copied) > out->expansion_limit)

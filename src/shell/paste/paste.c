@@ -9,7 +9,9 @@
 #include "shell/paste/paste.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 
+#include "base/go/number.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
@@ -152,13 +154,33 @@ static bool read_fronted(struct reading *r, struct pasted_commands *out)
 	return ok;
 }
 
+/* Replaces the durations in the `wait` that begins at `from` by their sum, if there are several. */
+static void add_durations(struct buf *out, size_t from)
+{
+	struct bytes rest = {out->p + from, out->n - from};
+	struct buf joined = {0};
+	size_t count = 0;
+	int64_t ms;
+
+	pasted_next_word(&rest);
+	for (struct bytes w; (w = pasted_next_word(&rest)).n; count++) {
+		buf_put_bytes(&joined, w);
+		buf_puts(&joined, isalpha((unsigned char)w.p[w.n - 1]) ? "" : "s");
+	}
+	if (count > 1 && !rest.n && go_parse_duration(buf_bytes(&joined), &ms, NULL)) {
+		out->n = from;
+		buf_printf(out, "wait %" PRId64 "ms", ms);
+	}
+	buf_free(&joined);
+}
+
 /* NAME=VALUE in front of a command counts for it alone. */
 static bool read_own(struct reading *r, struct pasted_commands *out)
 {
 	size_t savepoint = r->p ? variables_savepoint(&r->p->variables) : 0;
 	struct bytes rest = r->s;
 	size_t from = out->text.n;
-	bool ok = true;
+	bool ok = true, sleeps = bytes_starts(rest, BYTES("sleep "));
 
 	if (pasted_is_assignment(rest) && r->p && !r->p->is_program) {
 		ok = pasted_cut_words(r);
@@ -166,11 +188,13 @@ static bool read_own(struct reading *r, struct pasted_commands *out)
 			pasted_take_variables(r, r->p, 0, true);
 		r->s = rest;
 		r->here = NULL;
-	} else if (bytes_starts(rest, BYTES("sleep "))) { /* time passes for the cluster */
+	} else if (sleeps) { /* time passes for the cluster */
 		pasted_next_word(&r->s);
 		buf_puts(&out->text, "wait");
 	}
 	ok = ok && pasted_read_own(r, out, from);
+	if (ok && sleeps)
+		add_durations(&out->text, from);
 	if (r->p)
 		variables_undo(&r->p->variables, savepoint);
 	return ok;

@@ -104,6 +104,8 @@ bool pasted_is_own(struct bytes text);
 bool pasted_is_shells(struct bytes line);
 /* Returns whether the line has the word etcdctl, followed by a command or a flag. */
 bool pasted_calls_etcdctl(struct bytes line);
+/* Appends a word, quoted for the program's own language if necessary. */
+void pasted_put_word(struct buf *out, struct bytes word);
 /* Returns the length of the variable name with which `s` begins, or 0. */
 size_t pasted_name(struct bytes s);
 /* Returns the length of the line's prompt, such as "$ ", "S1> " or "[root@host ~]# ", or 0 if it

@@ -7,9 +7,10 @@
 
 /* A shell word, after quote removal and variable expansion. */
 struct shell_word {
-	size_t at, n;	/* its offset and length in reading.words_text */
-	bool quoted;	/* some part of it was quoted */
-	bool in_prefix; /* it and all words before it are NAME=VALUE */
+	size_t at, n;	     /* its offset and length in reading.words_text */
+	bool quoted;	     /* some part of it was quoted */
+	bool has_false_dash; /* it begins with one, outside quotes (stray.h) */
+	bool in_prefix;	     /* it and all words before it are NAME=VALUE */
 };
 
 struct reading {
@@ -78,6 +79,10 @@ enum beginning { OWN, FRONTED, SOURCE, VARIABLES, COMPOUND, STARTER };
 enum beginning pasted_beginning(struct bytes s);
 /* Returns true if the word names or abbreviates a command, other than a key's action. */
 bool pasted_names_command(struct bytes w);
+/* Returns true if the word is etcdctl, or the unabbreviated first word of a command's name. */
+bool pasted_is_full_name(struct bytes w);
+/* Returns true if the command's arguments are free text, as those of `say` are. */
+bool pasted_takes_text(struct bytes command);
 /* Returns true if the word is a program that starts another one, such as sudo or sh. */
 bool pasted_is_starter(struct bytes w);
 /* Returns true if the word is docker, ssh, kubectl or another program that runs commands
@@ -130,8 +135,8 @@ const char *pasted_value(struct reading *r, struct bytes name);
 /* Appends the value of the $ expression with which `s` begins, and sets *used to the expression's
  * length. */
 bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *out);
-/* Appends a word, quoted for the program's own language if necessary. */
-void pasted_put_word(struct buf *out, struct bytes word);
+/* Returns the length of the word's beginning that needs no quotes in the program's own language. */
+size_t pasted_plain_length(struct bytes word);
 
 /* Embeds the content of the host files that the commands name (attach.c).  On failure returns
  * false, with the reason in `err`. */

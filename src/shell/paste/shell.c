@@ -233,12 +233,16 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 	return true;
 }
 
-/* A @repeat(...) that had quotes stays a text. */
-static void put_argument(struct buf *out, struct bytes word, bool quoted)
+/* A @repeat(...) that had quotes stays a text.  A false dash that had none stays for stray_find. */
+static void put_argument(struct buf *out, struct bytes word, const struct shell_word *typed)
 {
-	if (quoted && bytes_starts(word, BYTES("@repeat(")))
+	size_t bare = typed->has_false_dash ? pasted_plain_length(word) : 0;
+
+	if (typed->quoted && bytes_starts(word, BYTES("@repeat(")))
 		buf_puts(out, "''");
-	pasted_put_word(out, word);
+	buf_add(out, word.p, bare);
+	if (!bare || bare < word.n)
+		pasted_put_word(out, (struct bytes){word.p + bare, word.n - bare});
 }
 
 /* The words of a command in our language: its name, flags of the environment, the rest. */
@@ -264,7 +268,7 @@ static bool put_command(struct reading *r, const struct pasted *p, const struct 
 			continue;
 		if (i || used)
 			buf_putc(out, ' ');
-		put_argument(out, words[i], r->words.v[r->words.n - n + i].quoted);
+		put_argument(out, words[i], &r->words.v[r->words.n - n + i]);
 	}
 	return true;
 }
@@ -345,7 +349,7 @@ static bool put_rest(struct reading *r, size_t first, struct buf *out, size_t fr
 				     (int)pasted_raw_word(command).n, command.p);
 	if (r->has_input && !kind) {
 		buf_puts(out, has_dashes(r, first) ? " " : " -- ");
-		put_argument(out, buf_bytes(&r->input), true);
+		put_argument(out, buf_bytes(&r->input), &(struct shell_word){.quoted = true});
 	}
 	if (!pasted_put_filters(r, out))
 		return false;

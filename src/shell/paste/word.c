@@ -2,6 +2,7 @@
 #include <stdarg.h>
 
 #include "shell/paste/private.h"
+#include "shell/paste/stray.h"
 
 bool pasted_refuse(struct reading *r, const char *fmt, ...)
 {
@@ -429,7 +430,9 @@ static bool assigns(const struct reading *r)
 
 bool pasted_cut_word(struct reading *r)
 {
-	struct cutting c = {.w.at = r->words_text.n, .assigns = assigns(r)};
+	struct cutting c = {
+	    .w = {.at = r->words_text.n, .has_false_dash = stray_has_false_dash(r->s)},
+	    .assigns = assigns(r)};
 
 	if (bytes_is(r->s, "^"))
 		return pasted_refuse(
@@ -453,24 +456,22 @@ struct bytes pasted_word(const struct reading *r, size_t i)
 
 /* --- writing */
 
-/* Does it mean the same without quotes? */
-static bool is_plain_word(struct bytes w)
+size_t pasted_plain_length(struct bytes w)
 {
 	static const char plain[] = "/._-=:,+@%^*[]{}!?~()#";
+	size_t n = 0;
 
-	for (size_t i = 0; i < w.n; i++) {
-		unsigned char c = (unsigned char)w.p[i];
-		if (c < 0x80 && !is_name((char)c, false) && !strchr(plain, c))
-			return false;
-	}
-	return w.n && w.p[0] != '#';
+	while (n < w.n && ((unsigned char)w.p[n] >= 0x80 || is_name(w.p[n], false) ||
+			   memchr(plain, w.p[n], sizeof plain - 1)))
+		n++;
+	return n;
 }
 
 void pasted_put_word(struct buf *out, struct bytes w)
 {
 	bool single = true;
 
-	if (is_plain_word(w)) {
+	if (w.n && pasted_plain_length(w) == w.n && w.p[0] != '#' && !stray_has_false_dash(w)) {
 		buf_put_bytes(out, w);
 		return;
 	}
@@ -479,7 +480,7 @@ void pasted_put_word(struct buf *out, struct bytes w)
 	buf_putc(out, single ? '\'' : '"');
 	for (size_t i = 0; i < w.n; i++) {
 		unsigned char c = (unsigned char)w.p[i];
-		if (single || (c >= 0x20 && c != '"' && c != '\\'))
+		if (single || (c >= 0x20 && !strchr("\"\\$`", c)))
 			buf_putc(out, (char)c);
 		else if (c == '\n')
 			buf_puts(out, "\\n");

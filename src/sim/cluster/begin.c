@@ -178,8 +178,7 @@ void sim_begin_with(struct world *w, const struct store_image *image)
 	configure_compactors(w, NULL);
 }
 
-/* The settings that shape a cluster from its start. */
-static bool starts_alike(const struct config *a, const struct config *b)
+bool sim_starts_alike(const struct config *a, const struct config *b)
 {
 	return a->members == b->members && a->seed == b->seed && a->kine == b->kine &&
 	       a->etcd_version == b->etcd_version && a->pre_vote == b->pre_vote &&
@@ -190,7 +189,7 @@ static bool starts_alike(const struct config *a, const struct config *b)
 
 void sim_configure(struct world *w, const struct config *cfg)
 {
-	bool alike = starts_alike(&w->cfg, cfg);
+	bool alike = sim_starts_alike(&w->cfg, cfg);
 
 	if (cfg->next_lease && cfg->next_lease != w->cfg.next_lease)
 		w->next_lease = cfg->next_lease;

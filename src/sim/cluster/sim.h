@@ -182,6 +182,8 @@ void sim_skew(struct world *w, unsigned member, int64_t rate_ppm);
 /* A world that has just begun gets the content of a database, which lives in its heap: every member
  * is as `snapshot restore` would have made it, and S1 leads. */
 void sim_begin_with(struct world *w, const struct store_image *image);
+/* Returns true if the settings from which the members are created are equal. */
+bool sim_starts_alike(const struct config *a, const struct config *b);
 /* Settings take effect (config_set has been done on a copy).  Those of the start only while nothing
  * has happened yet: then the cluster begins anew. */
 void sim_configure(struct world *w, const struct config *cfg);

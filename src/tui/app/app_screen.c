@@ -304,6 +304,7 @@ const struct command_row cmd_say = {
 	"it. A typed line that begins with `#` needs no quotes, and is saved as narration too.",
     .example = "say \"Watch S1's revision.\"",
     .arguments = "TEXT",
+    .takes_text = true,
     .annotates = "#",
     .on_screen = do_say,
 };
@@ -318,6 +319,7 @@ const struct command_row cmd_ask = {
 		   "`#?` needs no quotes, and is saved as a question too.",
     .example = "ask \"What is S1's revision?\"",
     .arguments = "TEXT",
+    .takes_text = true,
     .annotates = "#?",
     .on_screen = do_ask,
 };

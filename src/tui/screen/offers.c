@@ -32,23 +32,15 @@ static size_t plain_length(struct bytes text)
 /* In quotes, unless it has only such characters. */
 static void put_key_word(struct buf *out, struct bytes key)
 {
-	struct buf quoted = {0};
 	size_t plain = 0;
 
 	for (size_t n; (n = plain_length((struct bytes){key.p + plain, key.n - plain}));)
 		plain += n;
 	buf_puts(out, key.n && key.p[0] == '-' ? "-- " : "");
-	if (plain == key.n) {
+	if (plain == key.n)
 		buf_put_bytes(out, key);
-		return;
-	}
-	text_quote(&quoted, key);
-	for (size_t i = 0; i < quoted.n; i++)
-		if (quoted.p[i] == '$' || quoted.p[i] == '`')
-			buf_printf(out, "\\x%02x", (unsigned)quoted.p[i]);
-		else
-			buf_putc(out, quoted.p[i]);
-	buf_free(&quoted);
+	else
+		words_put_quoted(out, key);
 }
 
 static unsigned states_of_member(const struct world *w, const struct member *m)

@@ -46,7 +46,7 @@ has "$work/out" 'Usage: put [options] <key> <value>'
 has "$work/out" 'Did you mean --prefix?'
 
 echo 'txn then put a 1; put b 2' | "$ETCDSCOPE" repl >"$work/out" 2>&1
-has "$work/out" 'the next write ran on its own'
+has "$work/out" 'the next write would ignore its condition'
 
 feed repl 'txn else put a 1' 'put b 1'
 has "$work/out" 'unexpected "else"'

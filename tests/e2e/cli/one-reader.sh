@@ -127,7 +127,7 @@ notes 'skipped lines 4-5 (`b`), 8; ran lines 7, 9, which have no prompt' '$ etcd
 
 # Other programs and the values of a get are not mistyped.
 leaves 'a=1 b=2' 'etcdctl put a 1' 'wget https://example.com/etcd.tar.gz' 'git pull' 'sed 1' 'etcdctl get x' x 'ptu a 2' \
-	'etcdctl get x --print-value-only' 'bet 5' 'etcdctl get y' y 'put b 2'
+	'etcdctl get x --print-value-only' 'bet 5' 'etcdctl get y' y 'put c 3' 'put b 2'
 is_rejected 'unknown command "ptu"' 'etcdctl put a 1' 'etcdctl get a' a 1 'ptu a 2'
 is_rejected 'unknown command "ptu"' 'etcdctl get a --print-value-only' '' 'ptu a 2'
 

@@ -110,14 +110,12 @@ done
 printf 'put a 1 --endpoints=https://[127.0.0.1]:2379\nput a 1 --endpoints=[127.0.0.1]:22379\n' | talk
 is 'addresses in brackets' "$(grep -c '^OK' "$work/out")" 2
 
-# Signs of a word processor are text, as for etcdctl, and one is told.
-printf 'put a 1\nput a 2\nget a \342\200\223rev=2\nget a\302\240--rev=2\nput b \342\200\234hello world\342\200\235\n' >"$work/lines"
-talk <"$work/lines"
-has "$work/err" 'only looks like a dash'
+# A word processor's space or quote is text, as for etcdctl, and one is told.
+printf 'put a 1\nget a\302\240--rev=2\nwhy\n' | talk
 has "$work/err" 'only looks like a space'
+has "$work/out" 'only looks like a space'
+printf 'put b \342\200\234hello world\342\200\235\n' | talk
 has "$work/err" 'only looks like a quote'
-printf 'put a 1\nget a \342\200\223rev=2\nwhy\n' | talk
-has "$work/out" 'only looks like a dash'
 
 printf 'docker exec e1 etcdctl put a 1\ndocker exec e1 etcdctl get a\n' >"$work/lines"
 for how in repl 'run -'; do

@@ -132,16 +132,11 @@ static bool run_as_version(struct dry_run *d, struct command_line l, unsigned ve
 	return predictable;
 }
 
-/* `del /a >log` would delete every key from "/a" to ">log". */
+/* Without `etcdctl`, a backslash and a placeholder such as <end> are text, and would end a range. */
 static bool ends_in_shell_syntax(struct key_range range, struct bytes line)
 {
-	static const char *const unquoted[] = {" >", " 1>", " 2>", " <", " \\"};
-
-	for (size_t i = 0; i < sizeof unquoted / sizeof *unquoted; i++)
-		if (bytes_starts(range.end, bytes_of(unquoted[i] + 1)) &&
-		    bytes_find(line, bytes_of(unquoted[i])))
-			return true;
-	return false;
+	return (bytes_starts(range.end, BYTES("\\")) && bytes_find(line, BYTES(" \\"))) ||
+	       (bytes_starts(range.end, BYTES("<")) && bytes_find(line, BYTES(" <")));
 }
 
 /* etcdctl takes a flag with a typographic dash for a range end, or ignores it. */

@@ -6,6 +6,7 @@
 #include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/pipes.h"
 #include "etcd/api/version.h"
+#include "shell/interpreter/spelling.h"
 
 static void run_help(struct query *q);
 
@@ -382,7 +383,7 @@ static void complete_key(struct inspector *in, struct bytes typed, struct buf *o
 			key.n = (size_t)(slash - key.p) + 1;
 			keys.first = index_range(x, command_prefix(in->shell, key)).end;
 		}
-		text_word(out, key);
+		spelling_put_word(out, key);
 		buf_putc(out, '\n');
 	}
 }

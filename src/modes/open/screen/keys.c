@@ -7,6 +7,7 @@
 #include "shell/interpreter/syntax/words.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/shell.h"
+#include "shell/interpreter/spelling.h"
 
 static void say(struct browser *b, const char *text)
 {
@@ -213,7 +214,7 @@ static void run_on_key(struct browser *b, const struct index_row *r, enum detail
 	if (detail == DETAIL_WRITE)
 		buf_printf(&line, "--out=undelete-%" PRId64 ".%" PRIu32 ".sh ", r->main, r->sub);
 	buf_puts(&line, key.p[0] == '-' ? "-- " : "");
-	text_word(&line, key);
+	spelling_put_word(&line, key);
 	browser_query(b, buf_bytes(&line));
 	if (detail == DETAIL_UNDELETE && !b->notice.n)
 		say(b, "W writes this script to a new file in the current directory.");
@@ -235,7 +236,7 @@ static void run_on_prefix(struct browser *b, size_t place, enum detail detail)
 	if (detail == DETAIL_WRITE)
 		buf_printf(&line, "--out=undelete-prefix-%zu.sh ", place);
 	buf_puts(&line, "-- ");
-	text_word(&line, list_prefix(b, place)->path);
+	spelling_put_word(&line, list_prefix(b, place)->path);
 	browser_query(b, buf_bytes(&line));
 	buf_free(&line);
 }

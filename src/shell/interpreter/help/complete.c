@@ -66,7 +66,7 @@ static void offer_text(struct asking *a, const char *s)
 static bool is_plain(struct bytes key)
 {
 	for (size_t i = 0; i < key.n; i++)
-		if (key.p[i] <= 0x20 || key.p[i] > 0x7e || strchr("'\"@|&", key.p[i]))
+		if (key.p[i] <= 0x20 || key.p[i] > 0x7e || strchr("'\"@|&;<>$`\\", key.p[i]))
 			return false;
 	return key.n > 0;
 }

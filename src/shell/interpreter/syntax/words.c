@@ -3,8 +3,10 @@
 #include <stdint.h>
 #include <stdlib.h>
 
+#include "base/blanks.h"
 #include "base/go/number.h"
 #include "base/go/hex.h"
+#include "base/text.h"
 
 /* A limit, so that a typing mistake does not take all memory. */
 #define REPEAT_MAX (64u << 20)
@@ -152,7 +154,7 @@ bool words_can_repeat(const struct words *l, struct bytes block, struct buf *err
 /* The escape behind a backslash between double quotes. */
 static bool cut_escape(struct cutter *c)
 {
-	static const char names[] = "\"\\ntr", values[] = "\"\\\n\t\r";
+	static const char names[] = "\"\\$`ntr", values[] = "\"\\$`\n\t\r";
 	char e = 0;
 
 	if (c->s.n)
@@ -170,7 +172,8 @@ static bool cut_escape(struct cutter *c)
 		buf_puts(c->err,
 			 "invalid escape \\x: expected two hexadecimal digits, as in \\x0a");
 	else if (e)
-		buf_printf(c->err, "unknown escape \\%c: expected \\\" \\\\ \\n \\t \\r or \\xHH",
+		buf_printf(c->err,
+			   "unknown escape \\%c: expected \\\" \\\\ \\$ \\` \\n \\t \\r or \\xHH",
 			   e);
 	else
 		buf_puts(c->err, "unterminated quote: expected a closing \"");
@@ -221,6 +224,30 @@ size_t words_quoted_length(struct bytes s)
 		i += s.p[0] == '"' && s.p[i] == '\\';
 	}
 	return s.n;
+}
+
+size_t words_raw_length(struct bytes s)
+{
+	size_t n = 0;
+
+	while (n < s.n && !is_blank(s.p[n]))
+		n += s.p[n] == '"' || s.p[n] == '\''
+			 ? words_quoted_length((struct bytes){s.p + n, s.n - n})
+			 : 1;
+	return n ? n : 1;
+}
+
+void words_put_quoted(struct buf *out, struct bytes word)
+{
+	struct buf quoted = {0};
+
+	text_quote(&quoted, word);
+	for (size_t i = 0; i < quoted.n; i++) {
+		if (quoted.p[i] == '$' || quoted.p[i] == '`')
+			buf_putc(out, '\\');
+		buf_putc(out, quoted.p[i]);
+	}
+	buf_free(&quoted);
 }
 
 /* What ends a run of plain bytes. */
@@ -454,24 +481,32 @@ static bool at_mark(const struct cutter *c, char what)
 	return i == c->s.n || (what == '\\' && c->s.p[i] == '\n');
 }
 
-/* `why TEXT`: a text of others, whose quotes and bars mean nothing here.  It is one word. */
-static bool take_text(struct words *l, struct bytes line)
+size_t words_why_length(struct bytes text)
 {
-	struct bytes why = BYTES("why ");
+	size_t n = bytes_starts(text, BYTES("lease ")) ? strlen("lease ") : 0;
 
-	while (line.n && is_blank(line.p[0]))
-		line = (struct bytes){line.p + 1, line.n - 1};
-	if (!bytes_starts(line, why))
-		return false;
-	line = (struct bytes){line.p + why.n, line.n - why.n};
-	while (line.n && is_blank(line.p[0]))
-		line = (struct bytes){line.p + 1, line.n - 1};
-	if (line.n == 0 || strchr("|&", line.p[0]) || bytes_starts(line, BYTES("--help")))
-		return false;
-	add_word(l, BYTES("why"), false);
-	add_word(l, BYTES("--"), false);
-	add_word(l, line, false);
-	return true;
+	while (n < text.n && text.p[n] && strchr("rw0123456789abcdefABCDEF", text.p[n]))
+		n++;
+	struct bytes rest = without_leading_blanks((struct bytes){text.p + n, text.n - n});
+
+	return rest.n && rest.p[0] && strchr(";&|", rest.p[0]) ? n : text.n;
+}
+
+/* `why TEXT`: a text of others, whose quotes and bars mean nothing here.  It is one word. */
+static void take_text(struct cutter *c)
+{
+	struct bytes why = BYTES("why "), text = without_leading_blanks(c->s);
+
+	if (!bytes_starts(text, why))
+		return;
+	text = without_leading_blanks((struct bytes){text.p + why.n, text.n - why.n});
+	text.n = words_why_length(text);
+	if (!text.n || bytes_starts(text, BYTES("--help")))
+		return;
+	add_word(c->l, BYTES("why"), false);
+	add_word(c->l, BYTES("--"), false);
+	add_word(c->l, text, false);
+	skip(c, (size_t)(text.p + text.n - c->s.p));
 }
 
 /* In `partition S1 | S2 S3`, a bar before a member separates groups and starts no filter. */
@@ -513,8 +548,7 @@ bool words_cut(struct words *l, struct bytes text, struct buf *err)
 	l->words.n = l->owned.n = l->npipes = 0;
 	l->background = false;
 	buf_clear(&l->text);
-	if (take_text(l, c.s))
-		return true;
+	take_text(&c);
 	for (;;) {
 		while (c.s.n && is_blank(c.s.p[0]))
 			skip(&c, 1);

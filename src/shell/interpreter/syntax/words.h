@@ -75,6 +75,13 @@ void words_free(struct words *l);
 bool words_cut(struct words *l, struct bytes text, struct buf *err);
 /* The length of the quoted part with which s begins, with both quotes; s.n if it is not closed. */
 size_t words_quoted_length(struct bytes s);
+/* Returns the length of the word, with its quotes, or of the one space with which s begins. */
+size_t words_raw_length(struct bytes s);
+/* Appends the word in double quotes, so that a command line reads it back unchanged. */
+void words_put_quoted(struct buf *out, struct bytes word);
+/* Returns how much of the text after `why` is its argument: all of it, unless ; & or | follows
+ * nothing or a name such as w1. */
+size_t words_why_length(struct bytes text);
 /* Does the line go on in the next one? (its last word is a single backslash) */
 bool words_continue(struct bytes line);
 /* Is there a @repeat(...) that cannot be carried out?  It would be stored as text.  block: the
