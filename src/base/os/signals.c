@@ -53,7 +53,7 @@ enum { CAUGHT = sizeof caught / sizeof *caught };
 static struct {
 	int pipe[2];
 	volatile sig_atomic_t ending, resized, stopping, restore, working, interrupted;
-	bool screen;
+	bool screen, is_piped;
 	struct sigaction found[CAUGHT]; /* before signals_begin */
 	char bytes[512];
 	size_t n;
@@ -141,8 +141,8 @@ static void on_late(int sig)
 
 static void on_interrupt(int sig)
 {
-	if (state.screen && !state.working) {
-		end_by(sig);
+	if (state.is_piped || (state.screen && !state.working)) {
+		on_end(sig);
 		return;
 	}
 	state.interrupted = 1;
@@ -204,6 +204,11 @@ void signals_begin(bool screen)
 		sigaction(caught[i].sig, NULL, &state.found[i]);
 	signals_again();
 	die_set_hook(restore_terminal);
+}
+
+void signals_set_piped(bool is_piped)
+{
+	state.is_piped = is_piped;
 }
 
 void signals_end(void)

@@ -16,6 +16,8 @@
  * screen: SIGTSTP and SIGWINCH too, and SIGINT ends the program while it waits.  A program that
  * does not end within two seconds, because nobody takes its output, is ended. */
 void signals_begin(bool screen);
+/* While the commands come from a pipe or a file, SIGINT ends the program, as SIGTERM does. */
+void signals_set_piped(bool is_piped);
 /* Once more, after curses has put handlers of its own. */
 void signals_again(void);
 /* Every signal is handled as before signals_begin. */

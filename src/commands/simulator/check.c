@@ -1,11 +1,20 @@
 /* check: has all that etcd promises held so far? */
-#include "sim/invariants/check.h"
+#include "commands/simulator/check.h"
 
 #include <inttypes.h>
 
+#include "sim/invariants/check.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
 #include "commands/simulator/own_faults.h"
+
+#define HOLDS_IN_EVERY_STEP "all rules hold ("
+#define HOLDS_NOW "what can be seen now holds (--check=step watches every event, and more rules)"
+
+bool check_is_all_clear(struct bytes line)
+{
+	return bytes_starts(line, BYTES(HOLDS_IN_EVERY_STEP)) || bytes_is(line, HOLDS_NOW);
+}
 
 /* What was broken, or is now; NULL: nothing, or what follows from a fault of etcd's own. */
 static const struct violation *find_violation(const struct shell *s, struct violation *now)
@@ -42,11 +51,10 @@ static void check_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (found)
 		put_violation(s, found);
 	else if (s->checker)
-		buf_printf(command_out(s), "all rules hold (%" PRIu64 " events checked)\n",
+		buf_printf(command_out(s), HOLDS_IN_EVERY_STEP "%" PRIu64 " events checked)\n",
 			   s->w->events);
 	else
-		buf_puts(command_out(s), "what can be seen now holds (--check=step watches every "
-					 "event, and more rules)\n");
+		buf_puts(command_out(s), HOLDS_NOW "\n");
 }
 
 const struct command_row cmd_check = {

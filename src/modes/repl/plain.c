@@ -141,15 +141,35 @@ static bool has_error(struct output printed)
 	return output_find_error(printed, &at).text.n > 0;
 }
 
-static void tell_rejection(struct plain *t, const struct buf *err)
+static void speak(struct conversation *c)
 {
+	struct buf warnings = {0};
+
+	session_sync(c->t.session, &warnings);
+	plain_put(&c->t, buf_bytes(&warnings));
+	sink_put(&c->loop.out, buf_bytes(&c->t.out));
+	sink_flush(&c->loop.out);
+	buf_clear(&c->t.out);
+	buf_free(&warnings);
+}
+
+/* A pipe gets the error on standard error, as in `repl`. */
+static void tell_rejection(struct conversation *c, const struct buf *err)
+{
+	struct plain *t = &c->t;
 	const char *error = session_error(t->session, err);
 	struct buf warnings = {0};
 
 	buf_add(&warnings, buf_str(err), (size_t)(error - buf_str(err)));
 	plain_prose(t, "", buf_str(&warnings));
-	plain_prose(t, "Error: ", error);
 	buf_free(&warnings);
+	c->loop.refused = true;
+	if (t->prompts) {
+		plain_prose(t, "Error: ", error);
+		return;
+	}
+	speak(c);
+	prompt_loop_say(&c->loop, bytes_of(error));
 }
 
 /* A line that is NULL ends those that a command reads. */
@@ -193,7 +213,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
-		tell_rejection(t, &err);
+		tell_rejection(c, &err);
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
 	buf_free(&undone);
@@ -203,18 +223,6 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 }
 
 /* ---- the loop ---- */
-
-static void speak(struct conversation *c)
-{
-	struct buf warnings = {0};
-
-	session_sync(c->t.session, &warnings);
-	plain_put(&c->t, buf_bytes(&warnings));
-	sink_put(&c->loop.out, buf_bytes(&c->t.out));
-	sink_flush(&c->loop.out);
-	buf_clear(&c->t.out);
-	buf_free(&warnings);
-}
 
 static bool make_prompt(void *arg, struct buf *text)
 {
@@ -286,14 +294,9 @@ static bool handle_line(void *arg, struct bytes line)
 		plain_say(t, "Stopped.");
 	if (on && result != SESSION_MORE)
 		advice_tell(&c->advice, t, c->is_stuck);
-	if (!t->prompts && session_misread(t->session)) {
-		plain_say(t,
-			  "The remaining input was not run, because it may depend on that line.");
-		on = false;
-	}
 	speak(c);
 	*signals_interrupt() = 0;
-	return on;
+	return on && !prompt_loop_abandons(&c->loop, t->session);
 }
 
 static void discard(void *arg)
@@ -312,8 +315,8 @@ static bool end_of_input(void *arg)
 		return handle_line(c, (struct bytes){0});
 	/* With an empty pipe, nobody is there to press ENTER: a script is told to its end. */
 	signals_working(true);
-	while (!t->prompts && !c->has_input && !player_interrupts(t->p) &&
-	       player_step_number(t->p) < player_steps(t->p) && next_step(t))
+	while (!t->prompts && !c->has_input && player_step_number(t->p) < player_steps(t->p) &&
+	       next_step(t))
 		speak(c);
 	signals_working(false);
 	if (t->prompts)
@@ -368,7 +371,5 @@ int plain_run(struct session *s)
 	if (signal_number)
 		return 128 + signal_number;
 	session_end_input(s);
-	return c.loop.out.error	      ? PROGRAM_FAILED
-	       : c.loop.is_misencoded ? PROGRAM_USAGE
-				      : PROGRAM_FINE;
+	return prompt_loop_status(&c.loop);
 }

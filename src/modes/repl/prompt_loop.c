@@ -9,12 +9,14 @@
 #include "base/os/message.h"
 #include "base/os/signals.h"
 #include "base/text_form.h"
+#include "session/run/run.h"
 #include "session/script/gather.h"
 
 void prompt_loop_init(struct prompt_loop *r, struct terminal *terminal)
 {
 	*r = (struct prompt_loop){.terminal = terminal, .interactive = isatty(STDIN_FILENO)};
 	sink_init(&r->out, STDOUT_FILENO);
+	signals_set_piped(!r->interactive);
 }
 
 void prompt_loop_say(struct prompt_loop *r, struct bytes text)
@@ -120,6 +122,22 @@ void prompt_loop_run(struct prompt_loop *r, const struct prompt_ops *ops, void *
 	}
 	buf_free(&prompt);
 	buf_free(&line);
+}
+
+bool prompt_loop_abandons(struct prompt_loop *r, const struct session *s)
+{
+	if (r->interactive || !session_misread(s))
+		return false;
+	prompt_loop_say(
+	    r, BYTES("The remaining input was not run, because it may depend on that line."));
+	return true;
+}
+
+int prompt_loop_status(const struct prompt_loop *r)
+{
+	if (r->out.error)
+		return PROGRAM_FAILED;
+	return r->refused && !r->interactive ? PROGRAM_USAGE : PROGRAM_FINE;
 }
 
 int prompt_loop_end(struct prompt_loop *r)

@@ -31,6 +31,10 @@ void prompt_loop_init(struct prompt_loop *r, struct terminal *terminal);
 void prompt_loop_run(struct prompt_loop *r, const struct prompt_ops *ops, void *arg);
 /* Writes a message to standard error, after the output so far. */
 void prompt_loop_say(struct prompt_loop *r, struct bytes text);
+/* Returns true, and says so, if piped input must end because the session has misread its last line. */
+bool prompt_loop_abandons(struct prompt_loop *r, const struct session *s);
+/* Returns the exit status that the input and the output give.  Call it after prompt_loop_end. */
+int prompt_loop_status(const struct prompt_loop *r);
 /* Frees the loop and reports a failed write, whose errno stays in out.error.  Returns the signal
  * that ended it; 0: none. */
 int prompt_loop_end(struct prompt_loop *r);

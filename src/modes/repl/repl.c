@@ -28,15 +28,6 @@ static bool make_prompt(void *arg, struct buf *prompt)
 	return session_asks_secret(r->session);
 }
 
-static void tell_stopped(const struct repl *r, struct buf *err)
-{
-	if (!r->loop.interactive)
-		buf_printf(err, "%sInterrupted by Ctrl-C. The remaining input still runs.",
-			   err->n ? "\n" : "");
-	else if (!session_told_of_interrupt(r->session))
-		buf_printf(err, "%sStopped.", err->n ? "\n" : "");
-}
-
 /* Runs a line (p NULL: the end of those that a command reads); Ctrl-C stops it and the lines that
  * were pasted behind it. */
 static enum session_result work(struct repl *r, struct bytes line, struct buf *out, struct buf *err)
@@ -51,8 +42,8 @@ static enum session_result work(struct repl *r, struct bytes line, struct buf *o
 	if (player_interrupts(p) != before || *signals_interrupt() ||
 	    session_paste_has_exited(r->session))
 		terminal_drop_pasted(r->loop.terminal);
-	if (player_interrupts(p) != before)
-		tell_stopped(r, err);
+	if (player_interrupts(p) != before && !session_told_of_interrupt(r->session))
+		buf_put_on_new_line(err, BYTES("Stopped."));
 	*signals_interrupt() = 0;
 	return result;
 }
@@ -166,13 +157,7 @@ static bool run_line(void *arg, struct bytes line)
 	r->loop.refused = r->loop.refused || result == SESSION_ERROR;
 	buf_free(&out);
 	buf_free(&err);
-	if (!r->loop.interactive && session_misread(r->session)) {
-		prompt_loop_say(
-		    &r->loop,
-		    BYTES("The remaining input was not run, because it may depend on that line."));
-		return false;
-	}
-	return result != SESSION_QUIT;
+	return result != SESSION_QUIT && !prompt_loop_abandons(&r->loop, r->session);
 }
 
 /* Ctrl-D, or the end of a file: it ends the lines of a command first.  False: leave. */

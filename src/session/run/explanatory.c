@@ -4,6 +4,7 @@
 
 #include "commands/etcdctl/rows.h"
 #include "commands/kubectl/rows.h"
+#include "commands/simulator/check.h"
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
 #include "commands/whatif/command.h"
@@ -82,6 +83,29 @@ static bool may_be_help(struct bytes line)
 	return bytes_is(line, "| NAME:") || bytes_starts(line, BYTES("| Usage:"));
 }
 
+static bool is_all_clear(struct bytes line)
+{
+	size_t mark = strlen("| ");
+
+	return line.n > mark && check_is_all_clear((struct bytes){line.p + mark, line.n - mark});
+}
+
+static bool is_same_verdict(struct bytes recorded, struct bytes actual)
+{
+	return bytes_eq(recorded, actual) || (is_all_clear(recorded) && is_all_clear(actual));
+}
+
+bool differs_in_all_clear(const struct command_line *command, struct bytes recorded,
+			  struct bytes actual)
+{
+	if (command && command->row != &cmd_check)
+		return false;
+	for (struct bytes now; (now = next_line(&actual)).n;)
+		if (!is_same_verdict(next_line(&recorded), now))
+			return false;
+	return !next_line(&recorded).n;
+}
+
 /* --- actual lines */
 
 static bool is_note(struct output line)
@@ -116,7 +140,7 @@ static bool lines_agree(struct bytes recorded, struct bytes actual, struct outpu
 
 	return colon ? bytes_starts(recorded,
 				    (struct bytes){actual.p, (size_t)(colon - actual.p) + 1})
-		     : bytes_eq(recorded, actual);
+		     : is_same_verdict(recorded, actual);
 }
 
 /* `check` counts the simulator's own events, as in "(139 events checked)" and "(event 5, 0.000 s)".

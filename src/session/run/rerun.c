@@ -8,6 +8,7 @@
 
 #include "base/blanks.h"
 #include "base/diff.h"
+#include "session/attempt/exercise.h"
 #include "session/run/explanatory.h"
 #include "session/script/password_lines.h"
 #include "session/script/release.h"
@@ -171,8 +172,11 @@ static bool is_tolerated(const struct rerun *x, struct bytes region, struct byte
 	const struct runner *r = &x->runner;
 	const struct command_line *command = r->reader.count == 1 ? &r->reader.command : NULL;
 
-	if (x->o->mode != RUN_VERIFY || x->o->verify_all || !x->scope.has_output ||
-	    (x->scope.of_this_release && !output_depends_on_mode(command)))
+	if (x->o->mode != RUN_VERIFY || x->o->verify_all || !x->scope.has_output)
+		return false;
+	if (differs_in_all_clear(command, region, output))
+		return true;
+	if (x->scope.of_this_release && !output_depends_on_mode(command))
 		return false;
 	return explanatory_difference(command, region, output, runner_output(r)) ||
 	       differs_within_explanations(&r->explanations, region, output, runner_output(r));
@@ -288,6 +292,25 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	return ok;
 }
 
+/* The script has quit before item i.  Returns false if a later command has recorded lines, which nothing
+ * would compare or update.  After a difference, the quit may be that difference's consequence. */
+static bool check_rest_unrecorded(const struct rerun *x, size_t i, struct buf *err)
+{
+	if (x->o->mode == RUN_TRANSCRIPT || (x->o->mode == RUN_VERIFY && x->differs))
+		return true;
+	for (; i < x->scope.items.n; i++) {
+		const struct scope_item *it = &x->scope.items.v[i];
+
+		if (it->output.n || it->trace.n) {
+			scope_error(err, x->scope.name, it->line,
+				    "this command has recorded output, but the script quits before "
+				    "it: remove the output, or the `quit` or `exit`");
+			return false;
+		}
+	}
+	return true;
+}
+
 static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
 {
 	size_t seen = 0;
@@ -308,6 +331,8 @@ static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
 			buf_clear(x->out);
 		}
 	}
+	if (ok && x->runner.reader.has_quit)
+		ok = check_rest_unrecorded(x, seen, err);
 	if (ok && x->runner.violated && x->o->mode == RUN_TRANSCRIPT && x->left.n)
 		keep(x,
 		     bytes_of("# An invariant was violated: the commands below were not run.\n"));
@@ -368,11 +393,22 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	return x->differs ? RERUN_DIFFERS : RERUN_SAME;
 }
 
+/* An exercise may consist of its header. */
+static bool check_has_command(const struct rerun *x, struct buf *err)
+{
+	const struct scope *s = &x->scope;
+
+	if (x->o->mode == RUN_TRANSCRIPT || scope_first_command(s).n || exercise_is_text(s->text))
+		return true;
+	scope_error(err, s->name, 1, "the script is empty: expected at least one command");
+	return false;
+}
+
 enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
 			struct buf *out, struct sink *flow, struct buf *err)
 {
 	struct rerun x = {.o = o, .out = out};
-	bool parsed = scope_parse(&x.scope, name, text, err);
+	bool parsed = scope_parse(&x.scope, name, text, err) && check_has_command(&x, err);
 	enum rerun_result result = RERUN_BROKEN;
 
 	/* What stands before a broken line still has its transcript, and perhaps an earlier

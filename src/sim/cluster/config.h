@@ -50,9 +50,6 @@ struct config {
 	bool grpc_retry;
 	uint32_t endpoint; /* member that requests go to; 0: the leader */
 	uint32_t bugs;	   /* not a setting: mistakes that are switched on (etcd/api/bug.h) */
-	/* Not a setting: a Kubernetes list that waits for the watch cache includes the changes made
-	 * during the wait, as up to release 1.0.1.  Only `run --verify` turns it on. */
-	bool kube_lists_latest;
 
 	/* Settings of the floors above.  They stand here so that one table holds all settings, and so
 	 * that they go back in time with the rest.  No file of the world reads them (layers.sh). */

@@ -28,7 +28,7 @@ feed 'put a 1 2; goto 99' repl
 count '^there is no step 99' 1
 feed 'put a 1 2; goto 99' --plain
 count '^warning: put stores' 1
-count '^Error: there is no step 99' 1
+count '^there is no step 99' 1
 
 feed 'put a 1 2; put b 1 2; get b || put c 1 2' run -
 count '^[^ ]*:1: warning: put stores .*`$' 2

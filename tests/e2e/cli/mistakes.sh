@@ -63,7 +63,4 @@ has "$work/out" 'note: type the ID of a member'
 feed repl 'watch ключ' 'watch "a\x1b"' jobs
 has "$work/out" 'watch ключ'
 has "$work/out" 'watch "a\x1b"'
-
-# In 0.2.0, `pause S2` did nothing.
-feed 'run --verify -' 'pause S2' 'put a 1 --endpoints=S2' '| OK' '# recorded by etcdscope 0.2.0'
 finish

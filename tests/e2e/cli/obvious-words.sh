@@ -57,13 +57,6 @@ for verb in pause unpause stop start kill restart; do advice $verb; done | "$ETC
 
 # The settings that begin a recording are set-up, unless an older release numbered its steps.
 say 'set etcd 3.6' 'put a 1' 'get a' 'save new.scope' >/dev/null
-sed 's/^# recorded by .*/# recorded by etcdscope 0.3.0/' new.scope >three.scope
 step_one() { printf 'goto 1\nshow screen\nversion\n' | "$ETCDSCOPE" demo "$1"; }
 step_one new.scope | tr '\n' ' ' | grep -q 'step 1 of 2 .*version: 3.6' || fail 'the settings of a recording are not its set-up'
-step_one three.scope | grep -q 'step 1 of 3' || fail 'the steps of an old recording have new numbers'
-
-# Release 0.3.0 rejected a bare wait.
-printf '%s\n' 'lease grant 2' '| lease 0000000000000001 granted with TTL(2s)' wait '| Error: wait needs a duration' \
-	'put a 1 --lease=1' '| OK' '# recorded by etcdscope 0.3.0' >old.scope
-"$ETCDSCOPE" run --verify old.scope || fail 'an old recording of a rejected wait does not verify'
 exit $status

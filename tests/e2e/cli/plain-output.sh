@@ -19,7 +19,7 @@ for line in "put a 1; kill S1; get a; save $work/missing/x" 'put a 1 && kill S1 
 	"source $work/typo.scope"; do
 	plain "$line"
 	is "$line" "$(sed '$d' "$work/out")" "$alone"
-	is "the last line of $line" "$(sed -n '$s/:.*//p' "$work/out")" Error
+	is "the last line of $line" "$(tail -n 1 "$work/out")" "$(echo "$line" | "$ETCDSCOPE" repl 2>&1 >/dev/null)"
 done
 
 plain 'put a 1; get a; play'

@@ -72,9 +72,11 @@ class Terminal(unittest.TestCase):
         while not re.search(r'Step (\d+) of \1\.', self.said):
             self.type('')
 
-    def piped(self, *lines):
-        return subprocess.run([PROGRAM, '--plain'], input='\n'.join(lines) + '\n', env=self.environment, cwd=self.home,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=True).stdout
+    def piped(self, *lines, status=0):
+        done = subprocess.run([PROGRAM, '--plain'], input='\n'.join(lines) + '\n', env=self.environment, cwd=self.home,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.assertEqual(done.returncode, status, done.stdout)
+        return done.stdout
 
 
 class Lessons(Terminal):
@@ -184,7 +186,7 @@ class Lessons(Terminal):
         self.assertRegex(played, r'Step (\d+) of \1\.')
 
     def test_a_pipe_gets_no_advice(self):
-        said = self.piped('demo 2', 'get a', 'demo e2', *solution(2), 'save --solutions', ':help')
+        said = self.piped('demo 2', 'get a', 'demo e2', *solution(2), 'save --solutions', ':help', status=2)
         self.assertNotRegex(said, '[Tt]ype: |show store|target|saved 1')
         self.assertIn('unknown command ":help"', said)
 

@@ -42,22 +42,7 @@ talk 'continue 4294967296\n'
 is 'status of continue N' $status 2
 has "$work/err" 'invalid arguments: expected `continue`'
 
-# Ctrl-C ends a command that runs, and the session goes on.  (A shell starts what stands before `&` with SIGINT ignored.)
 mkfifo "$work/in"
-perl -e '$SIG{INT} = "DEFAULT"; exec @ARGV' "$ETCDSCOPE" repl <"$work/in" >"$work/out" 2>"$work/err" &
-pid=$!
-exec 3>"$work/in"
-printf 'put a 1\nwait 1000000000\n' >&3
-sleep 1
-kill -INT $pid
-printf 'get a\n' >&3
-exec 3>&-
-wait $pid
-is 'status after Ctrl-C' $? 0
-has "$work/err" 'Interrupted by Ctrl-C. The remaining input still runs.'
-is 'output after Ctrl-C' "$(tail -n 2 "$work/out")" 'a
-1'
-
 # Killed in the middle of a command: --restore brings back what was before, and names it.
 "$ETCDSCOPE" repl <"$work/in" >"$work/out" 2>"$work/err" &
 pid=$!
@@ -85,7 +70,7 @@ is 'a saved script' "$(cat "$work/out")" '1 passed, 0 failed'
 for line in 'set a b' 'kill S1' 'save x.scope'; do
 	talk "etcdctl --endpoints S1 $line\n"
 	has "$work/err" "unknown command \"${line%% *}\" for \"etcdctl\""
-	is 'in plain mode' "$(echo "etcdctl $line" | "$ETCDSCOPE" --plain 2>&1 | grep -c '^Error: unknown command')" 1
+	is 'in plain mode' "$(echo "etcdctl $line" | "$ETCDSCOPE" --plain 2>&1 >/dev/null | grep -c '^unknown command')" 1
 done
 
 talk '\357\273\277put a 1\n'

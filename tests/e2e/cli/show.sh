@@ -31,27 +31,4 @@ done
 printf '%s\n' 'demo ./lesson.scope' 'goto end' 'show screen' | "$ETCDSCOPE" repl >typed
 has typed 'step 1 of 1'
 
-# Release 0.4 recorded the marks of a demo's step.
-cat >old.scope <<'EOF'
-#? What changes?
-lease grant 2
-| lease 0000000000000001 granted with TTL(2s)
-put a 1
-| OK
-wait 3
-show watch
-|  lease 1  EXPIRED at 2.500 s
-show store
-|  revision 2   keys 1   rows 1   compacted none
-|  keyIndex   a         {2}                                       2        1  *new
-|  bbolt      revision key       value  create  mod   version  lease
-|             (2,0)    a         1           2    2         1  -              *new
-# recorded by etcdscope 0.4.0
-EOF
-try run --verify old.scope
-is "--verify of a recording of 0.4: $(cat out)" $status 0
-sed 's/{2}/{3}/' old.scope >wrong.scope
-try run --verify wrong.scope
-is '--verify of a wrong marked line' $status 1
-
 finish

@@ -151,7 +151,7 @@ for command in help why 'show members | head -1' 'wait --help' kubectl 'kubectl 
 done
 # The simulator's number of events may change with a release, but not the verdict of `check`.
 verifies 0 --verify 'new --check=step' check '| all rules hold (99999 events checked)' '# recorded by etcdscope 0.4.0'
-verifies 1 --verify 'new --check=step' check '| all rules hold (99999 events checked)' "$release"
+verifies 1 --verify=all 'new --check=step' check '| all rules hold (99999 events checked)' "$release"
 verifies 1 --verify 'new --check=step' check '| a rule is broken (0 events checked)' '# recorded by etcdscope 0.4.0'
 # Any other result is compared, whichever release recorded it.
 for version in 0.2.0 0.4.0 1.0.1; do
