@@ -275,7 +275,9 @@ static void a_watcher_moves_to_the_new_leader_from_last_seen_plus_one(void **sta
 	put(&k, "a", "1", 0);
 	rest(&k);
 	sim_kill(k.w, 1, KILL_POWER, KILL_NOW);
-	wait_ms(&k, 1000);
+	wait_ms(&k, 15900);
+	assert_int_equal(world_watch(k.w, 1)->at, 1);
+	wait_ms(&k, 100);
 	const struct watch_client *c = world_watch(k.w, 1);
 	assert_int_equal(c->at, 2);
 	assert_int_equal(c->from, 3);

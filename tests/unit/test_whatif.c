@@ -296,7 +296,7 @@ static void test_claims_about_a_watcher_are_true(void **state)
 {
 	(void)state;
 	assert_true(check_watcher(1, "put a 2", ""));
-	/* This watcher follows the leader.  Real etcdctl stays on an isolated one, and is canceled. */
+	/* An isolated member cancels this watcher. */
 	assert_false(check_watcher(3, "put a 2", ""));
 	check_watcher(1, "del a", "");
 }

@@ -36,9 +36,9 @@ static bool missed_delete(const struct watch_client *c)
 	return c->missed_delete;
 }
 
-static bool missed_old_delete_or_was_moved(const struct watch_client *c)
+static bool missed_old_delete(const struct watch_client *c)
 {
-	return !c->lost_delete.event || c->lost_delete.by_move;
+	return !c->lost_delete.event;
 }
 
 static const struct own_fault faults[] = {
@@ -71,7 +71,7 @@ static const struct own_fault faults[] = {
     },
     {
 	.of_watcher = missed_delete,
-	.is_excused = missed_old_delete_or_was_moved,
+	.is_excused = missed_old_delete,
 	.what = "has missed a delete at the compacted revision",
 	.cause = "A compaction removes the tombstones at its own revision, but a watch can still "
 		 "start at that revision. The watch gets no error and no DELETE event.",

@@ -93,7 +93,6 @@ static void watcher_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	o.leader_optional = !flag_bool(p, WATCHER_REQUIRE_LEADER);
-	o.stays = p->own[WATCHER_REQUIRE_LEADER].set;
 	o.fragment = flag_bool(p, WATCHER_FRAGMENT);
 	if (flag_bool(p, WATCHER_FROM_KEY))
 		o.range = command_from_key(s, p->args.v[0]);

@@ -405,11 +405,6 @@ static bool has_watched(const struct outcome *o)
 	return o->has_watched;
 }
 
-static bool follows_leader(const struct outcome *o)
-{
-	return o->follows_leader;
-}
-
 static bool has_trouble(const struct outcome *o)
 {
 	return o->trouble != WATCHERS_COMPLETE;
@@ -428,7 +423,7 @@ static void conclude_checks(struct buf *out, const struct runs *r)
 	else if (r->c->troubled.n)
 		buf_printf(out, "; w%" PRIu64 " %s even without a fault",
 			   (uint64_t)r->c->troubled.v[0], troubles[r->c->first_trouble]);
-	else if (find(r, has_watched) && !find(r, has_trouble) && !find(r, follows_leader))
+	else if (find(r, has_watched) && !find(r, has_trouble))
 		buf_puts(out, "; watchers get each change once");
 }
 

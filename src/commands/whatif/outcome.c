@@ -159,7 +159,6 @@ static enum watch_trouble trouble_of(struct outcome *out, const struct observer 
 		return WATCHERS_COMPLETE; /* a list, or the compaction, has replaced events */
 	uint64_t changes = count_changes(store, c, start, INT64_MAX);
 	out->has_watched |= changes > 0;
-	out->follows_leader |= changes && !c->nasked && !c->stays && o->sh->w->nmembers > 1;
 	if (received >= changes)
 		return received == changes ? WATCHERS_COMPLETE : WATCHER_GETS_MORE;
 	return received < count_changes(store, c, start, c->seen) ? WATCHER_MISSES

@@ -69,7 +69,6 @@ struct outcome {
 	enum watch_trouble trouble;
 	uint32_t watcher;     /* the number of the watcher that has the trouble */
 	bool has_watched;     /* a watcher was to get an event */
-	bool follows_leader;  /* such a watcher moves to the leader, unlike real etcdctl */
 	const char *violated; /* the name of an invariant; NULL: none */
 };
 

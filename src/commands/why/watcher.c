@@ -342,16 +342,6 @@ void why_put_mistaken_watcher(struct buf *out, const struct shell *s)
 	buf_free(&mistake);
 }
 
-void why_put_simulated_move(struct buf *out, const struct watch_client *k)
-{
-	if (k->lost_delete.by_move)
-		buf_puts(out, "It missed a delete at the compacted revision after the simulator "
-			      "moved it to a new leader.\n");
-	if (k->left_running_member && k->state == WATCH_IS_CANCELED)
-		buf_printf(out, "It had to resume on %s because the simulator moved it there.\n",
-			   address_name(watch_address(k)));
-}
-
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k)
 {
 	if (k->gone || k->informer || k->nevents || !k->at || k->endpoint)

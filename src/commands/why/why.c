@@ -268,10 +268,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 		buf_printf(out, "r%" PRIu64 " is running%s.", n, quorum_clause(s, j));
 	}
 	why_end_line(out);
-	if (k) {
-		why_put_simulated_move(out, k);
+	if (k)
 		own_faults_explain_watcher(out, k);
-	}
 	return true;
 }
 

@@ -173,8 +173,6 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 bool why_put_lost_connection(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* For such a watcher, appends what prevents a new connection, or what will make one. */
 void why_put_reconnection(struct buf *out, const struct shell *s, const struct watch_client *k);
-/* Appends a line for each thing that the simulator's moves have done to a watcher. */
-void why_put_simulated_move(struct buf *out, const struct watch_client *k);
 /* Completes a sentence whose subject is a canceled watcher: " needed revision 2, and ...". */
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing. */

@@ -76,11 +76,11 @@ struct watch_options {
 	bool prev_kv, no_put, no_delete, informer;
 	bool fragment; /* a large response may come in parts */
 	bool progress_notify;
-	bool outside, leader_optional, stays; /* see struct watch_client */
-	bool relay;			      /* see FIRST_RELAY */
-	uint32_t actor;			      /* see actor_watch */
+	bool outside, leader_optional; /* see struct watch_client */
+	bool relay;		       /* see FIRST_RELAY */
+	uint32_t actor;		       /* see actor_watch */
 	uint32_t session; /* a watcher whose stream it shares; 0: it has one of its own */
-	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: it follows the leader */
+	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: it connects to the leader */
 };
 /* Starts a watcher; returns its number.  Its notes tell what it gets. */
 uint32_t sim_watch(struct world *w, const struct watch_options *o);

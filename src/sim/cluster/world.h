@@ -197,7 +197,6 @@ struct watch_client {
 	/* a real client's: it stays at a member without a leader; nothing prints it */
 	bool outside;
 	bool leader_optional; /* it stays at a member without a leader, and is not canceled */
-	bool stays;	      /* even without --endpoints, it does not follow the leader */
 	uint32_t actor;	      /* whose it is; 0: no actor's */
 	bool gone;	      /* unwatched: keeps its number */
 	struct key_range range;
@@ -215,15 +214,10 @@ struct watch_client {
 	bool resumed; /* the application has named the next revision itself: nothing is repeated */
 	/* etcd's bugs that it has met: an event came twice, before its start, or not at all. */
 	bool got_again, got_early, missed_delete;
-	/* Its present connection replaced an open one to a running member, only to follow the leader.
-	 * That is a simplification: a real client would have stayed. */
-	bool left_running_member;
-	bool is_being_moved; /* no member has created the watch since it left that connection */
 	/* The latest delete that it missed and had yet to see; all 0 if there is none. */
 	struct {
 		int64_t revision;
 		uint64_t event; /* the simulation event at which it was first missed */
-		bool by_move;	/* such a connection resumed at that revision */
 	} lost_delete;
 	int64_t first_seen; /* revision of its first event; 0: it has had none */
 	int64_t seen;	    /* last revision received */
@@ -232,7 +226,7 @@ struct watch_client {
 	enum watch_state state;
 	enum error cancel_reason;
 	int64_t cancel_compact;		    /* revision told with the cancellation; 0: none */
-	uint8_t asked[MEMBERS_MAX], nasked; /* --endpoints; none: it follows the leader */
+	uint8_t asked[MEMBERS_MAX], nasked; /* --endpoints; none: it connects to the leader */
 	uint8_t confined_to;   /* the member that `set endpoint` named at its start; 0: none */
 	uint8_t at;	       /* member that serves it; 0: none */
 	uint8_t endpoint;      /* the address that serves it instead; 0: none */

@@ -1290,14 +1290,6 @@ static bool resumed_by_itself(const struct claim *c)
 	return watcher_resumed(c) && !left_working_member(c, previous_member_of_watcher(c));
 }
 
-static bool followed_leader(const struct claim *c)
-{
-	const struct watch_client *k = watcher(c);
-
-	return !k->nasked && k->at == c->n[3] && k->connection.moved.event > c->f->before->events &&
-	       world_member(c->f->before, k->connection.moved.from)->raft;
-}
-
 static bool missed_compacted_delete(const struct claim *c)
 {
 	const struct watch_client *k = watcher(c);
@@ -1494,7 +1486,6 @@ static const struct claim_row claims[] = {
     {"A lease's expiry became revision " N "(.*)", revision_has_content},
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
     {"Revision [0-9]+ is from before w" N " started", got_old_event_from_etcd},
-    {"The simulator moved w" N "( and [0-9]+ other watchers?)? to S" N, followed_leader},
     {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
     {"Keep-alives restarted the TTL of leases? " LIST, all_were_kept_alive},
     {"The client reports an expiry, but lease " ID " still exists", lease_remains},

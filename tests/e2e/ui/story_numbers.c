@@ -437,7 +437,7 @@ static bool others_reconnected(const struct claim *c)
 	for (size_t i = 0; named && i < c->w->watches.n; i++) {
 		const struct watch_client *k = &c->w->watches.v[i];
 
-		others += k->number != named->watch.watcher && !k->left_running_member &&
+		others += k->number != named->watch.watcher &&
 			  k->connection.moved.event > c->f->before->events;
 	}
 	return c->n[1] == others;

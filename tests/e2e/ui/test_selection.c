@@ -82,7 +82,7 @@ static void faults_mark_their_members_and_watchers(void **state)
 	assert_shows(s, "election timer");
 	press(s, "\033");
 	press(s, "\033");
-	press(s, ":wait 4\r");
+	press(s, ":wait 6\r");
 	assert_shows(s, "w1 a");
 	assert_shows(s, "w2 b");
 	press(s, "select member S2\r");

@@ -692,7 +692,7 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"partition S1,S2", "put a 1", "heal", "disk S3 --delay=2s", "put b 1"},
 	     "replaced uncommitted entries"},
 	    {5,
-	     {"watch c", "disk S1 --delay=6s", "put a 1", "kill leader --term"},
+	     {"watch c --endpoints=S2,S4", "disk S1 --delay=6s", "put a 1", "kill leader --term"},
 	     "w1 resumed on S4"},
 	    {3,
 	     {"partition S1", "lock m --endpoints=S2 &", "kill S1", "restart S1", "heal",

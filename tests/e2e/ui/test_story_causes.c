@@ -96,17 +96,12 @@ static void expect_sessions(const struct session *sessions, size_t count)
 #define WATCH "put b 1; watch b; "
 #define ONLY_CHANGES "A watch sends changes, not the keys that exist"
 
-static void a_move_that_takes_several_connections_is_the_simulators(void **state)
+static void an_election_gives_a_watch_no_old_event(void **state)
 {
 	static const struct session sessions[] = {
-	    {WATCH "kill S2 S3; wait 2; restart S2 S3; wait 3", "The simulator moved w1",
-	     ONLY_CHANGES, "own fault"},
-	    {WATCH "cut client S2; cut client S3; partition S1; wait 5; heal; wait 3", NULL,
-	     ONLY_CHANGES, "own fault"},
+	    {WATCH "kill S2 S3; wait 2; restart S2 S3; wait 3", NULL, ONLY_CHANGES, "own fault"},
 	    {WATCH "partition S1; wait 1.2; pause S2; wait 1; heal; wait 8", NULL, ONLY_CHANGES,
 	     "own fault"},
-	    /* The first move has ended, so the crash alone causes the second. */
-	    {"watch b; move-leader S2; kill S2; wait 3", "w1 resumed on", NULL, "simulator"},
 	};
 
 	(void)state;
@@ -696,9 +691,9 @@ static void a_resumed_informer_is_told_to_list_again(void **state)
 static void a_watch_that_stayed_is_told_on_its_member(void **state)
 {
 	static const struct session sessions[] = {
-	    {"watch k; " COMPACTION "move-leader S2", NULL, "w1 watches \"k\" on S1", "simulator"},
+	    {"watch k; " COMPACTION "move-leader S2", NULL, "w1 watches \"k\" on S1", NULL},
 	    {"watch k; " COMPACTION "partition S1; wait 2.5; put k 1", LAGS_ON_S1, LAGS_ON_S1,
-	     "simulator"},
+	     NULL},
 	    {"grpc-proxy start; " CUT_OFF_PROXY "put k 1; wait 60", NULL, LAGS_ON_S1,
 	     "catching up"},
 	    {"grpc-proxy start --namespace=n/; " CUT_OFF_PROXY "put n/k 1", NULL, LAGS_ON_S1,
@@ -710,7 +705,7 @@ static void a_watch_that_stayed_is_told_on_its_member(void **state)
 	};
 
 	(void)state;
-	expect_detour(3, 11, (struct session){"move-leader S2", NULL, " on S1 ", "simulator"});
+	expect_detour(3, 11, (struct session){"move-leader S2", NULL, " on S1 ", NULL});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -996,7 +991,7 @@ static void success_is_promised_only_if_no_alarm_rejects_the_request(void **stat
 	expect_detour(10, 3, (struct session){"partition S1; put c v", NULL, ALARM, SUCCEEDS});
 	/* Recordings compare this last line. */
 	expect_detour(10, 3,
-		      (struct session){"partition S1; put c v", NULL, "Also: The simulator", NULL});
+		      (struct session){"partition S1; put c v", NULL, "Also: w1 resumed", NULL});
 	for (size_t i = 0; i < sizeof under_corrupt / sizeof *under_corrupt; i++)
 		expect_detour(-16, 5, under_corrupt[i]);
 	assert_true(
@@ -1132,7 +1127,7 @@ static void a_learner_rejects_the_login_of_a_read(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(a_move_that_takes_several_connections_is_the_simulators),
+	    cmocka_unit_test(an_election_gives_a_watch_no_old_event),
 	    cmocka_unit_test(a_lease_that_a_former_leader_lacks_exists),
 	    cmocka_unit_test(a_leader_that_steps_down_during_an_fsync_still_counts),
 	    cmocka_unit_test(an_exit_is_told_after_what_led_to_it),

@@ -133,14 +133,11 @@ async function onlyTheApiServerTalksToEtcd() {
   await shows("API√");
 }
 
-async function aMovedWatchGetsNoOldEvent() {
+async function aWatchStaysOnACutOffMember() {
   await openOnPhone(page);
-  await run("put k a", "watch k", "move-leader S2");
-  await shows("The simulator moved w1 to S2.");
-  await lacks("[PUT]");
-  await run("put k b");
-  await shows("[PUT]");
+  await run("watch k", "partition S1", "wait 10");
+  await shows("no leader");
 }
 
 check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
-  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aMovedWatchGetsNoOldEvent);
+  aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aWatchStaysOnACutOffMember);

@@ -10,6 +10,6 @@ has "$work/out" 'step 6 of 6'
 
 restore 3de5cebe/moved-watch 'show screen' 'goto end' 'show watch'
 has "$work/out" 'restored 9 commands'
-has "$work/out" 'The simulator moved w1 to S2.'
+has "$work/out" 'S2 became the leader in term 2.'
 has "$work/out" 'from 3   seen 3   events 1'
 finish

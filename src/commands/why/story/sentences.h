@@ -100,8 +100,6 @@ void tell_without_request(struct narrator *n);
 /* watchers.c */
 /* Accepts a sentence for the watchers that missed a delete at the compacted revision. */
 void tell_missed_deletes(struct narrator *n);
-/* Tells which watchers the simulator has moved off a running member. */
-void tell_simulated_move(struct narrator *n);
 /* Tells which other watcher has connected again. */
 void tell_resume(struct narrator *n);
 /* Tells the events that watchers got, unless they were told with their revision. */

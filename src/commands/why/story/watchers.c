@@ -44,34 +44,13 @@ static bool has_moved(const struct watch_client *k, uint64_t start_event)
 	return k->connection.moved.from && k->connection.moved.event > start_event;
 }
 
-static bool was_moved_by_simulator(const struct watch_client *k, uint64_t start_event)
-{
-	return has_moved(k, start_event) && k->left_running_member && watch_address(k);
-}
-
-static bool has_moved_by_itself(const struct watch_client *k, uint64_t start_event)
-{
-	return has_moved(k, start_event) && !k->left_running_member;
-}
-
-void tell_simulated_move(struct narrator *n)
-{
-	struct affected_watchers moved = find_watchers(n, was_moved_by_simulator);
-
-	if (!moved.count)
-		return;
-	buf_puts(n->out, "The simulator moved ");
-	put_affected(n->out, moved);
-	buf_printf(n->out, " to %s. ", address_name(watch_address(moved.last)));
-}
-
 void tell_resume(struct narrator *n)
 {
 	const struct trace_record *resume = account_effect(n->account, EFFECT_WATCH_RESUME);
 	const struct watch_client *resumed =
 	    resume ? world_watch(n->w, resume->watch.watcher) : NULL;
 
-	if (!resumed || resumed->state == WATCH_IS_CANCELED || resumed->left_running_member ||
+	if (!resumed || resumed->state == WATCH_IS_CANCELED ||
 	    resumed->number == n->account->command.start.watcher)
 		return;
 	if (resume->watch.revision && resume->watch.revision < resumed->cancel_compact)
@@ -81,8 +60,8 @@ void tell_resume(struct narrator *n)
 		   resume->watch.watcher,
 		   address_name(resume->endpoint ? resume->endpoint : resume->member),
 		   resume->watch.revision);
-	int64_t others = find_watchers(n, has_moved_by_itself).count -
-			 has_moved(resumed, n->account->command.start_event);
+	int64_t others =
+	    find_watchers(n, has_moved).count - has_moved(resumed, n->account->command.start_event);
 
 	if (others)
 		buf_printf(n->out,
@@ -197,12 +176,9 @@ void tell_missed_deletes(struct narrator *n)
 	if (!missed.count || n->is_for_why)
 		return;
 	put_affected(n->out, missed);
-	buf_puts(n->out, " missed a delete at the compacted revision");
-	if (missed.last->lost_delete.by_move)
-		buf_puts(n->out, ", after a move by the simulator. ");
-	else
-		buf_printf(n->out,
-			   ", and got no error: `why w%" PRIu32 "` explains this bug of etcd 3.4. ",
-			   missed.last->number);
+	buf_printf(n->out,
+		   " missed a delete at the compacted revision, and got no error: `why w%" PRIu32
+		   "` explains this bug of etcd 3.4. ",
+		   missed.last->number);
 	narrator_accept(n);
 }

@@ -164,7 +164,7 @@ void watch_client_tell(struct world *w, struct watch_note n);
  * or first one if none is.  A client without endpoints gets `confined_to` or the default
  * address. */
 uint8_t watch_client_choose(const struct world *w, const struct watch_client *c);
-/* Reconnects the watchers whose member is gone or has no leader, if the cluster has a leader. */
+/* Reconnects the watchers whose connection is gone, if they can use another member. */
 void watch_client_move_all(struct world *w);
 /* Marks the client as waiting, because it has no member to connect to. */
 void watch_client_is_alone(struct world *w, struct watch_client *c);

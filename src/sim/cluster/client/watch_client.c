@@ -44,7 +44,6 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.informer = o->informer;
 	c.outside = o->outside;
 	c.leader_optional = o->leader_optional;
-	c.stays = o->stays;
 	c.actor = o->actor;
 	c.range.key =
 	    (struct bytes){heap_dup(w->heap, o->range.key.p, o->range.key.n), o->range.key.n};
@@ -148,32 +147,8 @@ static bool is_gone(const struct watch_client *c, const struct member *m)
 	return !member_up(m) && !c->connection.open;
 }
 
-/* Whether a real client would still be connected to the watch's member.  A leader that hands over in
- * order to exit ends that connection too. */
-static bool would_stay_connected(const struct world *w, const struct watch_client *c)
-{
-	const struct member *m = c->at && c->connection.open ? world_member(w, c->at) : NULL;
-
-	return m && member_up(m) && m->was_ready && m->kill_at != KILL_WHEN_FOLLOWER;
-}
-
-/* Whether the leader would reject a watch that its member keeps serving: only a new watch is checked.
- * The watch of `lock` or `elect` does not move to a compacted revision even if its member is down. */
-static bool would_end_by_move(const struct world *w, const struct watch_client *c, unsigned leader)
-{
-	const struct member *to = world_member(w, leader);
-	int64_t next = watch_next_revision(c), compacted = to->store.compact_rev;
-
-	if (watch_is_relay(c) && !c->actor && watch_client_resumes_from(w, c) < compacted)
-		return true;
-	return would_stay_connected(w, c) &&
-	       watchable_find(&world_member(w, c->at)->watchable, c->stream) &&
-	       (next < compacted || server_check_watch(to, c->user, c->range, next));
-}
-
-/* With endpoints of its own it moves only when its member is gone, and only to another of them.
- * Without any, it also leaves for a new leader if its member is down or has none: a simplification,
- * whose output is that of a real client which had picked another member. */
+/* A watch moves only when its connection is gone: to another of its endpoints, or without any, to the
+ * leader.  Then it does not wait for a restarted member to become ready. */
 static bool wants_to_move(const struct world *w, const struct watch_client *c, unsigned leader)
 {
 	const struct member *m = c->at ? world_member(w, c->at) : NULL;
@@ -185,19 +160,7 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return gone && watch_client_choose(w, c) != watch_address(c);
 	if (!leader || c->at == leader)
 		return false;
-	if (gone)
-		return true;
-	if (c->confined_to && c->confined_to == c->at)
-		return false;
-	return m && !c->stays && (!member_alive(m) || (member_up(m) && !raft_lead(m->raft))) &&
-	       !would_end_by_move(w, c, leader);
-}
-
-static void move(struct world *w, struct watch_client *c)
-{
-	if (would_stay_connected(w, c))
-		c->is_being_moved = true;
-	watch_client_reconnect(w, c);
+	return gone || (m && !c->connection.open && watch_client_choose(w, c) != c->at);
 }
 
 void watch_client_move_all(struct world *w)
@@ -206,7 +169,7 @@ void watch_client_move_all(struct world *w)
 
 	for (size_t i = 0; i < watch_client_count(w); i++)
 		if (wants_to_move(w, watch_client_at(w, i), leader))
-			move(w, watch_client_at(w, i));
+			watch_client_reconnect(w, watch_client_at(w, i));
 }
 
 void watch_client_member_died(struct world *w, unsigned member)
@@ -260,8 +223,8 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
 {
 	if (outlasts_leader(c)) {
 		watch_client_wait_for_leader(w, c);
-		if (wants_to_move(w, c, world_leader(w))) /* it stayed through the election */
-			move(w, c);
+		if (wants_to_move(w, c, world_leader(w)))
+			watch_client_reconnect(w, c);
 		return;
 	}
 	watchable_cancel(&m->watchable, c->stream);

@@ -64,7 +64,6 @@ void watch_client_connect(struct world *w, struct watch_client *c)
 	c->at = address_is_endpoint(address) ? 0 : address;
 	c->endpoint = address_is_endpoint(address) ? address : 0;
 	c->state = WATCH_WAITING;
-	c->left_running_member = c->is_being_moved = false;
 	if (!c->told_created) /* or it would reconnect once created, and could get an old event */
 		c->waits_for_leader = false;
 	observe_watch_request(w, c);
@@ -108,8 +107,6 @@ int64_t watch_client_resumes_from(const struct world *w, const struct watch_clie
 {
 	if (c->seen && bug_on(w->cfg.bugs, BUG_WATCH_FROM_LAST_SEEN))
 		return c->seen;
-	if (c->repeats && c->is_being_moved) /* a real client would not have reconnected */
-		return watch_next_revision(c);
 	if (c->repeats && !c->resumed)
 		return c->seen;
 	return c->seen ? c->seen + 1 : c->asked_rev;
@@ -118,13 +115,11 @@ int64_t watch_client_resumes_from(const struct world *w, const struct watch_clie
 void watch_client_reconnect(struct world *w, struct watch_client *c)
 {
 	uint8_t was = c->at;
-	bool is_being_moved = c->is_being_moved;
 
 	watch_client_leave(w, c);
 	if (c->told_created && c->seen)
 		c->from = watch_client_resumes_from(w, c);
 	watch_client_connect(w, c);
-	c->left_running_member = c->is_being_moved = is_being_moved;
 	if (c->at == was)
 		return;
 	connection_note_move(w, &c->connection, was);

@@ -90,7 +90,6 @@ static void note_lost_delete(const struct world *w, struct watch_client *c, int6
 		return;
 	c->lost_delete.revision = revision;
 	c->lost_delete.event = w->events;
-	c->lost_delete.by_move = c->left_running_member && c->from == revision;
 }
 
 void watch_client_note_missed_deletes(struct world *w, const struct member *m)
@@ -159,10 +158,8 @@ void watch_client_take(struct world *w, struct watch_client *c, struct member *m
 		       const struct watch_response *r)
 {
 	watch_client_changed(w, c);
-	if (r->created) {
-		c->is_being_moved = false;
+	if (r->created)
 		told_created(w, c, m, r->revision);
-	}
 	if (r->progress)
 		got_progress(w, c, r);
 	got_events(w, c, r);

@@ -190,10 +190,7 @@ void watch_client_arrive(struct world *w, uint64_t stream)
 			       .no_delete = c->no_delete,
 			       .fragment = c->fragment,
 			       .progress_ms = c->progress_notify ? draw_interval(w) : 0};
-	bool is_from_now = !c->asked_rev && !c->informer && !c->resumed && !c->nevents;
 
-	if (c->is_being_moved && is_from_now && c->from == m->store.current_rev + 1)
-		spec.start_rev = 0; /* etcd 3.6 sends no progress before a start revision */
 	if (!c->from)
 		begin_after(c, m->store.current_rev);
 	watch_client_changed(w, c);
