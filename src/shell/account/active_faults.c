@@ -8,7 +8,7 @@
 /* A wiped member panics at each start, while its leader takes it to have the lost entries. */
 static bool has_failed_after_wipe(const struct member *m)
 {
-	return m->disk.wiped && m->failure && !server_last_index(m);
+	return m->disk.wiped && m->failure && m->applied_term <= 1;
 }
 
 static bool is_damaged(const struct member *m)

@@ -373,6 +373,8 @@ static void deliver(struct world *w, const struct flight *f)
 	}
 	if (!m->was_ready)
 		note_leader_log(m, world_member(w, f->from), &f->m);
+	if (!m->was_ready && m->disk.wiped && !m->cluster && f->m.type == MSG_APP)
+		roster_learn_client_urls(w, m, world_member(w, f->from));
 	size_t reads = f->m.type == MSG_HEARTBEAT_RESP ? raft_nreads(m->raft) : 0;
 	enum raft_error error = server_step(m, &env, &f->m);
 

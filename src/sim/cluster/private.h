@@ -239,6 +239,9 @@ void roster_remember_store(struct world *w, const struct member *m);
 void roster_wipe(struct world *w, struct member *m);
 /* It boots as all members of the start once did: nobody tells it that they have. */
 void roster_boot_again(struct world *w, unsigned member);
+/* Gives a wiped member its leader's names and client URLs of the first members.  etcd's log has them,
+ * but the default initial state omits those entries. */
+void roster_learn_client_urls(struct world *w, struct member *m, const struct member *leader);
 /* Was it one of the cluster's first members? */
 bool roster_is_first(const struct world *w, unsigned member);
 

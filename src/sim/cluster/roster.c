@@ -310,18 +310,63 @@ static uint32_t cluster_of_wiped(struct world *w)
 	return w->booted;
 }
 
-/* Names and client URLs come with what each of them publishes. */
+/* Returns a peer that still has the log of m's cluster, if that is the first one; else NULL.  A cluster
+ * that began with a file counts as restored, so it has another ID. */
+static const struct member *surviving_peer(const struct world *w, const struct member *m)
+{
+	for (unsigned i = 0; !m->cluster && i < w->nmembers; i++) {
+		const struct member *peer = w->members[i];
+
+		if (!peer->cluster && has_run(peer) && !peer->disk.empty && !peer->store_ahead &&
+		    !peer->store_behind)
+			return peer;
+	}
+	return NULL;
+}
+
+/* A member with the first entries of the first cluster, which knows no client URL yet. */
+static struct member *new_settled(struct world *w, unsigned member, const struct beginning *b)
+{
+	struct origin origin = {.conf = b->conf, .membership.version = w->cfg.etcd_version};
+
+	for (unsigned i = 0; i < roster_initial_size(w); i++)
+		membership_apply(&origin.membership, w->heap, b->first[i]->payload->req);
+	return server_new(member, member_ids[member - 1], w->heap, &origin);
+}
+
+/* A bootstrap writes the same IDs and first entries each time, so surviving peers accept the member. */
 void roster_boot_again(struct world *w, unsigned member)
 {
 	struct beginning b = roster_beginning(w);
-	struct member *m = server_new_booted(member, member_ids[member - 1], w->heap, b.first,
-					     roster_initial_size(w));
+	const struct member *peer = surviving_peer(w, world_member(w, member));
+
+	/* The checker compares entries by identity. */
+	for (uint64_t i = 1; peer && w->cfg.boot_etcd && i <= b.conf.nvoters; i++)
+		if (i > peer->storage.dummy_index && i <= storage_last_index(&peer->storage))
+			b.first[i - 1] = pvec_get(&peer->storage.entries, i);
+	struct member *m = peer && !w->cfg.boot_etcd
+			       ? new_settled(w, member, &b)
+			       : server_new_booted(member, member_ids[member - 1], w->heap, b.first,
+						   roster_initial_size(w));
 
 	m->storage.snapshot.conf = b.conf;
-	for (unsigned i = 0; i < roster_initial_size(w); i++)
-		w->peers[i].publishes = true;
+	for (unsigned i = 1; i <= roster_initial_size(w); i++)
+		w->peers[i - 1].publishes |= !peer || i == member;
 	roster_replace(w, m, SAME_MEMBER);
-	m->cluster = cluster_of_wiped(w);
+	if (!peer)
+		m->cluster = cluster_of_wiped(w);
+}
+
+void roster_learn_client_urls(struct world *w, struct member *m, const struct member *leader)
+{
+	for (unsigned i = 0; i < roster_initial_size(w); i++) {
+		const struct member_info *own = membership_find(&m->membership, member_ids[i]);
+		const struct member_info *known =
+		    membership_find(&leader->membership, member_ids[i]);
+
+		if (own && known && !*own->client_url && *known->client_url)
+			membership_set(&m->membership, w->heap, known);
+	}
 }
 
 void roster_reach(struct world *w, unsigned number)

@@ -211,10 +211,15 @@ const struct member *world_newest_peer(const struct world *w, const struct membe
 {
 	const struct member *newest = m;
 
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (world_member(w, i)->cluster == m->cluster &&
-		    world_member(w, i)->store.current_rev > newest->store.current_rev)
-			newest = world_member(w, i);
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *peer = world_member(w, i);
+		/* A wiped quorum has begun another history, in a later term. */
+		bool has_diverged = m->disk.wiped && peer->applied_term < m->applied_term;
+
+		if (peer->cluster == m->cluster && !has_diverged &&
+		    peer->store.current_rev > newest->store.current_rev)
+			newest = peer;
+	}
 	return newest;
 }
 
