@@ -24,6 +24,7 @@ static void fail_with_output(struct shell *s, struct job *j, size_t start, int s
 {
 	const struct buf *out = command_out(s);
 
+	command_mark(s, start, OUTPUT_DIAGNOSTIC);
 	s->exit_status = status;
 	accounting_note_error(s, j, (struct bytes){out->p + start, out->n - start - 1}, 0);
 }
@@ -84,6 +85,7 @@ static void defrag_answer(struct shell *s, struct job *j)
 	enum error e = j->results[j->ncalls - 1]->error;
 	struct bytes name = j->shown[j->at];
 	struct buf *out = command_out(s);
+	size_t start = out->n;
 
 	buf_printf(out, "%s etcd member[%.*s]",
 		   e ? "Failed to defragment" : "Finished defragmenting", (int)name.n, name.p);
@@ -98,6 +100,8 @@ static void defrag_answer(struct shell *s, struct job *j)
 		keep_failure(s, j);
 	}
 	buf_putc(out, '\n');
+	if (e)
+		command_mark(s, start, OUTPUT_DIAGNOSTIC);
 	if (++j->at < j->nshown) {
 		ask_next(s, j);
 		return;

@@ -26,10 +26,12 @@ static void warn_of_range(struct shell *s, struct job *j, struct key_range range
 {
 	enum { DELAY_MS = 2000 };
 	struct buf *out = command_out(s);
+	size_t from = out->n;
 
 	if (etcd_has(s->w->cfg.etcd_version, ETCDCTL_DEL_RANGE_NOTICE))
-		buf_puts(out, "In etcd v3.6, the operation will be suspended for a few seconds to "
-			      "provide the user time to verify range.\n");
+		command_warn(s,
+			     "In etcd v3.6, the operation will be suspended for a few seconds to "
+			     "provide the user time to verify range.\n");
 	if (!etcd_has(s->w->cfg.etcd_version, ETCDCTL_DEL_RANGE_WAITS))
 		return;
 	buf_puts(out, "Warning: Keys between ");
@@ -38,6 +40,7 @@ static void warn_of_range(struct shell *s, struct job *j, struct key_range range
 	go_quote(out, range.end);
 	buf_puts(out, " will be deleted. Please interrupt the command within next 2 seconds to "
 		      "cancel. You can provide `--range` flag to avoid the delay.\n");
+	command_mark(s, from, OUTPUT_DIAGNOSTIC);
 	j->delay_ms += DELAY_MS;
 }
 

@@ -36,6 +36,16 @@ static const char *what_is_wrong(struct shell *s, const struct response *r)
 	return kept;
 }
 
+static void print_simple_line(struct shell *s, const struct job *j, size_t i, const char *error)
+{
+	struct endpoint_answers one = {.n = 1, .names = j->shown + i, .took_ms = j->took_ms + i};
+	size_t from = command_out(s)->n;
+
+	print_endpoint_health(command_out(s), &one, &error, FORMAT_SIMPLE);
+	if (*error || !etcd_has(s->w->cfg.etcd_version, ETCDCTL_HEALTHY_ON_STDOUT))
+		command_mark(s, from, OUTPUT_DIAGNOSTIC);
+}
+
 static void print_all(struct shell *s, struct job *j)
 {
 	const char *errors[MEMBERS_MAX];
@@ -49,12 +59,15 @@ static void print_all(struct shell *s, struct job *j)
 	}
 	for (size_t i = 0; i < a.n; i++) {
 		errors[i] = what_is_wrong(s, j->results[i]);
+		if (j->print.format == FORMAT_SIMPLE)
+			print_simple_line(s, j, i, errors[i]);
 		if (!*errors[i] || failed)
 			continue;
 		failed = j->calls[i];
 		j->cause.kind = j->results[i]->error ? CAUSE_NONE : CAUSE_ACTIVE_ALARM;
 	}
-	print_endpoint_health(command_out(s), &a, errors, j->print.format);
+	if (j->print.format != FORMAT_SIMPLE)
+		print_endpoint_health(command_out(s), &a, errors, j->print.format);
 	command_end(j);
 	if (failed) { /* command_fail blames the last call, which may have succeeded */
 		command_fail(s, j, STATUS_ERROR, "unhealthy cluster");

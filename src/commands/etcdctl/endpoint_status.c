@@ -48,8 +48,8 @@ static void print_all(struct shell *s, struct job *j)
 			continue;
 		error = response_error_text(j->results[i]);
 		failed_call = j->calls[i];
-		buf_printf(out, "Failed to get the %s of endpoint %.*s (%s)\n",
-			   hash ? "hash" : "status", (int)a.names[i].n, a.names[i].p, error);
+		command_warn(s, "Failed to get the %s of endpoint %.*s (%s)\n",
+			     hash ? "hash" : "status", (int)a.names[i].n, a.names[i].p, error);
 	}
 	(hash ? print_endpoint_hash : print_endpoint_status)(out, &a, j->print.format);
 	if (error && hash)

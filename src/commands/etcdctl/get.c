@@ -188,7 +188,8 @@ static bool read_output(struct shell *s, struct job *j, const struct parsed *p)
 	if (j->npipes == PIPES_MAX)
 		return reject_output(s, j, "too many filters: -o counts as one");
 	memmove(j->pipes + 1, j->pipes, j->npipes++ * sizeof *j->pipes);
-	j->pipes[0] = (struct pipe){.kind = json ? PIPE_JSON : PIPE_YAML};
+	j->pipes[0] =
+	    (struct pipe){.kind = json ? PIPE_JSON : PIPE_YAML, .errors = j->pipes[1].errors};
 	return true;
 }
 

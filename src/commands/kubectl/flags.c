@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "base/go/number.h"
+#include "shell/interpreter/command.h"
 
 #define GLOBAL_FLAGS "namespace server request-timeout as context block file"
 
@@ -256,8 +257,8 @@ bool flags_check(struct kubectl *k)
 			buf_printf(missing, "%s\"%s\"", missing->n ? ", " : "", f->name);
 	}
 	if (kubectl_has(k, "record"))
-		buf_puts(
-		    k->out,
+		command_warn(
+		    k->shell,
 		    "Flag --record has been deprecated, --record will be removed in the future\n");
 	if (missing->n)
 		kubectl_fail(k, "required flag(s) %s not set", missing->p);

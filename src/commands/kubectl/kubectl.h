@@ -77,6 +77,7 @@ struct kubectl_scratch {
 
 struct kubectl {
 	/* These are set again whenever the run resumes. */
+	struct shell *shell; /* for command_warn */
 	struct world *w;
 	const char *writer; /* the NAME of `as NAME`, or NULL */
 	struct buf *out;

@@ -12,6 +12,7 @@
 #include "kube/strategy/patch.h"
 #include "kube/strategy/strategy.h"
 #include "commands/kubectl/offline.h"
+#include "shell/interpreter/command.h"
 
 enum { LARGEST_BODY = 3 << 20 };
 
@@ -78,7 +79,7 @@ static void report_unknown(struct kubectl *k, const cJSON *unknown, struct buf *
 		const char *field = kubectl_quote(k, path->valuestring);
 
 		if (bytes_is(mode, "warn"))
-			buf_printf(k->out, "Warning: unknown field %s\n", field);
+			command_warn(k->shell, "Warning: unknown field %s\n", field);
 		else if (!bytes_is(mode, "false") && !bytes_is(mode, "ignore"))
 			buf_printf(err, "%s unknown field %s",
 				   err->n ? "," : "strict decoding error:", field);

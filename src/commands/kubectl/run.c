@@ -27,8 +27,10 @@ static void hang_up(struct shell *s, struct job *j)
 }
 
 /* A real server sends its warnings in the headers of the reply. */
-static void put_warnings(struct buf *out, struct kubectl *k)
+static void put_warnings(struct shell *s, struct kubectl *k)
 {
+	struct buf *out = command_out(s);
+	size_t from = out->n;
 	const struct kube_request *r = &k->request;
 
 	if (k->reply->code > 0 && !k->warned && strcmp(r->resource->kind, "Endpoints") == 0) {
@@ -39,6 +41,7 @@ static void put_warnings(struct buf *out, struct kubectl *k)
 	if (kube_ok(k->reply) && !resource_is_custom(r->resource) &&
 	    (r->verb == KUBE_CREATE || tree_get(r->body, "spec.template")))
 		strategy_put_warnings(out, k->reply->object, r->verb == KUBE_CREATE);
+	command_mark(s, from, OUTPUT_DIAGNOSTIC);
 }
 
 static void take_reply(struct shell *s, struct job *j)
@@ -48,7 +51,7 @@ static void take_reply(struct shell *s, struct job *j)
 	k.reply = kube_reply_to(s->w, k.ticket);
 	k.ticket = 0;
 	hang_up(s, j);
-	put_warnings(command_out(s), &k);
+	put_warnings(s, &k);
 	kubectl_find_gaps(&k);
 	kubectl_run(s, j, k);
 }
@@ -104,7 +107,8 @@ static void finish(struct shell *s, struct job *j, struct kubectl *k)
 
 	j->interrupted = NULL;
 	command_end(j);
-	kubectl_put_advice(k, &s->late); /* like standard error, it bypasses filters */
+	if (j->pipes->errors != ERRORS_DROPPED)
+		kubectl_put_advice(k, &s->late);
 	command_mark_late(s, late, OUTPUT_NOTE);
 	if (!k->failures)
 		return;
@@ -176,6 +180,7 @@ void kubectl_run(struct shell *s, struct job *j, struct kubectl k)
 {
 	struct kubectl_scratch scratch = {0};
 
+	k.shell = s;
 	k.w = s->w;
 	k.writer = j->client;
 	k.scratch = &scratch;

@@ -72,6 +72,7 @@ enum etcd_behavior {
 	ETCDCTL_JSON_TAGS              = IN(0,  1,  1), /* names from struct tags; --hex members */
 	ETCDCTL_ALARM_HAS_HEADER       = IN(0,  1,  1),
 	ETCDCTL_HEALTH_CHECKS_ALARMS   = IN(0,  1,  1),
+	ETCDCTL_HEALTHY_ON_STDOUT      = IN(0,  1,  1),
 	ETCDCTL_LOCK_PASSES_STATUS     = IN(0,  1,  1), /* exits as its command did */
 	ETCDCTL_LOCK_CHECKS_SESSION    = IN(0,  1,  1), /* a waiter whose key is gone fails */
 	ETCDCTL_RESTORES_TO_EMPTY_DIR  = IN(0,  1,  1),

@@ -227,9 +227,6 @@ static int host_session(struct live *lv, const struct options *common, struct bu
 	lv->observer.browser.arg = lv;
 	lv->session = new_session(lv->remote.version, common->theme, err);
 	session_set_host(lv->session, &host);
-	/* Not so in `run --endpoints`, which must print what the simulator has recorded. */
-	lv->bridge.shell->failures_bypass_filters = true;
-	player_mutable_shell(session_player(lv->session))->failures_bypass_filters = true;
 	live_show(lv);
 	int status = draws ? ui_run(lv->session, &ui) : UI_NO_SCREEN;
 	if (status == UI_NO_SCREEN)

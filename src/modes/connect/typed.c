@@ -19,6 +19,8 @@
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/settle.h"
+#include "shell/interpreter/pipes.h"
 #include "tui/app/rows.h"
 #include "tui/app/ui.h"
 #include "tui/panes/pane.h"
@@ -165,9 +167,12 @@ static void inspect_bridge(struct live *lv, const struct command_line *l, struct
 
 static void explain(struct live *lv, const struct command_line *l, struct buf *out)
 {
+	size_t printed = out->n;
+
 	if (!l->nargs && !lv->bridge.shell->last_error.n && verdict_explain(live_show(lv), out))
-		return;
-	inspect_bridge(lv, l, out);
+		pipes_filter_all(out, NULL, printed, &l->cut);
+	else
+		inspect_bridge(lv, l, out);
 }
 
 static void list_jobs(struct live *lv, const struct command_line *l, struct buf *out)
@@ -409,13 +414,14 @@ static bool show_in_pane(struct live *lv, const struct command_line *l, struct b
 	return live_set_output(lv, output);
 }
 
-/* A command that waits, such as a keep-alive, prints as it goes unless it has a filter. */
+/* A command that waits, such as a keep-alive, prints as it goes. */
 static void print_while_waiting(struct live *lv, struct buf *earlier)
 {
-	const struct job *job = lv->bridge.shell->fg;
+	struct shell *shell = lv->bridge.shell;
 
-	if (!lv->console || !job || job->wait != WAIT_TIME || job->npipes)
+	if (!lv->console || !shell->fg || shell->fg->wait != WAIT_TIME)
 		return;
+	shell_filter(shell, shell->fg, &shell->out, &shell->parts);
 	buf_put_bytes(&lv->log, buf_bytes(earlier));
 	buf_clear(earlier);
 	bridge_take_output(&lv->bridge, &lv->log);
@@ -480,7 +486,9 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 static enum session_result dispatch(struct live *lv, const struct command_line *l, bool confirmed,
 				    struct buf *out, struct buf *err)
 {
-	if (moves_in_time(l->row))
+	if (l->cut.npipes && (moves_in_time(l->row) || (l->row == &cmd_keys && !lv->console)))
+		buf_printf(err, "%s takes no filter here", l->row->name);
+	else if (moves_in_time(l->row))
 		move_in_time(lv, l, err);
 	else if (l->row == &cmd_keys && !lv->console)
 		buf_puts(out, keys_help);
@@ -507,13 +515,13 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 }
 
 /* For a command that has succeeded, but probably not as it was meant. */
-static void put_warning(const struct live *lv, const struct command_line *l, struct buf *err)
+static void put_warning(const struct command_line *l, struct buf *err)
 {
 	if (l->row == &cmd_back && bytes_is(l->args[-1], "undo")) /* the name as it was typed */
 		buf_puts(err, "warning: nothing was undone: `undo` only shows the past. See "
 			      "\"Undoing a mistake\" in `man etcdscope-connect`");
 	else if (l->row->layer == LAYER_SHELL) /* session_run_here warns of the others */
-		shell_warn(lv->bridge.shell, l, 0, err);
+		command_line_warn(l, err);
 }
 
 enum session_result live_run_command(void *live, const struct command_line *l, struct buf *out,
@@ -535,7 +543,7 @@ enum session_result live_run_command(void *live, const struct command_line *l, s
 	live_show(lv);
 	if (!*signals_interrupt()) {
 		if (result == SESSION_OK && !player_line_status(session_player(lv->session)))
-			put_warning(lv, l, err);
+			put_warning(l, err);
 		return result;
 	}
 	if (lv->console && isatty(STDIN_FILENO))

@@ -286,7 +286,8 @@ static bool run_filtered(struct serving *sv, const struct command_line *l, struc
 
 	if (!run_about_clients(sv, l, out, err))
 		return false;
-	pipes_apply(out, from, l->cut.pipes, l->cut.npipes);
+	if (!err->n)
+		pipes_filter_all(out, NULL, from, &l->cut);
 	return true;
 }
 

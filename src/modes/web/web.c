@@ -1,6 +1,7 @@
 /* The start of a page's session, and what it shows and says (web.h). */
 #include "modes/web/web.h"
 
+#include <locale.h>
 #include <string.h>
 
 #include "base/memory/collector.h"
@@ -21,6 +22,7 @@ void web_begin(void)
 	struct app *a = &page.app;
 	struct buf said = {0};
 
+	setlocale(LC_CTYPE, "C.UTF-8"); /* for grep */
 	collector_add_root(&page, sizeof page);
 	commands_register();
 	config_init(&o.cfg);
@@ -141,6 +143,7 @@ const char *web_run(int all)
 	    .format = "simple", .mode = RUN_VERIFY, .verify_all = all, .picture = screen_picture};
 	struct buf err = {0};
 
+	setlocale(LC_CTYPE, "C.UTF-8");
 	commands_register();
 	config_init(&o.cfg);
 	buf_clear(&page.answer);

@@ -1,6 +1,7 @@
 /* The dispatcher: typed lines, keys and clicks all reach their command's handler here. */
 #include "base/text.h"
 #include "commands/whatif/command.h"
+#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/screen_setting.h"
 #include "session/exercise/edit.h"
 #include "session/exercise/notes.h"
@@ -87,6 +88,10 @@ static enum session_result run_on_screen(struct session *s, const struct typed *
 	if (!screen_of(s) && row->group == GROUP_KEYS) {
 		buf_printf(t->err, "%s%s works only when typed on the screen", row->name,
 			   row->without_screen && !s->sourcing ? " with an argument" : "");
+		return SESSION_ERROR;
+	}
+	if (screen_of(s) && !row->annotates && t->l->cut.npipes) {
+		buf_printf(t->err, "Error: on the screen, %s takes no filter", row->name);
 		return SESSION_ERROR;
 	}
 	if (screen_of(s) && !arguments_fit(t->l)) {
@@ -198,7 +203,7 @@ static void put_warning(const struct session *s, const struct command_line *l, s
 	if (!s->screen && l->row->sets && l->nargs == 2 && bytes_is(l->args[0], "theme"))
 		warn_of_no_screen("theme", err);
 	else
-		shell_warn(player_shell(s->player), l, player_line_status(s->player), err);
+		command_line_warn(l, err);
 }
 
 static bool run_on_cluster(struct session *s, const struct typed *t)
@@ -271,6 +276,8 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 		break;
 	}
 	end_in_journal(s, l, before, result == SESSION_ERROR);
+	if (result == SESSION_OK && !stage_runs(l))
+		pipes_filter_all(out, player_line_parts(s->player), printed, &l->cut);
 	if (result == SESSION_OK)
 		result = result_of(write_to_host(s, &t, printed));
 	if (result == SESSION_OK && !s->restoring && !err->n && l->row)

@@ -18,6 +18,7 @@
 #include "session/player/whatif.h"
 #include "session/run/to_host.h"
 #include "session/script/unknown_lease.h"
+#include "shell/interpreter/pipes.h"
 
 static bool pictures_session(const struct command_line *l)
 {
@@ -278,6 +279,17 @@ static bool run_on_cluster(struct runner *r, struct bytes recorded, struct buf *
 	return ok;
 }
 
+static bool run_on_player(struct runner *r, struct buf *err)
+{
+	const struct command_line *l = &r->reader.command;
+	size_t printed = r->output.n;
+
+	if (!l->row->on_player(r->player, l, &r->output, err))
+		return false;
+	pipes_filter_all(&r->output, &r->parts, printed, &l->cut);
+	return true;
+}
+
 /* A script has no session and no screen, and a player only after `set history on`. */
 static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 {
@@ -290,8 +302,7 @@ static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 	case LAYER_STAGE:
 		return run_on_cluster(r, recorded, err);
 	case LAYER_PLAYER:
-		return r->player ? row->on_player(r->player, &r->reader.command, &r->output, err)
-				 : refuse(row, err);
+		return r->player ? run_on_player(r, err) : refuse(row, err);
 	case LAYER_SESSION:
 		return refuse(row, err);
 	case LAYER_SCREEN:
@@ -314,10 +325,9 @@ static void mark_explanation(struct runner *r, size_t begin)
 
 static void keep_warning(struct runner *r)
 {
-	const struct shell *sh = stage_of(r)->sh;
 	size_t before = r->warnings.n;
 
-	shell_warn(sh, &r->reader.command, sh->exit_status, &r->warnings);
+	command_line_warn(&r->reader.command, &r->warnings);
 	if (r->warnings.n > before)
 		buf_putc(&r->warnings, '\n');
 }

@@ -7,6 +7,7 @@
 #include "session/script/from.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/syntax/no_raft.h"
+#include "shell/interpreter/pipes.h"
 
 static struct shell *new_shell(struct stage *d, const struct config *cfg)
 {
@@ -199,13 +200,22 @@ static enum stage_result begin_in_exercise(struct stage *d, const struct command
 	return attempt_begin(&d->attempt, d->sh, l, may_reject) ? STAGE_BEGUN : STAGE_REJECTED;
 }
 
+static enum stage_result filter_output(struct stage *d, const struct command_line *l,
+				       enum stage_result result)
+{
+	if (result == STAGE_DONE)
+		pipes_filter_all(&d->sh->out, &d->sh->parts, 0, &l->cut);
+	return result;
+}
+
 static enum stage_result begin(struct stage *d, const struct command_line *l, bool may_reject,
 			       struct buf *err)
 {
 	if (d->fresh && is_start_setting(l))
-		return begin_setting(d, l, err);
+		return filter_output(d, l, begin_setting(d, l, err));
 	if (l->row && l->row->layer == LAYER_STAGE)
-		return l->row->on_stage(d, l, err) ? STAGE_DONE : STAGE_MALFORMED;
+		return filter_output(d, l,
+				     l->row->on_stage(d, l, err) ? STAGE_DONE : STAGE_MALFORMED);
 	if (!d->attempt.exercise && misplaced_command_error(l->row)) {
 		buf_puts(err, misplaced_command_error(l->row));
 		return STAGE_MALFORMED;

@@ -149,6 +149,17 @@ void command_note(struct shell *s, const char *fmt, ...)
 	command_mark_late(s, from, OUTPUT_NOTE);
 }
 
+void command_warn(struct shell *s, const char *fmt, ...)
+{
+	size_t from = command_out(s)->n;
+	va_list ap;
+
+	va_start(ap, fmt);
+	buf_vprintf(command_out(s), fmt, ap);
+	va_end(ap);
+	command_mark(s, from, OUTPUT_DIAGNOSTIC);
+}
+
 void command_note_now(struct shell *s, const char *fmt, ...)
 {
 	size_t from = command_out(s)->n;

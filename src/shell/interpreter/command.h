@@ -48,7 +48,10 @@ void command_put_help(struct shell *s, struct bytes name);
  * error. */
 void command_note(struct shell *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
-/* Prints such a line at once, as part of the command's output. */
+/* Prints text that etcdctl or kubectl writes to standard error, other than its final error. */
+void command_warn(struct shell *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+
+/* Prints a `note:` line at once, as part of the command's output. */
 void command_note_now(struct shell *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
 /* etcdctl's mustClientFromCmd: takes over --write-out, --hex, --endpoints and --command-timeout.

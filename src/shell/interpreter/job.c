@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "shell/interpreter/pipes.h"
+
 struct job_state {
 	struct job_state *next;
 	const struct job_state_kind *kind;
@@ -30,6 +32,7 @@ struct job *job_copy(const struct job *j)
 	*copy = *j;
 	copy->shared = 0;
 	copy->states = NULL;
+	pipes_copy(copy->pipes, j->pipes, j->npipes);
 	for (const struct job_state *x = j->states; x; x = x->next)
 		memcpy(job_add_state(copy, x->kind), x->content, x->kind->size);
 	return copy;
@@ -37,6 +40,7 @@ struct job *job_copy(const struct job *j)
 
 void job_clear(struct job *j)
 {
+	pipes_free(j->pipes, j->npipes);
 	while (j->states) {
 		struct job_state *x = j->states;
 		j->states = x->next;

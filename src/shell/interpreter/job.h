@@ -95,12 +95,13 @@ struct job {
 	struct error_cause cause; /* set before the command fails */
 	struct pipe pipes[PIPES_MAX];
 	size_t npipes;
+	uint32_t filter_watcher; /* unless 0, this watcher's filters get its output instead */
 };
 
 /* A new job for the background that calls as j's client does; its calls take no number. */
 struct job *job_new_helper(const struct shell *s, const struct job *j);
 struct job *job_copy(const struct job *j);
-/* Frees its states. */
+/* Frees its states, and those of its filters. */
 void job_clear(struct job *j);
 /* Gives up one share of j, which may be NULL; the last one frees it. */
 void job_free(struct job *j);

@@ -7,6 +7,7 @@
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/watch_start.h"
 #include "kube/components/api.h"
 #include "kube/object/object.h"
 
@@ -104,14 +105,6 @@ static void run_on_event(struct shell *s, const struct watch_note *n)
 	}
 }
 
-static const struct watch_format *format_of(const struct shell *s, uint32_t watcher)
-{
-	const struct watch_format *v = s->watch_formats.v;
-	size_t i = ids_place(v, s->watch_formats.n, sizeof *v, watcher);
-
-	return i < s->watch_formats.n && v[i].watcher == watcher ? &v[i] : NULL;
-}
-
 /* The events of a response are adjacent notes; the first one prints them all. */
 static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output_parts *parts,
 			   const struct watch_note *n, const struct watch_format *f)
@@ -119,7 +112,10 @@ static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output
 	const struct watch_note *end = s->w->notes.v + s->w->notes.n;
 	unsigned at = world_watch(s->w, n->watcher)->at;
 	struct watch_output w = {
-	    .header = server_header(world_member(s->w, at ? at : world_default_endpoint(s->w)))};
+	    .header =
+		f->real_header.cluster_id
+		    ? f->real_header
+		    : server_header(world_member(s->w, at ? at : world_default_endpoint(s->w)))};
 	struct output_marker marker = {parts, {.begin = out->n, .is_late = true}};
 	VEC(struct event) events = {0};
 
@@ -141,28 +137,28 @@ static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output
 					    .version = s->w->cfg.etcd_version,
 					    .flags.hex = f->hex,
 					    .marker = &marker});
-	if (n->kind == NOTE_CANCELED) { /* its last line is etcdctl's error */
-		const char *newline = bytes_last((struct bytes){out->p, out->n - 1}, '\n');
-
-		output_mark_field(&marker, (size_t)(newline + 1 - out->p), OUTPUT_PLAIN);
-		marker.next.kind = OUTPUT_ERROR;
-	}
 	output_mark_field(&marker, out->n, OUTPUT_PLAIN);
 	vec_free(&events);
+}
+
+/* A response in protobuf has no final newline. */
+static void end_line(struct buf *out)
+{
+	if (out->n && out->p[out->n - 1] != '\n')
+		buf_putc(out, '\n');
 }
 
 static void put_in_watch_format(const struct shell *s, struct buf *out, struct output_parts *parts,
 				const struct watch_note *n)
 {
 	const struct watch_client *c = world_watch(s->w, n->watcher);
-	const struct watch_format *format = s->watch_formats.n ? format_of(s, n->watcher) : NULL;
+	const struct watch_format *format =
+	    s->watch_formats.n ? watch_format_of(s, n->watcher) : NULL;
 
-	if (out->n && out->p[out->n - 1] != '\n') /* after a response in protobuf */
-		buf_putc(out, '\n');
 	struct output_marker marker = {parts,
 				       {.begin = out->n, .kind = OUTPUT_EVENT, .is_late = true}};
 
-	if (format)
+	if (format && format->is_etcdctl)
 		put_as_etcdctl(s, out, parts, n, format);
 	else if (n->kind != NOTE_CREATED)
 		put_note(out, &marker, n, !c || c->prev_kv, kube_is_on(s->w));
@@ -174,7 +170,11 @@ static void print_note(struct shell *s, const struct watch_note *n)
 
 	if (c && c->outside)
 		return;
+	end_line(&s->out);
+	size_t from = s->out.n;
 	put_in_watch_format(s, &s->out, &s->parts, n);
+	if (s->watch_formats.n)
+		watch_filter(s, n->watcher, &s->out, &s->parts, from);
 	if (n->kind == NOTE_EVENT)
 		run_on_event(s, n);
 	if (n->kind == NOTE_CANCELED) {
@@ -190,9 +190,12 @@ void shell_put_unprinted_events(const struct shell *s, struct buf *out, struct o
 	for (size_t i = 0; i < s->w->notes.n && out->n < most; i++) {
 		const struct watch_note *n = &s->w->notes.v[i];
 		const struct watch_client *c = world_watch(s->w, n->watcher);
+		const struct watch_format *format = watch_format_of(s, n->watcher);
 
-		if (c && !c->outside)
-			put_in_watch_format(s, out, parts, n);
+		if (!c || c->outside || (format && format->npipes))
+			continue;
+		end_line(out);
+		put_in_watch_format(s, out, parts, n);
 	}
 }
 

@@ -1,44 +1,9 @@
 #include "shell/interpreter/pipes.h"
 
-#include <stdint.h>
+#include <inttypes.h>
 
 #include "base/go/quote.h"
 #include "base/split.h"
-
-static size_t count_lines(struct bytes s)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < s.n; i++)
-		n += s.p[i] == '\n';
-	return n + (s.n > 0 && s.p[s.n - 1] != '\n');
-}
-
-static bool keeps(const struct pipe *p, uint64_t i, uint64_t n)
-{
-	switch (p->kind) {
-	case PIPE_HEAD:
-		return i < p->count;
-	case PIPE_TAIL:
-		return p->count >= n - i;
-	default:
-		return true;
-	}
-}
-
-/* What is no base64 stays as it is: it may be the command's error. */
-static void decode_base64(struct buf *b, size_t from)
-{
-	struct buf raw = {0};
-
-	if (go_read_base64(&raw, (struct bytes){b->p + from, b->n - from}, NULL)) {
-		b->n = from;
-		buf_put_bytes(b, buf_bytes(&raw));
-	} else {
-		buf_printf(b, "%sbase64: invalid input\n", b->p[b->n - 1] == '\n' ? "" : "\n");
-	}
-	buf_free(&raw);
-}
 
 enum { HEXDUMP_WIDTH = 16 };
 
@@ -78,119 +43,172 @@ static void put_hexdump(struct buf *out, struct bytes in)
 		buf_printf(out, "%08zx\n", in.n);
 }
 
-/* For the filters whose output can be longer than their input. */
-static void apply_to_copy(struct buf *b, size_t from, const struct pipe *p)
+static void put_head(struct buf *out, struct pipe *p, struct bytes in)
 {
-	struct bytes in = {b->p + from, b->n - from};
-	struct buf out = {0};
+	struct bytes rest = in, line;
 
-	if (p->kind != PIPE_HEXDUMP)
-		grep_run(&out, &p->grep, p->text, in);
-	else
-		put_hexdump(&out, in);
-	b->n = from;
-	buf_add(b, buf_str(&out), out.n);
-	buf_free(&out);
+	while (p->lines < p->count && bytes_split(&rest, '\n', &line))
+		p->lines += line.p + line.n < in.p + in.n;
+	buf_add(out, in.p, in.n - rest.n);
 }
 
-static void apply_one(struct buf *b, size_t from, const struct pipe *p)
+/* Returns the offset of the last n lines. */
+static size_t find_tail(struct bytes in, uint64_t n)
 {
-	struct bytes in = {b->p + from, b->n - from};
-	uint64_t n = count_lines(in), i = 0;
-	size_t to = from;
+	for (; n && in.n; n--) {
+		const char *newline = bytes_last((struct bytes){in.p, in.n - 1}, '\n');
 
-	if (p->kind == PIPE_GREP || p->kind == PIPE_HEXDUMP) {
-		apply_to_copy(b, from, p);
-		return;
+		in.n = newline ? (size_t)(newline + 1 - in.p) : 0;
 	}
-	if (p->kind == PIPE_BASE64) {
-		decode_base64(b, from);
-		return;
-	}
-	if (p->kind == PIPE_COUNT) {
-		b->n = from;
-		buf_put_u64(b, n);
-		buf_putc(b, '\n');
-		return;
-	}
-	while (in.n) {
-		const char *nl = memchr(in.p, '\n', in.n);
-		size_t len = nl ? (size_t)(nl - in.p) + 1 : in.n;
-		if (keeps(p, i++, n)) {
-			memmove(b->p + to, in.p, len);
-			to += len;
-		}
-		in = (struct bytes){in.p + len, in.n - len};
-	}
-	b->n = to;
-	b->p[to] = 0;
+	return in.n;
 }
 
-/* Finds the lines of the result among those of the input, in order, and gives them their kinds. */
-static void carry_parts(struct output in, struct bytes result, struct output_parts *parts)
+static void put_line_count(struct buf *out, struct pipe *p, struct bytes in, bool ends)
 {
-	struct bytes rest = result, line;
+	for (size_t i = 0; i < in.n; i++)
+		p->lines += in.p[i] == '\n';
+	if (ends)
+		buf_printf(out, "%" PRIu64 "\n", p->lines);
+}
+
+/* Appends a filter's output for `in`, and returns the number of bytes that it has consumed. */
+static size_t run_filter(struct buf *out, struct buf *errors, struct pipe *p, struct bytes in,
+			 bool ends)
+{
+	size_t tail = p->kind == PIPE_TAIL ? find_tail(in, p->count) : 0;
+
+	if (p->kind == PIPE_GREP)
+		return grep_run(out, &p->grep, p->text, in, ends);
+	if (!ends && (p->kind == PIPE_TAIL || p->kind == PIPE_HEXDUMP || p->kind == PIPE_BASE64))
+		return tail;
+	if (p->kind == PIPE_HEAD) {
+		put_head(out, p, in);
+	} else if (p->kind == PIPE_COUNT) {
+		put_line_count(out, p, in, ends);
+	} else if (p->kind == PIPE_HEXDUMP) {
+		put_hexdump(out, in);
+	} else if (p->kind != PIPE_BASE64) {
+		buf_add(out, in.p + tail, in.n - tail);
+	} else if (!go_read_base64(out, in, NULL)) {
+		buf_clear(out);
+		buf_puts(errors, "base64: invalid input\n");
+	}
+	return in.n;
+}
+
+/* Replaces `text` by the filter's output for it. */
+static void feed(struct buf *text, struct buf *errors, struct pipe *p, bool ends)
+{
+	struct buf in = p->unread.n ? p->unread : *text;
+
+	if (p->unread.n) {
+		buf_put_bytes(&in, buf_bytes(text));
+		buf_free(text);
+	}
+	*text = p->unread = (struct buf){0};
+	size_t used = run_filter(text, errors, p, (struct bytes){buf_str(&in), in.n}, ends);
+	if (used < in.n)
+		buf_add(&p->unread, in.p + used, in.n - used);
+	buf_free(&in);
+}
+
+/* Appends the result, whose lines get the kinds of the input's equal lines. */
+static void put_with_kinds(struct buf *b, struct output_parts *parts, struct bytes result,
+			   struct output in)
+{
+	struct output_marker marker = {parts,
+				       {.begin = b->n, .is_late = output_part_at(in, 0).is_late}};
 	struct output old;
 
-	while (bytes_split(&rest, '\n', &line)) {
-		do
-			if (!output_next_line(&in, &old))
-				return;
-		while (!bytes_eq(old.text, line));
-		size_t begin = (size_t)(line.p - result.p);
-		output_mark(parts, (struct output_part){.begin = begin,
-							.end = result.n - rest.n,
-							.kind = output_first_kind(old)});
+	buf_put_bytes(b, result);
+	for (struct bytes line; in.nparts && bytes_split(&result, '\n', &line);) {
+		bool found = false;
+
+		while (!found && output_next_line(&in, &old))
+			found = bytes_eq(old.text, line);
+		marker.next.kind = found ? output_first_kind(old) : OUTPUT_RESPONSE;
+		output_mark_field(&marker, b->n - result.n, OUTPUT_PLAIN);
 	}
 }
 
-static void apply_with_parts(struct buf *b, struct output_parts *parts, const struct pipe *p)
+static void put_filtered(struct buf *b, struct output_parts *parts, struct output in,
+			 struct pipe *pipes, size_t n, bool ends)
 {
-	struct buf text = {0};
-	struct output_parts old = *parts;
+	struct buf text = {0}, errors = {0};
 
-	buf_put_bytes(&text, buf_bytes(b));
-	*parts = (struct output_parts){0};
-	struct output in = output_of(&text, &old), skipped;
-	bool keeps_note = p->kind == PIPE_HEXDUMP && output_first_kind(in) == OUTPUT_NOTE;
-	apply_one(b, keeps_note ? output_part_at(in, 0).end : 0, p);
-	for (size_t n = p->kind == PIPE_TAIL ? count_lines(in.text) : 0; n > p->count; n--)
-		output_next_line(&in, &skipped);
-	carry_parts(in, buf_bytes(b), parts);
-	vec_free(&old);
+	buf_put_bytes(&text, in.text);
+	for (size_t i = 0; i < n; i++)
+		feed(&text, &errors, &pipes[i], ends);
+	output_mark(parts, (struct output_part){
+			       .begin = b->n, .end = b->n + errors.n, .kind = OUTPUT_DIAGNOSTIC});
+	buf_put_bytes(b, buf_bytes(&errors));
+	put_with_kinds(b, parts, buf_bytes(&text), in);
 	buf_free(&text);
+	buf_free(&errors);
 }
 
-void pipes_filter(struct buf *b, struct output_parts *parts, const struct pipe *pipes, size_t n)
+/* The simulator's own errors and notices are like those of a shell, which 2>/dev/null does not hide. */
+static enum error_route route_of(enum output_kind kind, enum error_route errors)
 {
-	for (size_t i = 0; i < n; i++)
-		if (parts->n)
-			apply_with_parts(b, parts, &pipes[i]);
-		else
-			pipes_apply(b, 0, &pipes[i], 1);
+	if (kind == OUTPUT_USAGE_ERROR || kind == OUTPUT_NOTICE)
+		return errors == ERRORS_PIPED ? errors : ERRORS_SHOWN;
+	bool is_standard_error =
+	    kind == OUTPUT_ERROR || kind == OUTPUT_DIAGNOSTIC || kind == OUTPUT_NOTE;
+	return is_standard_error ? errors : ERRORS_PIPED;
 }
 
-void pipes_apply(struct buf *b, size_t from, const struct pipe *pipes, size_t n)
+void pipes_filter(struct buf *b, struct output_parts *parts, size_t from, struct pipe *pipes,
+		  size_t n, bool ends)
 {
-	if (n == 0)
+	if (!n)
 		return;
-	buf_puts(b, ""); /* now there is text, if only an empty one */
-	for (size_t i = 0; i < n; i++)
-		apply_one(b, from, &pipes[i]);
+	struct buf text = {0};
+	struct output_parts text_parts = {0};
+
+	output_append(&text, &text_parts, output_slice(output_of(b, parts), from, SIZE_MAX));
+	if (from < b->n)
+		b->p[b->n = from] = 0;
+	struct output piped = output_of(&text, &text_parts);
+	for (struct output rest = piped, field; output_next_field(&rest, &field);) {
+		enum error_route route = route_of(output_first_kind(field), pipes->errors);
+
+		if (route == ERRORS_PIPED)
+			continue;
+		put_filtered(b, parts, output_slice(piped, 0, field.offset - piped.offset), pipes,
+			     n, false);
+		if (route == ERRORS_SHOWN)
+			output_append(b, parts, field);
+		piped = rest;
+	}
+	put_filtered(b, parts, piped, pipes, n, ends);
+	buf_free(&text);
+	vec_free(&text_parts);
 }
 
-void pipes_warn(const struct pipe *pipes, size_t n, struct buf *out)
+void pipes_filter_all(struct buf *b, struct output_parts *parts, size_t from,
+		      const struct words *line)
 {
-	static const char warning[] =
-	    "warning: grep took its pattern literally: use -E for an extended regular expression "
-	    "('a|b', not 'a\\|b'), or -F for literal text";
+	struct pipe pipes[PIPES_MAX];
+	struct output_parts ignored = {0};
 
+	pipes_copy(pipes, line->pipes, line->npipes);
+	pipes_filter(b, parts ? parts : &ignored, from, pipes, line->npipes, true);
+	pipes_free(pipes, line->npipes);
+	vec_free(&ignored);
+}
+
+void pipes_copy(struct pipe *to, const struct pipe *from, size_t n)
+{
 	for (size_t i = 0; i < n; i++) {
-		bool is_grep = pipes[i].kind == PIPE_GREP;
-
-		if (is_grep && grep_ignores_expression(&pipes[i].grep, pipes[i].text)) {
-			buf_put_on_new_line(out, bytes_of(warning));
-			return;
-		}
+		to[i] = from[i];
+		to[i].unread = (struct buf){0};
+		if (from[i].unread.n)
+			buf_put_bytes(&to[i].unread, buf_bytes(&from[i].unread));
 	}
+}
+
+void pipes_free(struct pipe *pipes, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		buf_free(&pipes[i].unread);
 }

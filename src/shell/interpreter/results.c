@@ -1,6 +1,7 @@
 #include "shell/interpreter/results.h"
 
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/scratch.h"
 
 size_t results_take(struct shell *s, const struct command_result **results)
@@ -32,6 +33,7 @@ void results_before_resume(struct shell *s, struct job *j)
 	buf_put_bytes(&copy->out, j->simple_output);
 	simple->print.format = FORMAT_SIMPLE;
 	simple->print.hex = simple->print.value_only = false;
+	pipes_free(simple->pipes, simple->npipes);
 	simple->npipes = 0;
 	simple->resume(copy, simple);
 	j->simple_output = command_keep(s, buf_bytes(&copy->out));

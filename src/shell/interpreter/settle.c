@@ -17,18 +17,17 @@
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/streams.h"
+#include "shell/interpreter/watch_start.h"
 #include "sim/cluster/client/obstacle.h"
 
 enum { STATUS_SIGINT = 130 };
 
-/* An interruption is the usual end of a command that waits, and no failure. */
-void shell_filter(const struct shell *s, const struct job *j, struct buf *out,
-		  struct output_parts *parts)
+void shell_filter(struct shell *s, struct job *j, struct buf *out, struct output_parts *parts)
 {
-	bool has_failed = s->exit_status != STATUS_OK && s->exit_status != STATUS_SIGINT;
-
-	if (!has_failed || !s->failures_bypass_filters)
-		pipes_filter(out, parts, j->pipes, j->npipes);
+	if (j->filter_watcher)
+		watch_filter(s, j->filter_watcher, out, parts, 0);
+	else
+		pipes_filter(out, parts, 0, j->pipes, j->npipes, j->wait == WAIT_NOTHING);
 }
 
 /* An ended job's memory is the next one's. */
@@ -478,6 +477,7 @@ static void drive(struct shell *s)
 		end_foreground(s, true);
 	} else if (s->w->cfg.stepping) {
 		s->held = true;
+		shell_filter(s, s->fg, &s->out, &s->parts);
 		shell_flush_notes(s);
 	} else if (s->w->now_ms >= limit && !sim_pending(s->w)) {
 		lose_patience(s);
@@ -603,10 +603,13 @@ void shell_step(struct shell *s)
 		drive(s);
 	else if (s->settling)
 		settle(s);
-	if (s->violated && !was_violated)
+	if (s->violated && !was_violated) {
+		if (s->fg && !s->held)
+			shell_filter(s, s->fg, &s->out, &s->parts);
 		rules_stop(s);
-	else if (++s->instant_events > s->instant_bound && shell_busy(s))
+	} else if (++s->instant_events > s->instant_bound && shell_busy(s)) {
 		end_endless_instant(s);
+	}
 	accounting_update(s);
 }
 

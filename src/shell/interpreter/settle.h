@@ -8,9 +8,8 @@
 bool shell_job_over(struct shell *s, struct job *j);
 /* Takes over the memory of a job that has ended. */
 void shell_recycle(struct shell *s, struct job *j);
-/* Passes what the job has printed through its filters.  s->exit_status must be the job's. */
-void shell_filter(const struct shell *s, const struct job *j, struct buf *out,
-		  struct output_parts *parts);
+/* Passes what the job has printed since the last call through its filters. */
+void shell_filter(struct shell *s, struct job *j, struct buf *out, struct output_parts *parts);
 /* Requests in the background whose answers are in go on, and print below. */
 void shell_poll_background(struct shell *s);
 /* A command has printed what is its own.  settle: the instant is run to rest first; then what came

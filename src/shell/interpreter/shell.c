@@ -7,7 +7,6 @@
 
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/settle.h"
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/rules.h"
@@ -71,6 +70,7 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 
 	if (s->in_step) {
 		results_add(s, j, buf_bytes(&s->out));
+		shell_filter(s, j, &s->out, &s->parts);
 		shell_recycle(s, j);
 		return;
 	}
@@ -81,8 +81,8 @@ static void place_job(struct shell *s, struct job *j, bool was_stepping)
 		return;
 	}
 	results_add(s, j, buf_bytes(&s->out));
+	shell_filter(s, j, &s->out, &s->parts);
 	if (over) {
-		shell_filter(s, j, &s->out, &s->parts);
 		shell_recycle(s, j);
 		if (!looks) /* a kill ends what was pending at the member, without any event */
 			shell_poll_background(s);
@@ -187,24 +187,4 @@ enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *er
 	}
 	shell_run(s, l);
 	return SHELL_OK;
-}
-
-static bool filters_watch(const struct command_line *l)
-{
-	return l->cut.npipes && l->row && l->row->stream && l->row->subject == SUBJECT_WATCH;
-}
-
-void shell_warn(const struct shell *s, const struct command_line *l, int status, struct buf *out)
-{
-	size_t before = out->n;
-
-	(void)s;
-
-	if (filters_watch(l) && status == STATUS_OK)
-		buf_puts(out, "warning: filters do not apply to a watcher's events, so all of them "
-			      "are printed");
-	else
-		command_line_warn(l, out);
-	if (out->n == before) /* the screen shows one warning */
-		pipes_warn(l->cut.pipes, l->cut.npipes, out);
 }

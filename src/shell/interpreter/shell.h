@@ -58,8 +58,12 @@ struct watch_command {
 
 struct watch_format {
 	uint64_t watcher;
-	uint8_t format; /* enum print_format */
+	bool is_etcdctl; /* else an event is one line, and the next three fields are unused */
+	uint8_t format;	 /* enum print_format */
 	bool hex;
+	struct response_header real_header; /* of a real cluster's latest response, or zero */
+	struct pipe *pipes; /* owned; the watchers of `watch -i` use those of their first one */
+	size_t npipes;
 };
 
 /* The command that made a call (labels.h). */
@@ -74,12 +78,11 @@ struct shell {
 	struct world *w;     /* owned */
 	struct trace *trace; /* not owned; shared with the world */
 	struct shell_hooks hooks;
-	const char *format;	      /* -w of the program: "simple", "json", "fields", "table" */
-	struct buf out;		      /* what the command under way has printed so far */
-	struct output_parts parts;    /* of out */
-	bool keeps_results;	      /* see results.h */
-	bool failures_bypass_filters; /* a failed command's output is printed unfiltered */
-	struct job *fg;		      /* the command under way; NULL: none */
+	const char *format;	   /* -w of the program: "simple", "json", "fields", "table" */
+	struct buf out;		   /* what the command under way has printed so far */
+	struct output_parts parts; /* of out */
+	bool keeps_results;	   /* see results.h */
+	struct job *fg;		   /* the command under way; NULL: none */
 	/* requests left pending (`&`, stepping, a limit), oldest first.  Copies of the shell share
 	 * them: change one only through shell_edit_job. */
 	QUEUE(struct job *) bg;
@@ -109,7 +112,7 @@ struct shell {
 	int status_before; /* of the last one that did more than look (show exit) */
 	bool looked;	   /* the last one only looked */
 	VEC(struct watch_command) on_event;
-	/* Watchers that print as etcdctl does, in order of their numbers. */
+	/* Watchers that have filters or print as etcdctl does, in order of their numbers. */
 	VEC(struct watch_format) watch_formats;
 	VEC(struct label) labels; /* in order of their calls */
 	struct checker *checker;  /* set check step: owned; NULL: nobody watches */
@@ -142,9 +145,6 @@ bool shell_try(struct shell *s, const struct command_line *l);
 /* shell_run for a text that is not read yet: the line, or the line, the block's lines and `end`,
  * separated by newlines.  SHELL_MALFORMED puts one message into err. */
 enum shell_result shell_begin(struct shell *s, struct bytes text, struct buf *err);
-/* For the command that has just run, with its exit status: appends a warning if it has probably not
- * done what was meant.  The warning is no part of its output. */
-void shell_warn(const struct shell *s, const struct command_line *l, int status, struct buf *out);
 /* What the command has printed so far.  Valid until the shell runs again. */
 static inline struct output shell_output(const struct shell *s)
 {
@@ -176,8 +176,8 @@ void shell_interrupt(struct shell *s);
  * Called at the end of each command by shell_step; callers need it only after stepping events by
  * hand. */
 void shell_flush_notes(struct shell *s);
-/* Appends the watchers' lines that wait for shell_flush_notes, in their order of arrival.
- * Stops once out has `most` bytes. */
+/* Appends the watchers' lines that wait for shell_flush_notes, in their order of arrival, except
+ * those that go to a filter.  Stops once out has `most` bytes. */
 void shell_put_unprinted_events(const struct shell *s, struct buf *out, struct output_parts *parts,
 				size_t most);
 

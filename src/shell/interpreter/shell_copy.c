@@ -1,5 +1,6 @@
 /* Copies and frees a shell with all that it owns. */
 #include "shell/interpreter/job.h"
+#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/scratch.h"
 #include "sim/invariants/check.h"
 
@@ -31,6 +32,12 @@ struct shell *shell_copy(struct shell *s)
 	sleepers_copy(&c->sleepers, &s->sleepers);
 	vec_copy(&c->on_event, &s->on_event);
 	vec_copy(&c->watch_formats, &s->watch_formats);
+	for (size_t i = 0; i < s->watch_formats.n; i++) {
+		struct watch_format *f = &c->watch_formats.v[i];
+
+		f->pipes = f->npipes ? xcalloc(f->npipes, sizeof *f->pipes) : NULL;
+		pipes_copy(f->pipes, s->watch_formats.v[i].pipes, f->npipes);
+	}
 	vec_copy(&c->labels, &s->labels);
 	c->scratch = xcalloc(1, sizeof *c->scratch);
 	return c;
@@ -53,6 +60,10 @@ void shell_free(struct shell *s)
 	queue_free(&s->bg);
 	sleepers_free(&s->sleepers);
 	vec_free(&s->on_event);
+	for (size_t i = 0; i < s->watch_formats.n; i++) {
+		pipes_free(s->watch_formats.v[i].pipes, s->watch_formats.v[i].npipes);
+		free(s->watch_formats.v[i].pipes);
+	}
 	vec_free(&s->watch_formats);
 	vec_free(&s->labels);
 	job_free(s->fg);

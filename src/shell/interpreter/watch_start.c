@@ -1,5 +1,7 @@
 #include "shell/interpreter/watch_start.h"
 
+#include "shell/interpreter/pipes.h"
+
 static bool noted(const struct shell *s, uint32_t watcher, enum watch_note_kind kind)
 {
 	for (size_t i = 0; i < s->w->notes.n; i++)
@@ -8,9 +10,43 @@ static bool noted(const struct shell *s, uint32_t watcher, enum watch_note_kind 
 	return false;
 }
 
-static bool prints_as_etcdctl(const struct shell *s, const struct job *j)
+bool watch_prints_as_etcdctl(const struct shell *s, const struct job *j)
 {
-	return s->w->cfg.etcdctl_watch && j->row->group == GROUP_ETCDCTL;
+	bool is_filtered = j->npipes > 1 || (j->npipes && j->pipes->kind != PIPE_CAT);
+
+	return (s->w->cfg.etcdctl_watch || is_filtered) && j->row->group == GROUP_ETCDCTL;
+}
+
+struct watch_format *watch_format_of(const struct shell *s, uint32_t watcher)
+{
+	struct watch_format *v = s->watch_formats.v;
+	size_t i = ids_place(v, s->watch_formats.n, sizeof *v, watcher);
+
+	return i < s->watch_formats.n && v[i].watcher == watcher ? &v[i] : NULL;
+}
+
+void watch_filter(struct shell *s, uint32_t watcher, struct buf *out, struct output_parts *parts,
+		  size_t from)
+{
+	const struct watch_client *c = world_watch(s->w, watcher);
+	struct watch_format *f = watch_format_of(s, c && c->session ? c->session : watcher);
+
+	if (f)
+		pipes_filter(out, parts, from, f->pipes, f->npipes, false);
+}
+
+static void keep_format(struct shell *s, const struct job *j)
+{
+	struct watch_format f = {.watcher = j->watcher,
+				 .is_etcdctl = watch_prints_as_etcdctl(s, j),
+				 .format = (uint8_t)j->print.format,
+				 .hex = j->print.hex,
+				 .pipes = j->npipes ? xcalloc(j->npipes, sizeof *j->pipes) : NULL,
+				 .npipes = j->npipes};
+
+	pipes_copy(f.pipes, j->pipes, f.npipes);
+	if (f.is_etcdctl || f.npipes)
+		vec_push(&s->watch_formats, f);
 }
 
 /* The server creates a watcher whose range is empty, and cancels it in the same answer (mvcc:
@@ -23,11 +59,14 @@ bool watch_created(struct shell *s, struct job *j)
 	/* A negative revision is rejected in the response that creates the watcher. */
 	bool rejected = c && c->cancel_reason == ERR_COMPACTED;
 
-	if ((there || rejected) && !prints_as_etcdctl(s, j))
+	if ((there || rejected) && !watch_prints_as_etcdctl(s, j))
 		buf_printf(command_out(s), "watch w%u created\n", c->number);
 	if (c && key_range_is_empty(c->range) && !noted(s, j->watcher, NOTE_CANCELED)) {
 		struct watch_note n = {.watcher = c->number, .kind = NOTE_CANCELED};
+		size_t from = command_out(s)->n;
+
 		print_watch_note(command_out(s), &n, false);
+		command_mark(s, from, OUTPUT_DIAGNOSTIC);
 		sim_unwatch(s->w, c->number);
 	}
 	return there;
@@ -52,9 +91,8 @@ void watch_start(struct shell *s, struct job *j, struct watch_options *o,
 	o->nendpoints = j->nshown;
 	memcpy(o->endpoints, j->endpoints, sizeof o->endpoints);
 	j->watcher = sim_watch(s->w, o);
-	if (prints_as_etcdctl(s, j))
-		vec_push(&s->watch_formats,
-			 (struct watch_format){j->watcher, (uint8_t)j->print.format, j->print.hex});
+	keep_format(s, j);
+	j->filter_watcher = j->watcher;
 	j->wait = WAIT_WATCHER;
 	j->resume = resume ? resume : created;
 }

@@ -11,6 +11,7 @@ enum output_kind {
 	OUTPUT_RESPONSE,
 	OUTPUT_PROMPT,	    /* etcdctl's, for a part of `txn -i` */
 	OUTPUT_ERROR,	    /* in the words of etcd, etcdctl or kubectl */
+	OUTPUT_DIAGNOSTIC,  /* any other text on their standard error */
 	OUTPUT_USAGE_ERROR, /* in etcdscope's own words, like all the kinds below */
 	OUTPUT_NOTICE,	    /* "interrupted: ...", "stopped: ...", "Warning: ..." */
 	OUTPUT_NOTE,	    /* "note: ..." */

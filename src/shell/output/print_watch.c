@@ -44,18 +44,31 @@ static void put_json(struct buf *out, const struct watch_output *w)
 		   w->compact_revision, w->canceled ? "true" : "false");
 }
 
+/* Gives what is printed from here on another kind. */
+static void begin_part(const struct buf *out, struct output_marker *marker, enum output_kind kind)
+{
+	output_mark_field(marker, out->n, OUTPUT_PLAIN);
+	if (marker)
+		marker->next.kind = kind;
+}
+
 void print_watch(struct buf *out, const struct watch_output *w, const struct print_options *o)
 {
-	if (w->canceled)
+	if (w->canceled) {
+		begin_part(out, o->marker, OUTPUT_DIAGNOSTIC);
 		buf_printf(out, "watch was canceled (%s)\n", w->canceled);
-	else if (!w->nevents)
+		begin_part(out, o->marker, OUTPUT_RESPONSE);
+	} else if (!w->nevents) {
 		buf_printf(out, "progress notify: %" PRId64 "\n", w->header.revision);
+	}
 	if (o->flags.format == FORMAT_JSON)
 		put_json(out, w);
 	else if (o->flags.format == FORMAT_FIELDS)
 		put_fields(out, w, o);
 	else
 		put_simple(out, w, o);
-	if (w->canceled)
+	if (w->canceled) {
+		begin_part(out, o->marker, OUTPUT_ERROR);
 		buf_puts(out, "Error: watch is canceled by the server\n");
+	}
 }

@@ -52,7 +52,7 @@ plain=$(error_style)
 screen_with 'get a --rev=9' >/dev/null
 coloured=$(error_style)
 [ -n "$coloured" ] && [ "$coloured" != "$plain" ] || complain 'an error has no colour of its own'
-screen_with 'get a --rev=9 | grep Error | tail -1' >/dev/null
+screen_with 'get a --rev=9 2>&1 | grep Error | tail -1' >/dev/null
 is 'the colour of a filtered error' "$(error_style)" "$coloured"
 screen_with 'kill S2 S3' 'put a 1 &' 'wait 6' >/dev/null
 is 'the colour of a late error' "$(error_style)" "$coloured"

@@ -5,7 +5,9 @@ released=$PWD/tests/golden/released
 cp tests/golden/released/4b10b4f/* "$TMPDIR" && cd "$TMPDIR" || exit 1
 mkdir -p "$XDG_STATE_HOME/etcdscope" && mv journal-1 "$XDG_STATE_HOME/etcdscope"
 
-"$ETCDSCOPE" run --verify kubernetes.scope errors.scope || exit 1
+# That release filtered errors too.  The upgrade step is to add 2>&1.
+sed 's/^net --delay=x |/net --delay=x 2>\&1 |/' errors.scope >upgraded.scope
+"$ETCDSCOPE" run --verify kubernetes.scope upgraded.scope || exit 1
 {
 	printf '%s\n' 'branch' 'show counters' 'get a -w json' 'lease timetolive 1' 'branch main' 'continue' 'get a' | "$ETCDSCOPE" --restore repl
 	{ cat serve.scope && printf '%s\n' 'show counters' 'show store'; } | "$ETCDSCOPE" run -

@@ -1,5 +1,6 @@
 """What `connect` observes, also while members fail, and how it explains a failed connection."""
 
+import json
 import re
 import shutil
 import signal
@@ -200,6 +201,15 @@ class Connecting(Case):
                              ("diff 98 99 | wc -l", "outside the observed range")):
             with self.subTest(lines):
                 self.assertIn(error, self.pipe(member, lines + "\n", *options))
+
+    def test_filters_read_what_etcdctl_prints(self):
+        member = self.member()
+        member.ctl("put", "/a", "é")
+        self.assertEqual(self.pipe(member, "get /a | grep '^.$'\n"), "é\n")
+        self.assertEqual(self.pipe(member, "watch /a --rev=1 | grep -v /a\nwait 1\n"), "PUT\né\n")
+        header = json.loads(member.ctl("get", "/a", "-w", "json"))["header"]
+        event = json.loads(self.pipe(member, "watch /a --rev=1 -w json | grep mod_revision\nwait 1\n"))
+        self.assertEqual(event["Header"], header)
 
     def test_input_that_ends_before_the_login(self):
         member = self.member("--bcrypt-cost=11")  # the login takes longer than the other requests

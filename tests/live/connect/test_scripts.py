@@ -73,7 +73,7 @@ class Scripts(Case):
 
     def test_a_recording_of_a_filtered_error_verifies(self):
         script = self.home / "a.scope"
-        script.write_text("put a 1\n| OK\nput a 2\n| OK\ncompact 3\n| compacted revision 3\nget a --rev=2 | grep -c compacted\n| 1\n")
+        script.write_text("put a 1\n| OK\nput a 2\n| OK\ncompact 3\n| compacted revision 3\nget a --rev=2 2>&1 | grep -c compacted\n| 1\n")
         for options in [], ["--allow=admin", endpoints([self.member()])]:
             self.assertEqual(self.etcdscope("run", "--verify", *options, script), (0, "1 passed, 0 failed\n"))
 

@@ -7,7 +7,6 @@ from harness import ETCDSCOPE, PATIENCE, Case, Session, endpoints
 from served import Server, main
 
 DROPPED, NOT_UNDONE = "put stores only the first word", "nothing was undone"
-LITERAL, UNFILTERED = "grep took its pattern literally", "filters do not apply"
 SIMULATED, REAL = {"pipe", "plain", "repl", "screen", "serve"}, {"connect", "connect --plain", "connect's screen"}
 SCRIPTED = {"run", "run --endpoints", "ctl"}  # they have no `undo`
 ALL = SIMULATED | REAL | SCRIPTED
@@ -17,8 +16,6 @@ TABLE = (("put /motd hello world", DROPPED, ALL, set()),
          ("etcdctl put --prev-kv /motd a b c", DROPPED, ALL, set()),
          ("put /motd 'hello world' --prev-kv", DROPPED, set(), ALL),
          ("put /motd hello world; get /motd", DROPPED, ALL - {"ctl"}, set()),
-         ("get / --prefix | grep -c .", LITERAL, ALL, set()),
-         ("watch /motd | grep DELETE", UNFILTERED, ALL, set()),
          ("undo", NOT_UNDONE, REAL, SIMULATED),
          ("undo 5", NOT_UNDONE, REAL, set()),
          ("get /motd && undo", NOT_UNDONE, REAL, set()),

@@ -13,8 +13,7 @@
 void snapshot_deprecated(struct shell *s, const struct parsed *p)
 {
 	if (p->row->removed && etcd_has(s->w->cfg.etcd_version, ETCDCTL_OFFLINE_DEPRECATED))
-		buf_printf(command_out(s), "Deprecated: Use `etcdutl %s` instead.\n\n",
-			   p->row->name);
+		command_warn(s, "Deprecated: Use `etcdutl %s` instead.\n\n", p->row->name);
 }
 
 /* ---- save ---- */

@@ -21,13 +21,14 @@ static void begin(struct shell *s, struct job *j)
 }
 
 /* A job that begins as soon as the instant is at rest. */
-static void start(struct shell *s, struct bytes line)
+static void start(struct shell *s, uint32_t watcher, struct bytes line)
 {
 	struct job *j = xcalloc(1, sizeof *j);
 
 	j->row = &cmd_put; /* of etcdctl's group; the line names its own */
 	j->background = true;
 	j->text = line;
+	j->filter_watcher = watcher;
 	j->start_ms = s->w->now_ms;
 	j->timeout_ms = 5000;
 	command_wait(j, s->w->now_ms, begin);
@@ -58,7 +59,7 @@ static bool watch_command_run(struct shell *s, struct watch_command *c,
 	c->runs = c->at_ms == s->w->now_ms ? c->runs + 1 : 1;
 	c->at_ms = s->w->now_ms;
 	if (c->runs <= RUNS_MAX) {
-		start(s, filled_in(s, c->line, event));
+		start(s, c->watcher, filled_in(s, c->line, event));
 		return true;
 	}
 	buf_printf(&s->out,

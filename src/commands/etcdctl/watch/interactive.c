@@ -25,9 +25,7 @@ static bool next_line(struct job *j, struct bytes *line)
 /* etcdctl prints it and reads on. */
 static void refuse(struct shell *s, struct bytes line, const char *why)
 {
-	buf_puts(command_out(s), "Invalid command ");
-	buf_put_bytes(command_out(s), line);
-	buf_printf(command_out(s), " (%s)\n", why);
+	command_warn(s, "Invalid command %.*s (%s)\n", (int)line.n, line.p, why);
 }
 
 /* etcdctl ends, and its watchers with it. */
@@ -102,7 +100,7 @@ static void run_line(struct shell *s, struct job *j, struct bytes line)
 	if (!txn_cut_words(&w, line))
 		refuse(s, line, "a quoted word has a bad escape");
 	else if (w.words.n == 0)
-		buf_puts(command_out(s), "Invalid command:  (watch and progress supported)\n");
+		command_warn(s, "Invalid command:  (watch and progress supported)\n");
 	else if (bytes_is(w.words.v[0], "watch"))
 		start_line(s, j, &w, line);
 	else if (bytes_is(w.words.v[0], "progress"))

@@ -60,7 +60,7 @@ static void watch_run(struct shell *s, struct job *j, const struct parsed *p)
 	}
 	if (!command_client(s, j, p))
 		return;
-	if (s->w->cfg.etcdctl_watch &&
+	if (watch_prints_as_etcdctl(s, j) &&
 	    (j->print.format == FORMAT_TABLE || j->print.format == FORMAT_PROTOBUF)) {
 		command_no_form(s, j);
 		return;
@@ -81,9 +81,9 @@ const struct command_row cmd_watch = {
     .subject = SUBJECT_WATCH,
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
-    .description = "`unwatch w1` cancels the watcher w1. The simulator prints each event on one "
-		   "line, and ignores -w, until you type `set watch-output etcdctl`. "
-		   "`connect` always ignores -w.",
+    .description =
+	"`unwatch w1` cancels the watcher w1. An event is printed on one line, and -w is ignored, "
+	"unless a filter follows or the simulator has `set watch-output etcdctl`.",
     .example = "watch /registry/pods/ --prefix --rev=5",
     .stream = true,
     .runs_alone = true,

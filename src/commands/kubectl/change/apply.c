@@ -8,6 +8,7 @@
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "kube/strategy/strategy.h"
+#include "shell/interpreter/command.h"
 
 static void report(struct kubectl *k, const char *done)
 {
@@ -52,8 +53,8 @@ static const char *when_patching(struct kubectl *k, const cJSON *patch)
 static void warn_if_deleted(struct kubectl *k)
 {
 	if (tree_get(k->reply->object, "metadata.deletionTimestamp"))
-		buf_printf(
-		    k->out,
+		command_warn(
+		    k->shell,
 		    "Warning: Detected changes to resource %s which is currently being deleted.\n",
 		    k->target->name);
 }
@@ -89,13 +90,14 @@ static void bring_in_line(struct kubectl *k, const cJSON *current, const cJSON *
 	const cJSON *patch = kubectl_own(k, strategy_diff(original, modified, current, err));
 
 	if (!tree_get(current, LAST_APPLIED_PATH))
-		buf_printf(k->out,
-			   "Warning: resource %s/%s is missing the " LAST_APPLIED
-			   " annotation which is required by kubectl apply. kubectl apply should "
-			   "only be used on resources created declaratively by either kubectl "
-			   "create --save-config or kubectl apply. The missing annotation will be "
-			   "patched automatically.\n",
-			   k->target->resource->plural, k->target->name);
+		command_warn(
+		    k->shell,
+		    "Warning: resource %s/%s is missing the " LAST_APPLIED
+		    " annotation which is required by kubectl apply. kubectl apply should "
+		    "only be used on resources created declaratively by either kubectl "
+		    "create --save-config or kubectl apply. The missing annotation will be "
+		    "patched automatically.\n",
+		    k->target->resource->plural, k->target->name);
 	if (!patch) {
 		kubectl_error(k, "%s%s", when_patching(k, NULL), err->p);
 	} else if (!patch->child || kubectl_dry_run(k) == DRY_RUN_CLIENT) {

@@ -3,6 +3,7 @@
 #include "commands/kubectl/output.h"
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
+#include "shell/interpreter/command.h"
 
 /* -1: the object's own. */
 static int64_t grace_s(const struct kubectl *k)
@@ -71,8 +72,9 @@ static void deleted(struct kubectl *k)
 static void delete_target(struct kubectl *k)
 {
 	if (!k->target->resource->namespaced && *kubectl_flag(k, "namespace") && !k->printed) {
-		buf_puts(k->out, "Warning: deleting cluster-scoped resources, not scoped to the "
-				 "provided namespace\n");
+		command_warn(k->shell,
+			     "Warning: deleting cluster-scoped resources, not scoped to the "
+			     "provided namespace\n");
 		k->printed++;
 	}
 	kubectl_ask(k,
@@ -96,10 +98,10 @@ static void begin(struct kubectl *k)
 	bool orphans = propagation(k) == KUBE_ORPHAN;
 
 	if (strcmp(cascade, orphans ? "false" : "true") == 0)
-		buf_printf(k->out,
-			   "warning: --cascade=%s is deprecated (boolean value) and can be "
-			   "replaced with --cascade=%s.\n",
-			   cascade, orphans ? "orphan" : "background");
+		command_warn(k->shell,
+			     "warning: --cascade=%s is deprecated (boolean value) and can be "
+			     "replaced with --cascade=%s.\n",
+			     cascade, orphans ? "orphan" : "background");
 	if (kubectl_on(k, "now") && kubectl_has(k, "grace-period"))
 		kubectl_fail(k, "--now and --grace-period cannot be specified together");
 	if (kubectl_on(k, "all") && *kubectl_flag(k, "selector"))
@@ -113,9 +115,10 @@ static void begin(struct kubectl *k)
 		kubectl_fail(
 		    k, "--force and --grace-period greater than 0 cannot be specified together");
 	else if (kubectl_on(k, "force"))
-		buf_puts(k->out, "Warning: Immediate deletion does not wait for confirmation that "
-				 "the running resource has been terminated. The resource may "
-				 "continue to run on the cluster indefinitely.\n");
+		command_warn(k->shell,
+			     "Warning: Immediate deletion does not wait for confirmation that "
+			     "the running resource has been terminated. The resource may "
+			     "continue to run on the cluster indefinitely.\n");
 	if (k->collected && !k->collected->name)
 		kubectl_each(k, targets_fetch, delete_all);
 	else

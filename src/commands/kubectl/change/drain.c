@@ -7,6 +7,7 @@
 #include "commands/kubectl/verbs.h"
 #include "kube/object/selector.h"
 #include "commands/kubectl/printers/pod_status.h"
+#include "shell/interpreter/command.h"
 
 /* What speaks against evicting a Pod, in the order in which kubectl looks. */
 enum doubt { OF_DAEMON_SET, LOCAL_STORAGE, NO_CONTROLLER, DOUBTS };
@@ -49,9 +50,9 @@ static void give_up(struct kubectl *k)
 
 	kubectl_put_errors(k, lines);
 	const char *all = kubectl_take_errors(k);
-	buf_printf(k->out,
-		   "error: unable to drain node \"%s\" due to error: %s, continuing command...\n",
-		   k->outer->name, all);
+	command_warn(k->shell,
+		     "error: unable to drain node \"%s\" due to error: %s, continuing command...\n",
+		     k->outer->name, all);
 	cJSON_AddStringToObject(pending, k->outer->name, *all == '[' ? lines->p : all);
 	k->pending = kubectl_keep_tree(k, pending);
 }
@@ -85,7 +86,7 @@ static void raise_doubts(struct kubectl *k)
 				   pods->p);
 	}
 	if (!k->failures && warnings->n)
-		buf_printf(k->out, "Warning: %s\n", warnings->p);
+		command_warn(k->shell, "Warning: %s\n", warnings->p);
 }
 
 static void refuse_budgets(struct kubectl *k, const struct target *pod)

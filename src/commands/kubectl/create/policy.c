@@ -3,6 +3,7 @@
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
 #include "kube/strategy/quantity.h"
+#include "shell/interpreter/command.h"
 
 static void begin_quota(struct kubectl *k)
 {
@@ -92,10 +93,10 @@ static void begin_autoscale(struct kubectl *k)
 	int least = (int)kubectl_number(k, "min", -1), most = (int)kubectl_number(k, "max", -1);
 
 	if (kubectl_has(k, "cpu-percent"))
-		buf_puts(
-		    k->out,
+		command_warn(
+		    k->shell,
 		    "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource "
-		    "quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n");
+		    "quantity format (e.g., '70%%' for utilization or '500m' for milliCPU).\n");
 	if (most < 1)
 		kubectl_fail(k, "--max=MAXPODS is required and must be at least 1, max: %d", most);
 	if (most < least)

@@ -5,6 +5,7 @@
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
 #include "commands/kubectl/printers/cells.h"
+#include "shell/interpreter/command.h"
 
 static const struct resource *subject_type(struct kubectl *k)
 {
@@ -96,9 +97,9 @@ static void listed(struct kubectl *k)
 	if (kubectl_on(k, "watch"))
 		kubectl_watch(k, listed);
 	else if (!k->printed && *k->target->ns)
-		buf_printf(k->out, "No events found in %s namespace.\n", k->target->ns);
+		command_warn(k->shell, "No events found in %s namespace.\n", k->target->ns);
 	else if (!k->printed)
-		buf_puts(k->out, "No events found.\n");
+		command_warn(k->shell, "No events found.\n");
 }
 
 static void list(struct kubectl *k)

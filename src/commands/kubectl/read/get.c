@@ -6,6 +6,7 @@
 #include "commands/kubectl/verbs.h"
 #include "commands/kubectl/printers/jsonpath.h"
 #include "kube/strategy/quantity.h"
+#include "shell/interpreter/command.h"
 
 /* --- --sort-by */
 
@@ -104,9 +105,10 @@ static void print_tables(struct kubectl *k, bool in_namespace)
 void get_put_none(struct kubectl *k, bool in_namespace)
 {
 	if (in_namespace)
-		buf_printf(k->out, "No resources found in %s namespace.\n", kubectl_namespace(k));
+		command_warn(k->shell, "No resources found in %s namespace.\n",
+			     kubectl_namespace(k));
 	else
-		buf_puts(k->out, "No resources found\n");
+		command_warn(k->shell, "No resources found\n");
 }
 
 static void print_found(struct kubectl *k)
@@ -246,8 +248,9 @@ static void begin(struct kubectl *k)
 	if (kubectl_has(k, "raw")) {
 		get_raw(k);
 	} else if (!k->nargs && !kubectl_has(k, "filename")) {
-		buf_puts(k->out, "You must specify the type of resource to get. Use \"kubectl "
-				 "api-resources\" for a complete list of supported resources.\n\n");
+		command_warn(k->shell,
+			     "You must specify the type of resource to get. Use \"kubectl "
+			     "api-resources\" for a complete list of supported resources.\n\n");
 		kubectl_usage(
 		    k, "Required resource not specified.\nUse \"kubectl explain <resource>\" for a "
 		       "detailed description of that resource (e.g. kubectl explain pods).");

@@ -6,6 +6,7 @@
 #include "modes/connect/commands/mask.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/settle.h"
+#include "shell/interpreter/watch_start.h"
 
 /* ---- the endpoint ---- */
 
@@ -76,9 +77,9 @@ static void queue_watch(struct world *w, void *state, const struct watch_client 
 				     .token = token_of(b, c->user)};
 
 	(void)w;
-	vec_push(&b->watches,
-		 (struct bridged_watch){c->stream, c->session ? c->session : c->number, watch,
-					b->remote->now_ms + b->remote->options->dial_timeout_ms});
+	vec_push(&b->watches, (struct bridged_watch){
+				  c->stream, c->number, c->session ? c->session : c->number, watch,
+				  b->remote->now_ms + b->remote->options->dial_timeout_ms});
 }
 
 static void unwatch(struct world *w, void *state, uint64_t stream)
@@ -179,7 +180,10 @@ static void deliver(struct bridge *b, const struct bridged_watch *w, const struc
 				   .progress = !a->created && !a->canceled && !a->nevents,
 				   .events = a->events,
 				   .nevents = a->nevents}};
+	struct watch_format *format = watch_format_of(b->shell, w->watcher);
 
+	if (format)
+		format->real_header = a->header;
 	if (b->remote->options->hide_values)
 		d.r.events = mask_events(b->remote->heap, a->events, a->nevents);
 	/* The shell reports an empty range by itself. */

@@ -16,7 +16,7 @@ struct bridged_call {
 
 struct bridged_watch {
 	uint64_t stream;
-	uint32_t session;
+	uint32_t watcher, session;
 	struct remote_watch watch;
 	int64_t create_by_ms;
 };

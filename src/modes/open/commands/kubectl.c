@@ -66,12 +66,12 @@ static void run_kubectl(struct query *q)
 
 	kubectl_run(shell, &job,
 		    (struct kubectl){.typed = &q->p, .next = kubectl_begin, .offline = &source});
-	struct bytes printed = buf_bytes(command_out(shell));
+	struct output printed = shell_output(shell);
 	if (job.failed) {
-		printed.n -= shell->last_error.n + 1; /* errors belong on standard error */
+		printed.text.n -= shell->last_error.n + 1; /* errors belong on standard error */
 		query_refuse(q, "%s", buf_str(&shell->last_error));
 	}
-	buf_put_bytes(q->out, printed);
+	output_append(q->out, &q->shell->parts, printed);
 	shell_free(shell);
 }
 

@@ -32,79 +32,44 @@ static void hand_over(struct query *q)
 	buf_putc(q->out, last);
 }
 
-static void count_lines(struct query *q)
+static void hand_over_filtered(struct query *q, bool ends)
 {
-	for (size_t i = 0; i < q->out->n; i++)
-		q->counted += q->out->p[i] == '\n';
-	buf_clear(q->out);
+	pipes_filter(q->out, &q->shell->parts, 0, q->job.pipes, q->job.npipes, ends);
+	q->in->last_kind = output_part_at(shell_output(q->shell), q->out->n - 1).kind;
+	q->stopped = !q->output.put(q->output.arg, buf_bytes(q->out));
+	shell_clear_output(q->shell);
 }
 
-/* Filters the output that is new since the last call.  `grep -o` must not see its own output. */
-static void grep_new_output(struct query *q, const struct pipe *grep)
+/* Filters copy the input that they keep, so a piece must be at least as large. */
+static size_t piece_size(const struct query *q)
 {
-	struct buf text = {0};
-	struct output_parts parts = {0};
+	size_t size = PIECE;
 
-	output_append(&text, &parts, output_slice(shell_output(q->shell), q->filtered, SIZE_MAX));
-	pipes_filter(&text, &parts, grep, 1);
-	q->out->n = q->filtered;
-	output_cut(&q->shell->parts, q->filtered);
-	output_append(q->out, &q->shell->parts, output_of(&text, &parts));
-	buf_free(&text);
-	vec_free(&parts);
-}
-
-/* Applies the first filter early, so that `get "" --prefix | grep x` does not hold the whole store.
- * head and tail give the same result when they are applied again. */
-static void filter_early(struct query *q)
-{
-	const struct pipe *first = &q->job.pipes[query_decodes(q)];
-	size_t before = q->out->n;
-
-	if (first->kind == PIPE_GREP && !first->grep.count && !first->grep.before &&
-	    !first->grep.after)
-		grep_new_output(q, first);
-	else if (first->kind == PIPE_COUNT)
-		count_lines(q);
-	else if (before < 2 * q->filtered)
-		return;
-	else if (first->kind == PIPE_HEAD || first->kind == PIPE_TAIL)
-		pipes_apply(q->out, 0, first, 1);
-	q->filtered = q->out->n;
-	q->stopped = (first->kind == PIPE_HEAD && q->out->n < before) ||
-		     !q->output.put(q->output.arg, BYTES(""));
+	for (size_t i = 0; i < q->job.npipes; i++)
+		size += q->job.pipes[i].unread.n;
+	return size;
 }
 
 bool query_goes_on(struct query *q)
 {
-	if (q->stopped || q->out->n - q->filtered < PIECE)
+	const struct pipe *first = &q->job.pipes[query_decodes(q)];
+
+	if (q->stopped || q->out->n < piece_size(q))
 		return !q->stopped;
-	if (q->job.npipes == query_decodes(q))
+	if (q->job.npipes == query_decodes(q)) {
 		hand_over(q);
-	else if (q->out->p[q->out->n - 1] == '\n')
-		filter_early(q);
+	} else if (q->out->p[q->out->n - 1] == '\n') {
+		hand_over_filtered(q, false);
+		q->stopped |= first->kind == PIPE_HEAD && first->lines == first->count;
+	}
 	return !q->stopped;
 }
 
 void query_flush(struct query *q)
 {
-	struct pipe *first = &q->job.pipes[query_decodes(q)];
-
-	if (q->filtered && first->kind == PIPE_GREP && !first->grep.count && !first->grep.before &&
-	    !first->grep.after && q->result == INSPECT_OK) {
-		grep_new_output(q, first);
-		first->kind = PIPE_CAT;
-	} else if (q->counted) {
-		count_lines(q);
-		buf_printf(q->out, "%" PRIu64 "\n", q->counted);
-		first->kind = PIPE_CAT;
-	}
-	if (q->result == INSPECT_OK)
-		pipes_filter(q->out, &q->shell->parts, q->job.pipes, q->job.npipes);
-	q->in->last_kind = output_part_at(shell_output(q->shell), q->out->n - 1).kind;
-	q->output.put(q->output.arg, buf_bytes(q->out));
+	hand_over_filtered(q, q->result == INSPECT_OK);
+	pipes_free(q->job.pipes, q->job.npipes);
 	buf_free(q->out);
-	q->shell->parts.n = 0;
 }
 
 /* ---- what a command needs ---- */

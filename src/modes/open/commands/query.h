@@ -29,8 +29,6 @@ struct query {
 	struct heap *heap; /* lasts for the command, which may clear it */
 	struct buf *out, *message;
 	struct inspector_output output;
-	size_t filtered;		     /* bytes of out that the first filter has passed */
-	uint64_t counted;		     /* lines that `wc -l` has taken out of it */
 	struct entry_span used[SOURCES_MAX]; /* see query_use_entries */
 	bool stopped;
 	enum inspect_result result;

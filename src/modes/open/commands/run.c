@@ -4,7 +4,6 @@
 #include "base/split.h"
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/usage.h"
-#include "shell/interpreter/pipes.h"
 #include "etcd/api/version.h"
 #include "shell/interpreter/spelling.h"
 
@@ -289,7 +288,7 @@ static void run_words(struct query *q, struct words *line)
 	}
 	memmove(words + used, words, flags * sizeof *words);
 	for (size_t i = 0; i < line->npipes; i++)
-		if (line->pipes[i].kind != PIPE_CAT)
+		if (line->pipes[i].kind != PIPE_CAT || line->pipes[i].errors)
 			q->job.pipes[q->job.npipes++] = line->pipes[i];
 	run_reader(q, r, words + used, n - used);
 }
@@ -317,8 +316,6 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 	in->failed |= in->shell->exit_status != STATUS_OK;
 	query_warn_of_undecodable(&q, &message);
 	query_flush(&q);
-	if (q.result == INSPECT_OK && in->shell->exit_status == STATUS_OK)
-		pipes_warn(line.pipes, line.npipes, &message);
 	for (struct bytes rest = buf_bytes(&message), one; bytes_split(&rest, '\n', &one);) {
 		buf_put_bytes(messages, one);
 		buf_putc(messages, '\n');

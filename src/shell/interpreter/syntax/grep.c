@@ -2,100 +2,148 @@
 
 #include <ctype.h>
 #include <regex.h>
+#include <stdlib.h>
 
 #include "base/go/number.h"
-#include "base/vec.h"
-
-/* regcomp and regexec can take exponential time for intervals, back-references and nested repeats. */
-enum { REGEX_BYTES_MAX = 256, REPEATS_MAX = 8 };
-
-static bool is_cheap(struct bytes pattern)
-{
-	size_t repeats = 0;
-
-	for (size_t i = 0; i < pattern.n; i++) {
-		repeats += pattern.p[i] == '+' || pattern.p[i] == '*' || pattern.p[i] == '?';
-		if (pattern.p[i] == '{')
-			return false;
-		if (pattern.p[i] != '\\')
-			continue;
-		i++;
-		if (i < pattern.n && strchr("123456789", pattern.p[i]))
-			return false;
-	}
-	return pattern.n <= REGEX_BYTES_MAX && repeats <= REPEATS_MAX;
-}
-
-/* Returns a copy of the text in `room`, fit for matching.  For regexec it becomes ASCII without NUL,
- * so that the result does not depend on the locale. */
-static struct bytes normalized(struct buf *room, struct bytes text, const struct grep_options *o)
-{
-	buf_clear(room);
-	for (size_t i = 0; i < text.n; i++) {
-		char c = text.p[i];
-		if (o->extended && (c == 0 || c & 0x80))
-			c = '\1';
-		else if (!o->extended && o->ignore_case && c >= 'A' && c <= 'Z')
-			c = (char)(c - 'A' + 'a');
-		buf_putc(room, c);
-	}
-	return (struct bytes){buf_str(room), room->n};
-}
+#include "base/split.h"
+#include "base/text.h"
 
 /* The web page's C library, musl, cannot begin a search in the middle of a string. */
 #ifndef REG_STARTEND
 #define REG_STARTEND 0
 #endif
 
-struct expression {
+#define BASIC_SPECIALS "\\.[*^$"
+
+/* regcomp and regexec can take exponential time for back-references and nested repeats. */
+enum { REGEX_BYTES_MAX = 256, REPEATS_MAX = 8, INTERVAL_MAX = 64 };
+
+struct matcher {
+	struct bytes literal; /* p NULL: the pattern is in `regex` */
 	regex_t regex;
 	regex_t continuation; /* ".(PATTERN)", for the later matches of -o without REG_STARTEND */
 	bool has_continuation;
+	struct buf line; /* for regexec */
 };
 
-/* If it returns true, free *e with expression_free. */
-static bool compile(struct expression *e, struct bytes pattern, const struct grep_options *o)
+static bool is_small_interval(const char *bounds)
 {
-	int flags =
-	    REG_EXTENDED | (o->only_matching ? 0 : REG_NOSUB) | (o->ignore_case ? REG_ICASE : 0);
-	struct buf room = {0};
-	bool valid = is_cheap(pattern) && bytes_eq(normalized(&room, pattern, o), pattern) &&
-		     regcomp(&e->regex, buf_str(&room), flags) == 0;
+	char *end;
 
-	e->has_continuation = valid && o->only_matching && REG_STARTEND == 0;
-	if (e->has_continuation) {
-		buf_clear(&room);
-		buf_printf(&room, ".(%.*s)", (int)pattern.n, pattern.p);
-		valid = regcomp(&e->continuation, buf_str(&room), flags) == 0;
-		if (!valid)
-			regfree(&e->regex);
+	return strtoul(bounds, &end, 10) <= INTERVAL_MAX &&
+	       (*end != ',' || strtoul(end + 1, NULL, 10) <= INTERVAL_MAX);
+}
+
+/* C libraries disagree on escapes such as \d and \t, so those are unsupported too. */
+static bool is_supported(const char *pattern, bool extended)
+{
+	size_t repeats = 0;
+	bool follows_group = false; /* or a repeat */
+
+	for (const char *c = pattern; *c; c++) {
+		bool escaped = *c == '\\' && c[1];
+
+		c += escaped;
+		bool is_operator = *c == '*' ? !escaped : escaped != extended;
+		if (escaped && isalnum((unsigned char)*c) && !strchr("wWsSbB", *c))
+			return false;
+		if (is_operator && *c == '{' && (follows_group || !is_small_interval(c + 1)))
+			return false;
+		repeats += is_operator && strchr("*+?{", *c);
+		follows_group = is_operator && strchr("*+?})", *c);
 	}
-	buf_free(&room);
+	return strlen(pattern) <= REGEX_BYTES_MAX && repeats <= REPEATS_MAX;
+}
+
+/* Copies text to `room`.  NUL and invalid UTF-8 would end a search, so they become \1. */
+static const char *for_regexec(struct buf *room, struct bytes text)
+{
+	uint32_t code;
+
+	buf_clear(room);
+	buf_put_bytes(room, text);
+	for (size_t i = 0; i < text.n;) {
+		int length = text.p[i] ? utf8_decode(text.p + i, text.n - i, &code) : 0;
+
+		if (!length)
+			room->p[i] = '\1';
+		i += length ? (size_t)length : 1;
+	}
+	return buf_str(room);
+}
+
+static bool is_literal(const struct grep *g, struct bytes pattern)
+{
+	const char *specials = g->extended ? BASIC_SPECIALS "+?{()|" : BASIC_SPECIALS;
+
+	for (; *specials && !g->fixed; specials++)
+		if (memchr(pattern.p, *specials, pattern.n))
+			return false;
+	return !g->ignore_case || !pattern.n;
+}
+
+static bool compile(struct matcher *m, const struct grep *g, const char *expression)
+{
+	int flags = (g->extended ? REG_EXTENDED : 0) | (g->only_matching ? 0 : REG_NOSUB) |
+		    (g->ignore_case ? REG_ICASE : 0);
+
+	if (!is_supported(expression, g->extended) || regcomp(&m->regex, expression, flags) != 0)
+		return false;
+	if (!g->only_matching || REG_STARTEND)
+		return true;
+	struct buf text = {0};
+
+	buf_printf(&text, g->extended ? ".(%s)" : ".\\(%s\\)", expression);
+	m->has_continuation = regcomp(&m->continuation, text.p, flags) == 0;
+	if (!m->has_continuation)
+		regfree(&m->regex);
+	buf_free(&text);
+	return m->has_continuation;
+}
+
+/* If it returns true, free *m with matcher_free. */
+static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes pattern)
+{
+	struct buf expression = {0};
+
+	*m = (struct matcher){.literal = pattern.n ? pattern : BYTES("")};
+	if (memchr(m->literal.p, '\n', pattern.n))
+		return false;
+	if (is_literal(g, m->literal))
+		return true;
+	m->literal.p = NULL;
+	for (size_t i = 0; i < pattern.n; i++) {
+		if (g->fixed && strchr(BASIC_SPECIALS, pattern.p[i]))
+			buf_putc(&expression, '\\');
+		buf_putc(&expression, pattern.p[i]);
+	}
+	bool valid = utf8_valid(pattern) && strlen(expression.p) == expression.n &&
+		     compile(m, g, expression.p);
+	buf_free(&expression);
 	return valid;
 }
 
-static void expression_free(struct expression *e)
+static void matcher_free(struct matcher *m)
 {
-	regfree(&e->regex);
-	if (e->has_continuation)
-		regfree(&e->continuation);
+	if (!m->literal.p)
+		regfree(&m->regex);
+	if (m->has_continuation)
+		regfree(&m->continuation);
+	buf_free(&m->line);
 }
 
-static bool parse_context(struct grep_options *o, char flag, struct bytes number)
+static bool parse_context(struct grep *g, char flag, struct bytes number)
 {
 	uint64_t lines;
 
 	if (!go_parse_uint(number, 10, &lines, NULL) || lines > INT32_MAX)
 		return false;
-	if (flag != 'B')
-		o->after = (uint32_t)lines;
-	if (flag != 'A')
-		o->before = (uint32_t)lines;
+	*(flag == 'A' ? &g->after : flag == 'B' ? &g->before : &g->context) = (int32_t)lines;
 	return true;
 }
 
 /* Returns the number of words that the flags in words[0] take, or 0 if they are invalid. */
-static size_t parse_flag_word(struct grep_options *o, const struct bytes *words, size_t n)
+static size_t parse_flag_word(struct grep *g, const struct bytes *words, size_t n)
 {
 	for (size_t i = 1; i < words->n; i++) {
 		char flag = words->p[i];
@@ -104,192 +152,173 @@ static size_t parse_flag_word(struct grep_options *o, const struct bytes *words,
 		if (!flag || !strchr("vicaoEFABC", flag))
 			return 0;
 		if (strchr("ABC", flag) && rest.n)
-			return parse_context(o, flag, rest) ? 1 : 0;
+			return parse_context(g, flag, rest) ? 1 : 0;
 		if (strchr("ABC", flag))
-			return n > 1 && parse_context(o, flag, words[1]) ? 2 : 0;
-		o->invert |= flag == 'v';
-		o->ignore_case |= flag == 'i';
-		o->count |= flag == 'c';
-		o->only_matching |= flag == 'o';
-		o->extended |= flag == 'E';
-		o->fixed |= flag == 'F';
+			return n > 1 && parse_context(g, flag, words[1]) ? 2 : 0;
+		g->invert |= flag == 'v';
+		g->ignore_case |= flag == 'i';
+		g->count |= flag == 'c';
+		g->only_matching |= flag == 'o';
+		g->extended |= flag == 'E';
+		g->fixed |= flag == 'F';
 	}
 	return 1;
 }
 
-bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct bytes *words, size_t n,
-		struct buf *err)
+/* A last word such as --rev is the pattern, if there is no other. */
+static bool parse_words(struct grep *g, struct bytes *pattern, const struct bytes *words, size_t n)
 {
-	size_t patterns = 0, used = 1;
-	struct expression regex;
+	size_t patterns = 0;
+	bool takes_flags = true;
 
-	for (size_t i = 0; i < n && used; i += used) {
-		/* The last word is the pattern if there is no other, even if it starts with a dash. */
-		bool is_flag = bytes_starts(words[i], BYTES("-")) && (patterns || i + 1 < n);
-		used = is_flag ? parse_flag_word(o, words + i, n - i) : 1;
+	for (size_t i = 0, used = 1; i < n; i += used, used = 1) {
+		bool is_flag = takes_flags && words[i].n > 1 && words[i].p[0] == '-' &&
+			       (patterns || i + 1 < n || words[i].p[1] != '-');
+
 		if (!is_flag) {
 			*pattern = words[i];
 			patterns++;
+		} else if (bytes_is(words[i], "--")) {
+			takes_flags = false;
+		} else if ((used = parse_flag_word(g, words + i, n - i)) == 0) {
+			return false;
 		}
 	}
-	if (!used || patterns != 1) {
-		buf_puts(
-		    err,
-		    "usage of the built-in grep: grep [-vicaoEF] [-A N] [-B N] [-C N] PATTERN, "
-		    "where N is 0 to 2147483647");
+	return patterns == 1;
+}
+
+bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words, size_t n,
+		struct buf *err)
+{
+	struct matcher m;
+
+	*g = (struct grep){.before = -1, .after = -1, .context = -1};
+	if (!parse_words(g, pattern, words, n)) {
+		buf_puts(err, "usage of the built-in grep: grep [-vicaoEF] [-A N] [-B N] [-C N] "
+			      "[--] PATTERN, where N is 0 to 2147483647");
 		return false;
 	}
-	if (!o->extended)
-		return true;
-	if (o->fixed) {
+	if (g->extended && g->fixed) {
 		buf_puts(err, "grep: -E and -F conflict: expected only one of them");
 		return false;
 	}
-	if (!compile(&regex, *pattern, o)) {
+	if (!matcher_init(&m, g, *pattern)) {
 		buf_printf(err,
-			   "grep -E: expected a valid expression of at most %d ASCII characters "
-			   "and %d repeats, without {} or back-references",
+			   "grep: invalid or unsupported pattern: expected one line of at most %d "
+			   "bytes and %d repeats, without \\1, \\d or {} after a group; -F takes "
+			   "literal text",
 			   REGEX_BYTES_MAX, REPEATS_MAX);
 		return false;
 	}
-	expression_free(&regex);
+	matcher_free(&m);
+	g->before = g->before < 0 ? g->context : g->before;
+	g->after = g->after < 0 ? g->context : g->after;
 	return true;
 }
 
-/* The bytes of UTF-8 beyond ASCII count as letters. */
-static bool is_letter_or_digit(char c)
+static bool is_inside_character(const char *c)
 {
-	return c & 0x80 || isalnum((unsigned char)c);
+	return (*c & 0xc0) == 0x80;
 }
 
-/* A dot in a name, such as 10.0.0.1 or k8s.io, usually means itself. */
-static bool is_in_name(struct bytes pattern, size_t i)
+/* Returns the first match in `line` at or after offset `from`; its p is NULL if there is none.  The first
+ * call for a line has offset 0.  A word boundary depends on the character before `from`. */
+static struct bytes find(struct matcher *m, struct bytes line, size_t from)
 {
-	return (i > 0 && is_letter_or_digit(pattern.p[i - 1])) ||
-	       (i + 1 < pattern.n && is_letter_or_digit(pattern.p[i + 1]));
-}
+	if (m->literal.p)
+		return (struct bytes){
+		    bytes_find((struct bytes){line.p + from, line.n - from}, m->literal),
+		    m->literal.n};
+	const char *text = from ? m->line.p : for_regexec(&m->line, line);
+	regmatch_t match = {.rm_so = (regoff_t)from, .rm_eo = (regoff_t)line.n};
+	bool continues = from && m->has_continuation;
+	size_t base = continues ? from - 1 : 0;
 
-bool grep_ignores_expression(const struct grep_options *o, struct bytes pattern)
-{
-	if (o->extended || o->fixed)
-		return false;
-	for (size_t i = 0; i < pattern.n; i++) {
-		char c = pattern.p[i];
-
-		if (c == '[' || c == '*' || c == '\\' || (c == '.' && !is_in_name(pattern, i)))
-			return true;
-	}
-	return bytes_is(pattern, "^") || bytes_is(pattern, "$");
-}
-
-/* The first match in `line` at or after offset `from`; its p is NULL if there is none. */
-static struct bytes find_literal(struct bytes line, size_t from, struct bytes text,
-				 const struct grep_options *o)
-{
-	bool may_anchor = !o->fixed && text.n > 1;
-	bool front = may_anchor && text.p[0] == '^', back = may_anchor && text.p[text.n - 1] == '$';
-	struct bytes rest = {line.p + from, line.n - from};
-
-	text = (struct bytes){text.p + front, text.n - front - back};
-	if (rest.n < text.n || (front && (from || (back && rest.n > text.n))))
+	while (is_inside_character(text + base))
+		base--;
+	if (regexec(continues ? &m->continuation : &m->regex, text + base, 1, &match,
+		    REG_STARTEND | (from ? REG_NOTBOL : 0)) != 0)
 		return (struct bytes){0};
-	if (front || back)
-		rest = (struct bytes){front ? rest.p : rest.p + rest.n - text.n, text.n};
-	return (struct bytes){bytes_find(rest, text), text.n};
+	size_t begin = base + (size_t)match.rm_so + continues;
+
+	while (is_inside_character(text + begin))
+		begin++;
+	return (struct bytes){line.p + begin, base + (size_t)match.rm_eo - begin};
 }
 
-/* The same for an expression; `line` ends with a NUL.  A word boundary depends on the character
- * before `from`, so regexec must see it. */
-static struct bytes find_regex(struct bytes line, size_t from, const struct expression *e)
-{
-	regmatch_t m = {.rm_so = (regoff_t)from, .rm_eo = (regoff_t)line.n};
-
-	if (from && e->has_continuation) {
-		if (regexec(&e->continuation, line.p + from - 1, 1, &m, REG_NOTBOL) != 0)
-			return (struct bytes){0};
-		return (struct bytes){line.p + from + m.rm_so, (size_t)(m.rm_eo - m.rm_so - 1)};
-	}
-	if (regexec(&e->regex, line.p, 1, &m, REG_STARTEND | (from ? REG_NOTBOL : 0)) != 0)
-		return (struct bytes){0};
-	return (struct bytes){line.p + m.rm_so, (size_t)(m.rm_eo - m.rm_so)};
-}
-
-/* For -o.  `line` is the normalized form of `original`; `regex` is NULL for a literal pattern. */
-static void put_matches(struct buf *out, const char *original, struct bytes line,
-			struct bytes pattern, const struct expression *regex,
-			const struct grep_options *o)
+/* For -o. */
+static void put_matches(struct buf *out, struct matcher *m, struct bytes line)
 {
 	for (size_t from = 0; from < line.n;) {
-		struct bytes match =
-		    regex ? find_regex(line, from, regex) : find_literal(line, from, pattern, o);
+		struct bytes match = find(m, line, from);
 
 		if (!match.p)
 			return;
 		if (match.n) {
-			buf_add(out, original + (match.p - line.p), match.n);
+			buf_put_bytes(out, match);
 			buf_putc(out, '\n');
 		}
 		from = (size_t)(match.p - line.p) + (match.n ? match.n : 1);
+		while (from < m->line.n && is_inside_character(m->line.p + from))
+			from++;
 	}
 }
 
-struct line {
-	struct bytes text; /* with its newline */
-	bool selected;
-};
-typedef VEC(struct line) line_list;
-
-/* Appends the matching parts to `parts`, unless it is NULL. */
-static line_list select_lines(struct buf *parts, const struct grep_options *o, struct bytes pattern,
-			      struct bytes text)
+static void put_lines(struct buf *out, const struct grep *g, struct matcher *m, struct bytes lines)
 {
-	struct buf pattern_room = {0}, room = {0};
-	line_list lines = {0};
-	struct expression regex;
-	bool compiled = o->extended && compile(&regex, pattern, o);
-
-	pattern = normalized(&pattern_room, pattern, o);
-	while (text.n) {
-		const char *newline = memchr(text.p, '\n', text.n);
-		size_t n = newline ? (size_t)(newline - text.p) + 1 : text.n;
-		struct bytes line = {text.p, n - (newline != NULL)};
-		if (compiled || o->ignore_case)
-			line = normalized(&room, line, o);
-		bool matches = compiled ? regexec(&regex.regex, line.p, 0, NULL, 0) == 0
-					: find_literal(line, 0, pattern, o).p != NULL;
-
-		if (matches && parts && !o->invert)
-			put_matches(parts, text.p, line, pattern, compiled ? &regex : NULL, o);
-		vec_push(&lines, (struct line){{text.p, n}, matches != o->invert});
-		text = (struct bytes){text.p + n, text.n - n};
-	}
-	if (compiled)
-		expression_free(&regex);
-	buf_free(&pattern_room);
-	buf_free(&room);
-	return lines;
-}
-
-void grep_run(struct buf *out, const struct grep_options *o, struct bytes pattern,
-	      struct bytes text)
-{
-	bool only_parts = o->only_matching && !o->count;
-	line_list lines = select_lines(only_parts ? out : NULL, o, pattern, text);
-	size_t next = 0, selected = 0;
-
-	for (size_t i = 0; i < lines.n && !only_parts; i++) {
-		selected += lines.v[i].selected;
-		if (!lines.v[i].selected || o->count)
-			continue;
-		if (i > next + o->before) {
-			if (next && (o->before || o->after))
-				buf_puts(out, "--\n");
-			next = i - o->before;
+	for (struct bytes line; !g->count && bytes_split(&lines, '\n', &line);) {
+		if (g->only_matching) {
+			put_matches(out, m, line);
+		} else {
+			buf_put_bytes(out, line);
+			buf_putc(out, '\n');
 		}
-		for (; next <= i + o->after && next < lines.n; next++)
-			buf_put_bytes(out, lines.v[next].text);
 	}
-	if (o->count)
-		buf_printf(out, "%zu\n", selected);
-	vec_free(&lines);
+}
+
+/* Returns the unprinted lines at the end of the text that -B may still need. */
+static struct bytes select_lines(struct buf *out, struct grep *g, struct matcher *m,
+				 struct bytes text)
+{
+	struct bytes kept = {text.p, 0}, line;
+	int64_t nkept = 0;
+
+	for (size_t left = text.n; bytes_split(&text, '\n', &line); left = text.n) {
+		bool is_selected = (find(m, line, 0).p != NULL) != g->invert;
+
+		kept.n += left - text.n;
+		if (is_selected && g->selected++ && g->has_gap && !g->count &&
+		    (g->before >= 0 || g->after >= 0))
+			buf_puts(out, "--\n");
+		if (is_selected || g->after_left > 0) {
+			put_lines(out, g, m, kept);
+			g->after_left = is_selected ? g->after : g->after_left - 1;
+			g->has_gap = false;
+			kept = (struct bytes){kept.p + kept.n, 0};
+			nkept = 0;
+		} else if (++nkept > g->before) {
+			bytes_split(&kept, '\n', &line);
+			nkept--;
+			g->has_gap = true;
+		}
+	}
+	return kept;
+}
+
+size_t grep_run(struct buf *out, struct grep *g, struct bytes pattern, struct bytes text, bool ends)
+{
+	struct matcher m;
+
+	while (!ends && text.n && text.p[text.n - 1] != '\n')
+		text.n--;
+	if (text.n) {
+		check_that(matcher_init(&m, g, pattern));
+		text.n -= select_lines(out, g, &m, text).n;
+		matcher_free(&m);
+	}
+	if (ends && g->count) {
+		buf_put_u64(out, g->selected);
+		buf_putc(out, '\n');
+	}
+	return text.n;
 }

@@ -1,24 +1,26 @@
-/* The built-in grep: grep [-vicaoEF] [-A N] [-B N] [-C N] PATTERN. */
+/* The built-in grep: grep [-vicaoEF] [-A N] [-B N] [-C N] PATTERN.  It reads UTF-8, so LC_CTYPE must be a
+ * UTF-8 locale (charset_begin). */
 #ifndef CMD_SYNTAX_GREP_H
 #define CMD_SYNTAX_GREP_H
 
 #include "base/buf.h"
 
-struct grep_options {
-	uint32_t before, after; /* lines of context */
-	bool invert, ignore_case, count, only_matching;
-	/* -E and -F.  With neither, the pattern is literal, except for a leading ^ and a trailing $. */
-	bool extended, fixed;
+struct grep {
+	int32_t before, after, context; /* -B, -A and -C, in lines; -1: not given */
+	bool invert, ignore_case, count, only_matching, extended, fixed;
+	/* The state between two pieces of input. */
+	bool has_gap; /* a line was omitted after the last one printed */
+	int32_t after_left;
+	uint64_t selected;
 };
 
-/* Parses the n words after "grep"; *pattern is one of them.  On failure, returns false and appends
- * a message to `err`. */
-bool grep_parse(struct grep_options *o, struct bytes *pattern, const struct bytes *words, size_t n,
+/* Initializes *g from the n words after "grep"; *pattern is one of them.  On failure, returns false and
+ * appends a message to `err`. */
+bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words, size_t n,
 		struct buf *err);
-/* Returns true if the pattern is taken literally, but was probably meant as a regular expression. */
-bool grep_ignores_expression(const struct grep_options *o, struct bytes pattern);
-/* Appends grep's output for `text`.  The options and the pattern come from grep_parse. */
-void grep_run(struct buf *out, const struct grep_options *o, struct bytes pattern,
-	      struct bytes text);
+/* Appends grep's output for the next piece of its input, which is the last one if `ends` is set.  Returns
+ * the number of bytes consumed; the next piece must begin with the others. */
+size_t grep_run(struct buf *out, struct grep *g, struct bytes pattern, struct bytes text,
+		bool ends);
 
 #endif

@@ -37,8 +37,11 @@ struct pipe {
 	uint64_t count;		 /* of head and tail */
 	/* grep's pattern, or kubectl's arguments with a NUL after each; points like a word */
 	struct bytes text;
-	struct grep_options grep;
+	struct grep grep;
 	bool sees_only_value; /* `auger decode`, as opposed to `get -o` */
+	/* The state between two pieces of input (pipes.h). */
+	uint64_t lines; /* that head has printed, or wc has counted */
+	struct buf unread;
 };
 
 /* `auger decode` works on the answer itself, not on its text. */

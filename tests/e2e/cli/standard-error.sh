@@ -1,0 +1,106 @@
+#!/bin/sh
+# Standard error bypasses filters, and no filter is ignored.  Which text goes to standard error is as in etcdctl
+# 3.4.23 and 3.5.16, and kubectl 1.34.  filters.sh compares the filters themselves with the system's.
+. tests/e2e/cli/expect.inc
+cd "$work" || exit 1
+future='Error: etcdserver: mvcc: required revision is a future revision'
+
+feed() # MODE LINE...
+{
+	mode=$1
+	shift
+	# shellcheck disable=SC2086
+	printf '%s\n' 'set etcd 3.6' "$@" | "$ETCDSCOPE" $mode >out 2>err
+	status=$?
+}
+
+prints() # EXPECTED LINE...: typed, in a script, and in the saved session
+{
+	expected=$(printf '%b' "$1")
+	shift
+	feed 'run -' "$@"
+	is "run: $*" "$(cat out)" "$expected"
+	feed repl "$@" 'save --force saved.scope >/dev/null'
+	is "repl: $*" "$(cat out err)" "$expected"
+	try run saved.scope
+	is "saved: $*" "$(cat out)" "$expected"
+}
+
+rejects() # MESSAGE LINE
+{
+	for mode in 'run -' repl; do
+		feed "$mode" "$2"
+		is "$mode: the status and output of $2" "$status $(cat out)" '2 '
+		has err "$1"
+	done
+}
+
+for program in '' etcdctl; do
+	failing="$program get a --rev=99"
+	failing=${failing# }
+	prints "$future\n0" "$failing | wc -l"
+	prints 1 "$failing 2>&1 | wc -l"
+	prints 0 "$failing 2>/dev/null | wc -l"
+	prints "$future" "$failing >/dev/null"
+	prints "$future" "$failing 2>&1 >/dev/null"
+	prints "$future" "$failing | base64 -d"
+	prints '' "$failing >/dev/null 2>&1" "$failing &>/dev/null" "$failing 2>/dev/null" "$failing -o yaml 2>/dev/null"
+done
+prints '2>&1\na\nb' "etcdctl put k '2>&1' >/dev/null" "etcdctl put l \$'a\\nb' 2>/dev/null | head -0" 'get k --print-value-only' 'get l --print-value-only'
+prints 'No resources found in default namespace.\n0' 'kube on >/dev/null' 'kubectl get pods | wc -l'
+prints 0 'kube on >/dev/null' 'kubectl get pods 2>/dev/null | wc -l'
+prints 2 'kill S3' 'endpoint health --endpoints=S1,S2,S3 2>/dev/null | grep -c healthy'
+prints 0 'new --etcd=3.4' 'endpoint health 2>/dev/null | grep -c healthy'
+prints 2 'kill S3' 'endpoint status --endpoints=S1,S2,S3 2>/dev/null | wc -l'
+prints 2 'kill S3' 'defrag --endpoints=S1,S2,S3 2>/dev/null | wc -l'
+prints 1 'del a b 2>/dev/null | wc -l'
+prints 'base64: invalid input\n0' 'put a ! | base64 -d | wc -l'
+rejects 'nothing to filter' 'get a >/dev/null | wc -l'
+rejects 'nothing to filter' 'etcdctl get a >&2 | wc -l'
+
+# --- grep
+
+prints '/registry/pods/a' 'put /registry/pods/a 1 >/dev/null' 'get / --prefix | grep registry.pods'
+prints '2\na\nb' 'put a b >/dev/null' 'get a | grep -c .' "get a | grep 'a\\|b'"
+prints 'é\né' 'put ab é >/dev/null' "get ab | grep -E '^.\$'" 'get ab | grep -i É'
+prints 'a1\n--x' 'put k -- "\xffa1\x00--x" >/dev/null' "get k | grep -o 'a[0-9]\\|--.'"
+prints 0 'put a 1 >/dev/null' "get a | grep -vc ''"
+for pattern in "'['" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{65}'" '"a\nb"'; do
+	rejects 'unsupported pattern' "get a | grep $pattern"
+done
+rejects 'usage of the built-in grep' 'get a | grep -c'
+rejects '-E and -F conflict' 'get a | grep -EF a'
+
+# --- streams
+
+prints 'PUT\nPUT' "etcdctl watch a | grep '^PUT'" 'put a 1 >/dev/null' 'del a >/dev/null' 'put a 2 >/dev/null'
+prints '"mod_revision":2' "watch a -w json | grep -o '\"mod_revision\":[0-9]*'" 'put a 1 >/dev/null'
+prints OK 'watch a >/dev/null' 'watcher a >/dev/null' 'watch a -- get a >/dev/null' 'put a 1'
+prints 'w1: DELETE a (mod 3)' 'informer a | grep DELETE' 'put a 1 >/dev/null' 'del a >/dev/null'
+prints 'PUT\na\n1\nPUT' 'watch -i | head -4' 'watch a' 'watch b' end 'put a 1 >/dev/null' 'put b 1 >/dev/null'
+prints 'watch was canceled (etcdserver: mvcc: required revision has been compacted)\nError: watch is canceled by the server' \
+	'put a 1 >/dev/null' 'compact 2 >/dev/null' 'watch a --rev=1 | grep x'
+prints 'r2: lease 0000000000000001 keepalived with TTL(9)' '#? Renew' 'lease grant 9 >/dev/null' 'lease keep-alive 1 | head -1 &' 'wait 20'
+prints 1 'lease grant 9 >/dev/null' 'lease keep-alive 1 --once | wc -l'
+prints 'r1: 5' '#? Count' 'kube on >/dev/null' 'kubectl get namespaces | wc -l &' 'wait 1'
+for line in 'watch k | wc -l' 'watch k | grep x | tail -1' 'watcher k | grep -c x' 'lease keep-alive 1 | tail -1 &'; do
+	rejects 'waits for the end' "$line"
+done
+feed repl 'watch --help | tail -1'
+is 'the help of a stream' "$status $(wc -l <out)" '0 1'
+
+# Going back restores a filter's state.
+feed repl 'watch a | head -4' 'put a 1' 'put a 2' 'back >/dev/null' 'put a 3' 'put a 4'
+is 'head after going back' "$(tr '\n' ' ' <out)" 'OK PUT a 1 OK PUT OK PUT OK '
+
+# --- commands of the session
+
+printf 'put a 1\nget a\n' >two.scope
+for command in 'demo list' history exercise branch 'source two.scope'; do
+	feed repl 'put x 1 >/dev/null' "$command"
+	grep a out >expected
+	[ -s expected ] || complain "$command prints no a"
+	feed repl 'put x 1 >/dev/null' "$command | grep a"
+	cmp -s expected out || complain "$command | grep a: $(diff expected out)"
+done
+finish
