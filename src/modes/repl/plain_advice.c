@@ -95,11 +95,11 @@ static void put_advice(struct buf *out, const struct plain *t, enum lesson_place
 		break;
 	case PLACE_GOALS:
 		buf_puts(out,
-			 "Type commands to meet the goals. `back` undoes a command, and `hint` "
+			 "Type commands to meet the goals. `undo` takes a command back, and `hint` "
 			 "gives a hint.");
 		break;
 	case PLACE_FAILED:
-		buf_puts(out, "To undo the last command, type: back");
+		buf_puts(out, "To undo the last command, type: undo");
 		break;
 	case PLACE_PROGRAM:
 		buf_puts(out, "Each line that you type is added to your program. `edit N LINE` "

@@ -82,7 +82,7 @@ static void put_usage_hint(const struct repl *r, struct bytes line, struct outpu
 		buf_printf(err, "Usage: %s\nExample: %s", row->usage, row->example);
 }
 
-/* A demo can leave stepping on, and a typed command then pauses without a message.  `step command`
+/* A demo can turn stepping on, and a typed command then pauses without a message.  `step command`
  * also continues one in the background, if it waits for a response from etcd. */
 static void put_stepping_hint(const struct player *p, uint32_t commands_before, struct buf *err)
 {

@@ -24,7 +24,7 @@ static bool has_gone_back(const struct player *p, const struct departure *before
 	       strcmp(player_branch_name(p), before->branch) == 0;
 }
 
-static void put_input(struct buf *out, const struct player *p, size_t i)
+static void put_input(struct buf *out, const struct player *p, size_t i, const char *verb)
 {
 	struct player_input input = player_input_at(p, i);
 	struct bytes rest = bytes_of(input.text), first_line = {0};
@@ -32,31 +32,32 @@ static void put_input(struct buf *out, const struct player *p, size_t i)
 	bytes_split(&rest, '\n', &first_line);
 	if (out->n)
 		buf_putc(out, '\n');
-	buf_puts(out, i < player_inputs_begun(p) ? "Undone in part: " : "Undone: ");
+	buf_printf(out, "%s: ", i < player_inputs_begun(p) ? "Stepped back into" : verb);
 	if (input.row == &cmd_grpc || command_has_password(bytes_of(input.text)))
 		buf_puts(out, input.row ? input.row->name : "a command");
 	else
 		buf_put_bytes(out, first_line);
 }
 
-static void put_undone(struct buf *out, const struct player *p, const struct departure *before)
+static void put_undone(struct buf *out, const struct player *p, const struct departure *before,
+		       const char *verb)
 {
 	size_t count = 0;
 
 	for (size_t i = before->inputs_begun; i > player_at(p).input; i--)
 		if (player_input_at(p, i - 1).text && ++count <= NAMED_MAX)
-			put_input(out, p, i - 1);
+			put_input(out, p, i - 1, verb);
 	if (count > NAMED_MAX)
-		buf_printf(out, "\nUndone: %zu more.", count - NAMED_MAX);
+		buf_printf(out, "\n%s: %zu more.", verb, count - NAMED_MAX);
 }
 
-static void log_command(void *arg)
+static void log_command(void *arg, bool is_undo)
 {
 	struct undone_log *log = arg;
 	const struct player *p = session_player(log->session);
 
 	if (session_loads(log->session) == log->loads && has_gone_back(p, &log->before)) {
-		put_undone(&log->lines, p, &log->before);
+		put_undone(&log->lines, p, &log->before, is_undo ? "Undone" : "Stepped back");
 		log->ends_back = true;
 	} else if (position_cmp(player_at(p), log->before.at) != 0) {
 		log->ends_back = false;

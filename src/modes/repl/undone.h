@@ -1,4 +1,4 @@
-/* Tells which commands a move back has undone.  The screen needs no such text, because its CLIENT pane
+/* Tells which commands a move back has passed.  The screen needs no such text, because its CLIENT pane
  * shows the commands that remain. */
 #ifndef MODES_REPL_UNDONE_H
 #define MODES_REPL_UNDONE_H
@@ -12,7 +12,7 @@ struct departure {
 	char branch[24];
 };
 
-/* Collects "Undone: COMMAND" lines: unescaped, without passwords or a final newline.
+/* Collects "Undone: COMMAND" and "Stepped back: COMMAND" lines: unescaped, without passwords or a final newline.
  * The log is updated after each command of a typed line, because the next command may replace the
  * undone ones. */
 struct undone_log {

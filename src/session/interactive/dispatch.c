@@ -175,20 +175,22 @@ static void end_in_journal(struct session *s, const struct command_line *l, stru
 	session_remember_place(s);
 }
 
-/* Writes the file that `snapshot save --to-host` asks for.  If that fails, the command's output
- * ("Snapshot saved") is dropped: out keeps only its first `printed` bytes. */
-static bool write_to_host(struct session *s, const struct typed *t, size_t printed)
+/* Writes the file of `snapshot save --to-host` before the command runs, so that no history claims a
+ * file which could not be written. */
+static bool write_to_host(struct session *s, const struct typed *t)
 {
+	if (s->restoring || !t->l->row || !t->l->row->writes_to_host ||
+	    !command_line_has_argument(t->l, "--to-host"))
+		return true;
+	struct shell *sh = player_rehearse(s->player, t->l);
 	struct buf note = {0};
-	bool ok = s->restoring || to_host_write(player_shell(s->player), t->l, &note, t->err);
+	bool ok = !sh || to_host_write(sh, t->l, &note, t->err);
 
 	if (note.n && s->sourcing)
 		buf_put_bytes(session_warning(s), buf_bytes(&note));
 	buf_free(&note);
-	if (!ok && t->out->n > printed) {
-		t->out->n = printed;
-		t->out->p[printed] = 0;
-	}
+	if (sh)
+		shell_free(sh);
 	return ok;
 }
 
@@ -214,7 +216,7 @@ static bool run_on_cluster(struct session *s, const struct typed *t)
 		return session_submit_program(s, t);
 	if (command_edits_program(t->l->row))
 		return session_edit_program(s, t);
-	return player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
+	return write_to_host(s, t) && player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
 }
 
 /* Without the screen, `submit` prints its verdict itself. */
@@ -278,8 +280,6 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	end_in_journal(s, l, before, result == SESSION_ERROR);
 	if (result == SESSION_OK && !stage_runs(l))
 		pipes_filter_all(out, player_line_parts(s->player), printed, &l->cut);
-	if (result == SESSION_OK)
-		result = result_of(write_to_host(s, &t, printed));
 	if (result == SESSION_OK && !s->restoring && !err->n && l->row)
 		put_warning(s, l, err);
 	if (!s->screen && !s->restoring)
@@ -303,7 +303,7 @@ static enum session_result run_explicit(struct session *s, const struct command_
 {
 	output_cut(player_line_parts(s->player), out->n);
 	player_set_line_status(s->player, 0); /* && and || must not test an earlier command */
-	session_choose_stepping(s, l);
+	session_choose_stepping(s, l, out, err);
 	session_choose_unplayed(s, l);
 	if (session_takes_version(s, l, err))
 		return SESSION_OK;
@@ -312,6 +312,22 @@ static enum session_result run_explicit(struct session *s, const struct command_
 	if (s->host && l->row)
 		return s->host->run(s->host->arg, l, out, err);
 	return session_run_here(s, l, out, err);
+}
+
+/* In a journal or a sourced script, and with a host, `undo` is only another name of `back`. */
+static bool is_undo(const struct session *s, const struct command_line *l)
+{
+	return l->row == &cmd_back && bytes_is(l->args[-1], "undo") && !s->restoring &&
+	       !s->sourcing && !s->host;
+}
+
+static void finish_undo(struct session *s, const struct command_line *l, struct buf *warnings)
+{
+	if (s->after_command)
+		s->after_command(s->after_command_arg, !player_at(s->player).event);
+	session_choose_unplayed(s, l);
+	session_drop_later_commands(s);
+	session_sync(s, warnings);
 }
 
 /* `err` may hold the warnings of the line's earlier commands.  Handlers take any message in their
@@ -327,6 +343,8 @@ static enum session_result run_parsed(struct session *s, const struct command_li
 		result = run_explicit(s, l, out, &message);
 	else if (command_line_read(&explicit_line, buf_bytes(&text), &message))
 		result = run_explicit(s, &explicit_line, out, &message);
+	if (result == SESSION_OK && is_undo(s, l))
+		finish_undo(s, l, &message);
 	buf_put_on_new_line(err, buf_bytes(&message));
 	command_line_free(&explicit_line);
 	buf_free(&text);

@@ -291,6 +291,8 @@ static bool type_branch(struct player *p, struct stored_positions *positions, co
 			     player_replay_in_branch(p, &line, commands == 0, err);
 			commands++;
 		}
+	if (ok && !commands && !player_at(p).event)
+		player_begin_empty_branch(p);
 	command_line_free(&line);
 	scope_free(&scope);
 	buf_free(&text);

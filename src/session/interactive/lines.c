@@ -197,7 +197,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		if (!s->host)
 			unknown_lease_note(r, player_shell(s->player));
 		if (s->after_command)
-			s->after_command(s->after_command_arg);
+			s->after_command(s->after_command_arg, false);
 	}
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
@@ -229,7 +229,7 @@ const char *session_error(const struct session *s, const struct buf *err)
 	return error + (*error == '\n');
 }
 
-void session_after_command(struct session *s, void (*notify)(void *arg), void *arg)
+void session_after_command(struct session *s, void (*notify)(void *arg, bool is_undo), void *arg)
 {
 	s->after_command = notify;
 	s->after_command_arg = arg;

@@ -86,8 +86,9 @@ bool session_add_to_report(struct session *s, enum report_kind kind, const char 
 /* Brings journal and recording up to date after the caller has moved the player itself.  Appends
  * pending warnings to `warnings`. */
 void session_sync(struct session *s, struct buf *warnings);
-/* Sets a function to call after each command of a typed line.  A sourced file counts as one command. */
-void session_after_command(struct session *s, void (*notify)(void *arg), void *arg);
+/* Sets a function to call after each command of a typed line.  A sourced file counts as one command.
+ * `undo` also calls it with is_undo, while the branch still has the undone commands. */
+void session_after_command(struct session *s, void (*notify)(void *arg, bool is_undo), void *arg);
 /* From now on a command typed in a lesson begins a branch of free play: the lesson's text is shown,
  * and would speak of another state. */
 void session_keep_lessons(struct session *s);

@@ -58,7 +58,7 @@ struct session {
 	unsigned members;		  /* of a cluster whose script names no number */
 	session_export *export;		  /* NULL: nobody draws */
 	void *export_arg;
-	void (*after_command)(void *arg); /* may be NULL */
+	void (*after_command)(void *arg, bool is_undo); /* may be NULL */
 	void *after_command_arg;
 	const char *theme; /* see session_options */
 	bool opening;	   /* the player has the start of a script that is not in the journal yet */
@@ -146,6 +146,8 @@ void session_annotate_lines(struct session *s, const char *mark, struct bytes te
 void session_remember_place(struct session *s);
 /* Tells the journal where the player stands, if keys have moved it. */
 void session_write_place(struct session *s);
+/* Calls player_drop_later_commands, and records that in the journal. */
+void session_drop_later_commands(struct session *s);
 /* Writes down a command that has run already, here. */
 void session_note(struct session *s, struct bytes command);
 /* Writes down the step of time that a key is about to make. */
@@ -188,7 +190,8 @@ bool session_has_default_cluster(const struct session *s);
 void session_set_up(struct session *s);
 /* Decides whether the command inherits a `stepping on` that the user did not type, and whether
  * `stepping` leaves a lesson. */
-void session_choose_stepping(struct session *s, const struct command_line *l);
+void session_choose_stepping(struct session *s, const struct command_line *l, struct buf *out,
+			     struct buf *err);
 /* True if the line is a user's first `set etcd X`, which has then restarted free play. */
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err);
 /* True if the line is the `set etcd X` with which free play has begun, and no typed command precedes it. */

@@ -129,14 +129,19 @@ static bool is_typed(const struct session *s)
 	return (s->screen || s->remembers_version) && !s->sourcing;
 }
 
-/* Piped and sourced lines inherit `stepping on`: they may go on with `step`. */
-void session_choose_stepping(struct session *s, const struct command_line *l)
+/* Piped and sourced lines inherit `stepping on`: they may go on with `step`.  At a lesson's end it is
+ * turned off by a command, so the journal needs no rule for that. */
+void session_choose_stepping(struct session *s, const struct command_line *l, struct buf *out,
+			     struct buf *err)
 {
 	bool matters = l->row == &cmd_stepping || player_world(s->player)->cfg.stepping ||
 		       player_at(s->player).event;
 
-	if (!s->restoring && l->row && l->row->layer == LAYER_SHELL && matters)
-		session_reset_stepping(s, is_typed(s));
+	if (s->restoring || !l->row || l->row->layer != LAYER_SHELL || !matters)
+		return;
+	session_reset_stepping(s, is_typed(s));
+	if (!s->sourcing && player_has_leftover_stepping(s->player, l))
+		session_run(s, BYTES(STEPPING_OFF), out, err);
 }
 
 void session_keep_unplayed(struct session *s, bool on)

@@ -23,6 +23,13 @@ void session_write_place(struct session *s)
 	session_remember_place(s);
 }
 
+void session_drop_later_commands(struct session *s)
+{
+	journal_undo(s->journal, &s->warning);
+	player_drop_later_commands(s->player);
+	session_remember_place(s);
+}
+
 void session_note(struct session *s, struct bytes command)
 {
 	session_write_place(s);

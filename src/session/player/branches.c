@@ -23,13 +23,47 @@ static struct branch *add_branch(struct player *p, struct player_position at)
 	return added;
 }
 
+/* Tables, hints and verdicts are found by branch and position, so they must follow their commands. */
+static void move_later_results(struct player *p, struct player_position at, const struct branch *to)
+{
+	if (p->whatif.branch == p->b && position_cmp(p->whatif.after, at) > 0)
+		p->whatif.branch = to;
+	if (p->hints.branch == p->b && position_cmp(p->hints.at, at) > 0)
+		p->hints.branch = to;
+	for (size_t i = 0; i < p->submissions.n; i++) {
+		struct submission *s = p->submissions.v[i];
+
+		if (s->branch == p->b && s->input > at.input)
+			s->branch = to;
+	}
+}
+
+/* Makes the current, empty branch leave its parent earlier. */
+static void shorten_branch(struct player *p, struct player_position at)
+{
+	struct branch *parent = player_parent_of(p, p->b);
+
+	move_later_results(p, at, parent);
+	while (p->b->inputs.n > at.input)
+		branch_remove_last(p->b);
+	parent->left_at = p->at;
+	p->b->from_input = at.input;
+	p->b->from_step = branch_step(parent, at);
+	p->rewrites++;
+}
+
 void player_fork(struct player *p, struct player_position at)
 {
+	p->forks++;
+	if (player_is_in_empty_branch(p)) {
+		shorten_branch(p, at);
+		return;
+	}
 	p->b->left_at = p->at;
 	p->b = add_branch(p, at);
 }
 
-const struct branch *player_parent_of(const struct player *p, const struct branch *b)
+struct branch *player_parent_of(const struct player *p, const struct branch *b)
 {
 	for (size_t i = 0; i < p->branches.n; i++)
 		if (strcmp(p->branches.v[i]->name, b->parent) == 0)
@@ -80,21 +114,6 @@ bool player_has_undone_additions(const struct player *p)
 	return end > p->at.input && end < b->inputs.n && !b->inputs.v[end]->begun;
 }
 
-/* Tables, hints and verdicts are found by branch and position, so they must follow their commands. */
-static void move_later_results(struct player *p, const struct branch *to)
-{
-	if (p->whatif.branch == p->b && position_cmp(p->whatif.after, p->at) > 0)
-		p->whatif.branch = to;
-	if (p->hints.branch == p->b && position_cmp(p->hints.at, p->at) > 0)
-		p->hints.branch = to;
-	for (size_t i = 0; i < p->submissions.n; i++) {
-		struct submission *s = p->submissions.v[i];
-
-		if (s->branch == p->b && s->input > p->at.input)
-			s->branch = to;
-	}
-}
-
 void player_branch_off_undone(struct player *p)
 {
 	struct player_position end = {branch_fresh(p->b), 0};
@@ -102,7 +121,44 @@ void player_branch_off_undone(struct player *p)
 
 	undone->from_input = p->at.input;
 	undone->left_at = p->at;
-	move_later_results(p, undone);
+	move_later_results(p, p->at, undone);
 	branch_remove(p->b, p->at.input, end.input);
 	p->rewrites++;
+}
+
+/* --- the empty branch of `undo` */
+
+void player_begin_empty_branch(struct player *p)
+{
+	player_fork(p, p->at);
+	p->b->began_empty = true;
+}
+
+void player_drop_later_commands(struct player *p)
+{
+	if (p->under_way)
+		return;
+	if (p->keeps_unplayed && player_has_undone_additions(p))
+		player_branch_off_undone(p);
+	else if (p->at.input < p->b->inputs.n)
+		player_begin_empty_branch(p);
+}
+
+bool player_is_in_empty_branch(const struct player *p)
+{
+	return p->b->began_empty && player_shared_inputs(p, p->b) == p->b->inputs.n;
+}
+
+void player_leave_empty_branch(struct player *p)
+{
+	if (!player_is_in_empty_branch(p))
+		return;
+	player_parent_of(p, p->b)->left_at = p->at;
+	player_switch(p, p->b->parent);
+}
+
+void player_prepare_forward(struct player *p)
+{
+	if (p->at.input == p->b->inputs.n)
+		player_leave_empty_branch(p);
 }

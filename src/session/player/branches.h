@@ -5,13 +5,15 @@
 #include "session/player/state.h"
 
 /* Creates a branch with the current one's inputs up to `at`, which must be between two inputs, and
- * makes it current. */
+ * makes it current.  An empty branch is reused, so it never has children. */
 void player_fork(struct player *p, struct player_position at);
+/* In an empty branch, switches to the same position in its parent. */
+void player_leave_empty_branch(struct player *p);
 /* Moves the undone additions to a new branch.  The current branch keeps its position and the script's
  * unplayed inputs.  Requires player_has_undone_additions, and a position between two inputs. */
 void player_branch_off_undone(struct player *p);
 /* Returns the branch that b has left, which the player owns; NULL for main. */
-const struct branch *player_parent_of(const struct player *p, const struct branch *b);
+struct branch *player_parent_of(const struct player *p, const struct branch *b);
 /* Returns the script branch that the current one has left for free play; NULL if there is none. */
 const struct branch *player_script_ancestor(const struct player *p);
 /* Returns the number of inputs that b shares with its parent.  It is less than from_input if

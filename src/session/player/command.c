@@ -1,5 +1,5 @@
 /* The commands that move: back, goto, continue, branch. */
-#include "session/player/state.h"
+#include "session/player/branches.h"
 
 #include "base/decimal.h"
 #include "base/go/number.h"
@@ -85,8 +85,10 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 		return usage(l, err);
 	if (bytes_is(w[0], "start"))
 		return player_goto(p, 0, UINT64_MAX);
-	if (bytes_is(w[0], "end"))
+	if (bytes_is(w[0], "end")) {
+		player_prepare_forward(p);
 		return player_seek(p, player_end(p));
+	}
 	const char *dot = memchr(w[0].p, '.', w[0].n);
 	struct bytes head = {w[0].p, dot ? (size_t)(dot - w[0].p) : w[0].n};
 	if (!read_number(l, head, 0, &step, err))
@@ -95,6 +97,8 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 		return false;
 	if (dot && event == 0)
 		event = UINT64_MAX;
+	if (step > p->b->starts.n)
+		player_leave_empty_branch(p);
 	if (player_goto(p, step, event))
 		return true;
 	if (step > p->b->starts.n && step <= player_steps(p))
@@ -120,6 +124,7 @@ static bool go_on(struct player *p, const struct command_line *l, struct buf *ou
 
 	if (l->nargs)
 		return usage(l, err);
+	player_prepare_forward(p);
 	if (!player_step(p))
 		return nothing_after(p, err);
 	player_put_whatif_steps(p, first, out);
@@ -169,9 +174,9 @@ const struct command_row cmd_back = {
     .description =
 	"The simulation returns to its earlier state. The later commands run again if you go "
 	"forward. "
-	"If you type a command instead, the later commands are kept in another branch of the "
-	"history; "
-	"the `branch` command returns to them. "
+	"If you type a command instead, they are kept in another branch; the `branch` command "
+	"returns to them. "
+	"Typed as `undo`, it begins the new branch at once, so `save` omits them. "
 	"At a terminal, the default unit is the command once you have added one to a script. "
 	"If you then undo only commands that you added, the script keeps its later steps, unless "
 	"you have already played any of them.",

@@ -79,6 +79,7 @@ struct branch {
 	char name[24];
 	bool script;	    /* its steps are those of the script that was loaded; else free play */
 	bool is_whatif_run; /* with `script`: its last steps replay a cell of whatif */
+	bool began_empty;   /* by player_begin_empty_branch */
 	char parent[24];    /* "" for main */
 	size_t from_step;   /* where it left its parent */
 	size_t from_input;

@@ -9,6 +9,8 @@
 /* If on, STEPPING_OFF precedes a typed command that leaves a lesson, or another command's middle, unless
  * the user has turned stepping on.  `stepping` itself then leaves a lesson too.  It is off by default. */
 void player_reset_stepping(struct player *p, bool on);
+/* Returns true if the command would inherit the `stepping on` of a lesson that has ended. */
+bool player_has_leftover_stepping(const struct player *p, const struct command_line *l);
 
 /* Returns true if only added commands, all undone, lie between the position and a script's unplayed
  * steps. */

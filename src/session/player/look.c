@@ -215,7 +215,7 @@ const char *player_end_text(const struct player *p)
 	struct buf *b = &p->looks->end;
 
 	buf_clear(b);
-	if (p->at.input < p->b->inputs.n || p->under_way)
+	if (p->at.input < p->b->inputs.n || p->under_way || player_is_in_empty_branch(p))
 		return "";
 	if (p->b->script && p->b->parent[0])
 		buf_printf(b, "This is the end of branch %s: `branch %s` goes back.", p->b->name,

@@ -55,6 +55,9 @@ enum shell_result player_pass_time(struct player *p, struct bytes text, struct b
  * play with a world of its own. */
 enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
 			      struct buf *err);
+/* Runs a line of LAYER_SHELL to its end on a copy of the shell, as player_line would.  Returns the copy,
+ * to free with shell_free; NULL if an exercise rejects the line. */
+struct shell *player_rehearse(struct player *p, const struct command_line *l);
 /* Returns the exit status of the last line given to player_line, even if it did not become an input.
  * player_set_line_status overrides it. */
 int player_line_status(const struct player *p);
@@ -153,6 +156,15 @@ struct branch_line player_branch_line(const struct player *p, size_t i);
 /* Where one stands in it, how long it is and where it left its parent, as `branch` prints it. */
 void player_branch_describe(const struct player *p, size_t i, struct buf *out);
 bool player_switch(struct player *p, const char *branch);
+/* Begins a branch without commands at the position, which must be between two inputs. */
+void player_begin_empty_branch(struct player *p);
+/* Returns true if that has begun the current branch, which still has no input of its own. */
+bool player_is_in_empty_branch(const struct player *p);
+/* After a move back, leaves the later commands to another branch, as a typed command would.  Does
+ * nothing inside a command. */
+void player_drop_later_commands(struct player *p);
+/* Call it before a move forward.  At the end of an empty branch, it returns to the parent's commands. */
+void player_prepare_forward(struct player *p);
 
 /* Hooks and output format of every shell from now on. */
 void player_set_hooks(struct player *p, struct shell_hooks hooks, const char *format);

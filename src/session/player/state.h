@@ -52,6 +52,7 @@ struct player {
 	struct recent recent;
 	VEC(struct branch *) branches;
 	struct branch *b; /* the present one */
+	size_t forks;	  /* calls of player_fork */
 	size_t nsteps;	  /* of the script */
 	char *name;	  /* of the script, for messages; NULL: none was loaded */
 

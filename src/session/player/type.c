@@ -60,6 +60,17 @@ static bool ends_implied_stepping(const struct player *p, const struct command_r
 	return row != &cmd_step || !(sh->held || sim_pending(sh->w));
 }
 
+bool player_has_leftover_stepping(const struct player *p, const struct command_line *l)
+{
+	if ((p->keeps_lessons && p->resets_stepping) || !player_is_lesson(p) ||
+	    !player_is_at_end(p))
+		return false;
+	const struct input *in = stepping_input(p);
+
+	return in && in->line && l->row != &cmd_step && l->row != &cmd_stepping && !l->row->sets &&
+	       !player_only_looks(l);
+}
+
 /* It runs no event, so a fault that follows hits this instant. */
 static void stop_stepping(struct player *p)
 {
@@ -153,10 +164,10 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 	    (inside || resets) && !player_only_looks(l) && attempt_lets_time_pass(attempt);
 	if (!new && (looks || may_be_rejected) && !player_try_aside(p, l, out))
 		return SHELL_OK;
-	size_t branches = p->branches.n;
+	size_t forks = p->forks;
 	if (inside)
 		player_leave_inside(p);
-	if (inherits && p->branches.n == branches)
+	if (inherits && p->forks == forks)
 		player_fork(p, p->at);
 	if (inherits || ends_implied_stepping(p, l->row))
 		stop_stepping(p);
@@ -165,6 +176,26 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 	player_retract_whatif_story(p);
 	player_write_interrupt(p);
 	return result;
+}
+
+struct shell *player_rehearse(struct player *p, const struct command_line *l)
+{
+	struct buf ignored = {0};
+	bool is_allowed = attempt_accepts(&p->stage.attempt, p->stage.sh->w, l, &ignored);
+
+	buf_free(&ignored);
+	if (!is_allowed)
+		return NULL;
+	struct shell *sh = player_copy_aside(p, false);
+
+	if (inherits_stepping(p, l->row) || ends_implied_stepping(p, l->row))
+		sh->w->cfg.stepping = false;
+	else if (p->under_way && !p->resets_stepping)
+		sh->w->cfg.stepping = true;
+	shell_run(sh, l);
+	while (shell_busy(sh) && !(p->interrupt && *p->interrupt))
+		shell_step(sh);
+	return sh;
 }
 
 enum shell_result player_set_up(struct player *p, struct bytes text, struct buf *err)

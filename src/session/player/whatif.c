@@ -167,7 +167,7 @@ void player_host_whatif(struct player *p)
 static void fork_for_run(struct player *p)
 {
 	size_t input = p->whatif.from_input == SIZE_MAX ? p->at.input : p->whatif.from_input;
-	size_t step = branch_step(p->b, p->at), branches = p->branches.n;
+	size_t step = branch_step(p->b, p->at), forks = p->forks;
 
 	if (p->leave)
 		p->leave(p->leave_arg);
@@ -178,7 +178,7 @@ static void fork_for_run(struct player *p)
 	while (p->whatif.from_input != SIZE_MAX && input &&
 	       p->b->inputs.v[input - 1]->kind != ITEM_COMMAND)
 		input--; /* the command's own question */
-	if (p->branches.n == branches)
+	if (p->forks == forks)
 		player_fork(p, (struct player_position){input, 0});
 	p->b->from_step = step;
 	p->b->script = p->b->is_whatif_run = true;

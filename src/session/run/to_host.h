@@ -1,7 +1,7 @@
 /* Writes the host's file for `snapshot save FILE --to-host`.
  *
  * The command itself does no I/O, since time travel runs it again.  The code that entered the line
- * calls this function once it has ended.
+ * calls this function with a shell on which it has ended.
  */
 #ifndef SESSION_RUN_TO_HOST_H
 #define SESSION_RUN_TO_HOST_H

@@ -38,6 +38,7 @@ static bool step_forward(struct player *p)
 
 bool app_play_step(struct app *a)
 {
+	player_prepare_forward(a->p);
 	player_skip_trailing_text(a->p);
 	if (ask_first(a))
 		return true;
@@ -95,8 +96,7 @@ static void put_standstill(const struct app *a, struct buf *out)
 		buf_printf(out, "Not solved. %sr starts again; %sD opens the next lesson.",
 			   view_key_prefix(&a->v), view_key_prefix(&a->v));
 	else
-		buf_puts(out,
-			 "This attempt has failed. ← undoes a command; `rewind` starts again.");
+		buf_puts(out, "This attempt has failed. ← steps back; `rewind` starts again.");
 }
 
 /* At the end of free play, runs to the next thing that happens as one `wait`.  False: nothing would
@@ -174,6 +174,7 @@ static void next_event(struct app *a)
 
 static void do_next(struct app *a, const char *unit)
 {
+	player_prepare_forward(a->p);
 	if (strcmp(unit, "event") == 0)
 		next_event(a);
 	else if (strcmp(unit, "command") != 0)

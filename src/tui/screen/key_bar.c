@@ -86,7 +86,7 @@ static void add_steps(struct key_bar *bar, const struct scene *s)
 
 	add(bar, "SPACE", meaning_of_space(s), ' ');
 	if (!observation_of(s->w))
-		add(bar, "←", player_attempt(s->p)->exercise ? "undo" : "back", K_LEFT);
+		add(bar, "←", "back", K_LEFT);
 	if (e && e->hints.n && !has_finished_lesson(s))
 		add(bar, "=", "hint", '=');
 }

@@ -156,7 +156,62 @@ class Undo(Case):
 
     def test_plain_keeps_the_question_after_a_step_back_and_forward(self):
         printed = self.printed_at_terminal('demo 3', 'goto 3', 'back; next', '=', arguments=['--plain'])
-        self.assertIn('Answer:', printed.rpartition('Undone')[2])
+        self.assertIn('Answer:', printed.rpartition('Stepped back')[2])
+
+
+class UndoAndSave(Case):
+    PUTS = 'put a 1', 'put a 2', 'put a 3'
+
+    def puts(self, front_end, *lines):
+        return [line for line in commands(self.session(front_end, *lines)) if line.startswith('put ')]
+
+    def test_undo_takes_the_command_out(self):
+        for front_end in FRONT_ENDS:
+            self.assertEqual(self.puts(front_end, 'record r.scope', *self.PUTS, 'undo', 'undo'), ['put a 1'])
+            self.assertEqual(commands(self.read('r.scope')), ['set etcd 3.6', 'put a 1'])
+        self.assertEqual(self.puts('repl', 'demo script.scope', 'goto end', 'undo'), ['put a 1'])
+        self.assertEqual(self.puts('repl', 'demo script.scope', 'goto 2', 'put x 1', 'undo'), ['put a 1', 'put b 1'])
+        self.pipe(*self.PUTS, 'undo', 'save piped.scope')
+        self.assertEqual(commands(self.read('piped.scope')), ['put a 1', 'put a 2'])
+
+    def test_the_work_file_lacks_it_too(self):
+        self.printed_at_terminal(*self.PUTS, 'undo')
+        self.assertEqual(commands(self.read('etcdscope/work-1.scope'))[-1], 'put a 2')
+        self.assertEqual(commands(self.read('etcdscope/work-1-main.scope'))[-1], 'put a 3')
+
+    def test_looking_back_loses_nothing(self):
+        for front_end, back in ('screen', LEFT), ('repl', 'back'), ('plain', 'back 2'):
+            self.assertEqual(self.puts(front_end, *self.PUTS, back), [*self.PUTS])
+        self.assertEqual(self.puts('repl', *self.PUTS, 'undo', 'back'), ['put a 1', 'put a 2'])
+
+    def test_a_move_forward_returns_to_the_command(self):
+        for front_end, forward in [('plain', ''), ('screen', 'next event'), *itertools.product(FRONT_ENDS, ['next', 'goto end', 'goto 3'])]:
+            self.assertEqual(self.puts(front_end, *self.PUTS, 'undo', 'undo', forward), [*self.PUTS], (front_end, forward))
+        self.assertEqual(self.pipe(*self.PUTS, 'undo', 'undo', 'next', 'get a').stdout.split()[-1], '2')
+
+    def test_several_undos_and_a_command_make_one_branch(self):
+        for start in [], ['demo 3', 'goto end']:
+            listed = self.pipe(*start, *self.PUTS, 'undo', 'undo', 'back', 'put b 1', 'branch').stdout
+            self.assertEqual(re.findall(r'(?m)^[* ] (\w+): ', listed), ['main', 'b'])
+
+    def test_undo_in_a_journal_or_a_sourced_file_only_goes_back(self):
+        (self.home / 'etcdscope').mkdir()
+        (self.home / 'etcdscope/journal-1').write_text('etcdscope journal 1\n> put a 1\n.\n> put a 2\n.\n> undo\n.\n')
+        (self.home / 'undo.scope').write_text('put a 1\nput a 2\nundo\n')
+        self.pipe('save restored.scope', arguments=['--restore', 'repl'])
+        self.pipe('source undo.scope', 'save sourced.scope')
+        for name in 'restored.scope', 'sourced.scope':
+            self.assertEqual(commands(self.read(name)), ['put a 1', 'put a 2'])
+
+
+class CutStep(Case):
+    def test_it_is_saved_without_its_answer_and_narration(self):
+        whole = ['# Cut', '#? A?', '#= Yes.', '# One.', '#? B?', '#= It works.', '# Both work.']
+        for front_end, (moves, kept) in itertools.product(FRONT_ENDS, [(['goto 2.3'], 5), (['goto 2', 'back command'], 5), (['goto 2'], 7)]):
+            self.setUp()
+            (self.home / 'cut.scope').write_text('\n'.join([*whole[:4], 'put a 1', *whole[4:], 'put b 1', 'put c 1', '']))
+            self.type_and_kill(front_end, ['demo cut.scope', *moves, 'kill S2', 'wait 6'])
+            self.assertEqual([line for line in comments(self.read('done.scope')) if line != '#?'], whole[:kept], (front_end, moves))
 
 
 class UndoInsideScript(Case):
@@ -253,7 +308,7 @@ class TextWithoutCommand(Case):
 
 
 class FileDiffers(Case):
-    UNDONE = 'put a 1', 'del a', 'undo'
+    UNDONE = 'put a 1', 'del a', 'back'
     BRANCHED = 'demo script.scope', 'goto end', 'goto 1', 'get a'
     INCLUDES = 'f.scope includes 1 command that you have stepped back over'
 
@@ -262,7 +317,7 @@ class FileDiffers(Case):
         printed = ' '.join(self.printed_at_terminal(*lines, arguments=[mode]).split())
         return re.findall(r'\w\.scope (?:includes \d.*? over|lacks \d.*? main)', printed)
 
-    def test_save_names_an_undone_command_and_still_writes_it(self):
+    def test_save_names_a_later_command_and_still_writes_it(self):
         for mode, save in itertools.product(['repl', '--plain'], ['save f.scope', 'save f.scope --all', 'export f.scope']):
             self.assertEqual(self.warnings(*self.UNDONE, save, mode=mode), [self.INCLUDES])
             self.assertEqual(commands(self.read('f.scope'))[-1], 'del a')
@@ -272,12 +327,12 @@ class FileDiffers(Case):
             self.assertEqual(self.warnings('record f.scope', *self.UNDONE, *ending), [self.INCLUDES])
 
     def test_played_commands_of_a_script_count(self):
-        self.assertEqual(self.warnings('demo script.scope', 'goto end', 'undo', 'save f.scope'), [self.INCLUDES])
+        self.assertEqual(self.warnings('demo script.scope', 'goto end', 'back', 'save f.scope'), [self.INCLUDES])
 
     def test_missing_steps_are_named(self):
         lacks = 'f.scope lacks 2 later steps of the branch main'
         self.assertEqual(self.warnings(*self.BRANCHED, 'save f.scope'), [lacks])
-        self.assertEqual(self.warnings('record f.scope', *self.BRANCHED, 'put c 1', 'undo'), [self.INCLUDES, lacks])
+        self.assertEqual(self.warnings('record f.scope', *self.BRANCHED, 'put c 1', 'back'), [self.INCLUDES, lacks])
 
     def test_missing_steps_of_a_script_with_questions_are_named(self):
         for mode in 'repl', '--plain':
@@ -362,6 +417,13 @@ class Stepping(Case):
         saved = self.session('screen', 'demo 1', 'goto 3', 'stepping on', 'kill S3')
         self.assertEqual(commands(saved)[-2:], ['stepping on', 'kill S3'])
         self.assertNotIn('stepping off', commands(saved))
+
+    def test_it_ends_with_its_demo(self):
+        for demo in 'demo 1', 'demo 8':
+            lines = demo, 'goto end', 'put a 1'
+            self.assertIn('OK', self.pipe(*lines).stdout.splitlines())
+            for front_end in FRONT_ENDS:
+                self.assertRegex(self.session(front_end, *lines), r'stepping off\n(#\?\n)?put a 1\n\| OK')
 
     def test_it_joins_a_demo_in_a_pipe(self):
         self.pipe('demo lesson.scope', 'goto 1', 'stepping on', 'save saved.scope', arguments=['--plain'])

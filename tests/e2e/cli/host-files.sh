@@ -118,6 +118,10 @@ done
 
 typed 'snapshot save missing/a.db --to-host && put a 1'
 is 'a snapshot that cannot be written' "$status $(cat "$work/out")" '2 '
+echo 'not a snapshot' >taken.db
+typed 'record snapshots.scope' 'snapshot save missing/a.db --to-host' 'snapshot save taken.db --to-host' 'snapshot save free.db --to-host'
+is 'the recorded snapshots' "$(grep -i snapshot snapshots.scope)" 'snapshot save free.db --to-host
+| Snapshot saved at free.db'
 
 echo 'etcdctl snapshot save quiet.db --to-host >/dev/null' >quiet.scope
 try run quiet.scope

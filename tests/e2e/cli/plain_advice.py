@@ -130,7 +130,7 @@ class Lessons(Terminal):
         self.assertRegex(self.type('remove 1', 'edit 1 get /other', 'edit'), r'\Anote:  1  get /other .*\Z')
 
     def test_the_advice_for_goals(self):
-        self.assertRegex(self.start('demo', 'e2'), '`back` .* `hint`')
+        self.assertRegex(self.start('demo', 'e2'), '`undo` .* `hint`')
         self.assertIn('Hint 1', self.type('compact 6', 'hint'))
         self.assertIn('Solved', self.type('back', *solution(2)))
 
@@ -211,31 +211,31 @@ class Steps(Terminal):
 
 
 class Back(Terminal):
-    def undone(self, line):
-        return re.findall('(?m)^Undone.*', self.type(line))
+    def passed(self, line):
+        return re.findall('(?m)^Stepped back.*', self.type(line))
 
     def test_it_names_the_command_and_retells_no_older_one(self):
         self.start('demo', 'e2')
         self.type('compact 6', 'get /password --rev=2', 'get /motd')
         for command in 'get /motd', 'get /password --rev=2', 'compact 6':
-            self.assertEqual(self.undone('back'), ['Undone: ' + command])
+            self.assertEqual(self.passed('back'), ['Stepped back: ' + command])
             self.assertIn('S1: leader', self.said)
             self.assertNotRegex(self.said, 'Why:|Entry ')
 
     def test_several_commands_and_a_part_of_one(self):
         self.start()
         self.type(*[f'put k {i}' for i in range(15)])
-        self.assertEqual(self.undone('back 2'), ['Undone: put k 14', 'Undone: put k 13'])
-        self.assertEqual(self.undone('back event'), ['Undone in part: put k 12'])
-        self.assertEqual(self.undone('goto start')[-2:], ['Undone: put k 3', 'Undone: 3 more.'])
+        self.assertEqual(self.passed('back 2'), ['Stepped back: put k 14', 'Stepped back: put k 13'])
+        self.assertEqual(self.passed('back event'), ['Stepped back into: put k 12'])
+        self.assertEqual(self.passed('goto start')[-2:], ['Stepped back: put k 3', 'Stepped back: 3 more.'])
 
     def test_it_repeats_no_password(self):
         self.start()
         self.type('put a 1', 'user add kim:hunter2', 'get a --user=kim:hunter2', 'as A get a --user kim --password hunter2',
                   'grpc S1 -- user add lee:hunter2', 'whatif get a --user=kim:hunter2', 'user passwd kim\nhunter2\nhunter2')
-        undone = self.undone('goto start')
+        passed = self.passed('goto start')
         self.assertNotIn('hunter2', self.said)
-        self.assertEqual((undone[0], *undone[-2:]), ('Undone: user passwd', 'Undone: user add', 'Undone: put a 1'))
+        self.assertEqual((passed[0], *passed[-2:]), ('Stepped back: user passwd', 'Stepped back: user add', 'Stepped back: put a 1'))
 
     def test_a_replayed_command_has_no_masked_password(self):
         self.start()
@@ -247,7 +247,7 @@ class Back(Terminal):
     def test_another_branch_undoes_nothing(self):
         self.start()
         self.type('put a 1', 'put a 2', 'back 2', 'put b 1', 'branch main', 'goto end')
-        self.assertEqual(self.undone('branch b'), [])
+        self.assertEqual(self.passed('branch b'), [])
 
 
 class Rows(Terminal):

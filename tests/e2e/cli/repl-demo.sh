@@ -1,4 +1,4 @@
-# At a terminal, `repl` says that a demo has opened, and how to see its steps, and why a command pauses after it.  A pipe is not told.
+# At a terminal, `repl` says that a demo has opened, and how to see its steps, and why a command pauses in it.  A pipe is not told.
 . tests/e2e/cli/expect.inc
 export XDG_STATE_HOME="$work/state" XDG_DATA_HOME="$work/data" TERM=dumb
 
@@ -22,22 +22,22 @@ typed 'demo e1' new "source $work/own.scope" 'demo nonesuch'
 is 'introductions without a demo' "$(grep -ac Opened "$work/out")" 0
 is 'a demo in a pipe' "$(printf 'demo 1\nnext\n' | "$ETCDSCOPE" repl 2>&1)" ''
 
-# These demos leave stepping on.
+# These demos have stepping on until they end.
 hint='Stepping is on. Type `step command` to continue this command, and then `stepping off` to'
 for demo in 1 8; do
-	typed "demo $demo" 'goto 1' next 'goto end' 'put a hello' 'step command' 'stepping off' 'get a' 'get none'
+	typed "demo $demo" 'goto 1' next 'goto end' back 'put a hello' 'step command' 'stepping off' 'get a' 'get none'
 	is "hints in demo $demo" "$(grep -acF "$hint" "$work/out")" 1
 	has "$work/out" ': OK'
-	is "a hint in a pipe" "$(printf '%s\n' "demo $demo" 'goto end' 'put a 1' | "$ETCDSCOPE" repl 2>&1)" ''
+	is "a hint in a pipe" "$(printf '%s\n' "demo $demo" 'goto end' back 'put a 1' | "$ETCDSCOPE" repl 2>&1)" ''
 done
 typed 'stepping on' 'etcdctl get a' 'as A put a 1 &' txn '' 'put a 2' '' '' step 'kill S3' version put
 is 'hints for three silent requests' "$(grep -acF "$hint" "$work/out")" 3
 
 # The advice, in its order, lets the paused wait elect a leader.
-typed 'demo 1' 'goto end' 'kill S1' 'wait 3' 'show counters' 'step command' 'stepping off' 'show counters'
+typed 'demo 1' 'goto 9' 'kill S1' 'wait 3' 'show counters' 'step command' 'stepping off' 'show counters'
 is 'hints for a wait' "$(grep -acF "$hint" "$work/out")" 1
 has "$work/out" 't 3.000 term 2 leader S2'
-is 'a wait in a pipe' "$(printf '%s\n' 'demo 1' 'goto end' 'wait 3' | "$ETCDSCOPE" repl 2>&1)" ''
+is 'a wait in a pipe' "$(printf '%s\n' 'demo 1' 'goto 9' 'wait 3' | "$ETCDSCOPE" repl 2>&1)" ''
 
 hints_for() # LINE: counts the hints after it, and after commands that look at it and continue it
 {

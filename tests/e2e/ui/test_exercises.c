@@ -58,7 +58,7 @@ static void space_names_the_keys_after_a_failure(void **state)
 
 	s = start_with("demo", "e3");
 	press(s, "put /primary db2\r ");
-	assert_shows(s, "! This attempt has failed. ← undoes a command; `rewind` starts again.");
+	assert_shows(s, "! This attempt has failed. ← steps back; `rewind` starts again.");
 	stop(s);
 }
 

@@ -48,7 +48,7 @@ static const struct sitting {
 } sittings[] = {
     {"e2",
      {EXPECT("compact 4\r==", FRESH_START), KEYS("rewind\rget /password --rev=2\rcompact 4\r")}},
-    {"e3", {EXPECT("put /primary db2\r", "← undoes"), KEYS(LEFT SWAP)}},
+    {"e3", {EXPECT("put /primary db2\r", "← goes back"), KEYS(LEFT SWAP)}},
     {"e25",
      {EXPECT("as A get /n\ras A put /n 6\r==", FRESH_START),
       KEYS("rewind\ras A get /n\ras B get /n\ras A put /n 6\ras B put /n 6\r")}},

@@ -136,6 +136,13 @@ void journal_branches(struct journal *j, struct buf *err)
 	put(j, err);
 }
 
+void journal_undo(struct journal *j, struct buf *err)
+{
+	if (j)
+		buf_puts(fresh_line(j), "u\n");
+	put(j, err);
+}
+
 void journal_annotation(struct journal *j, struct bytes line, struct buf *err)
 {
 	if (!j)

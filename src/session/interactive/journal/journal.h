@@ -24,6 +24,7 @@
  *   > pit a                a command begins ...
  *   !                      ... and is not run again: it was rejected, or is a move or a whatif that
  *                          was stopped
+ *   u                      the move before it was a typed `undo` (player_drop_later_commands)
  *   #? Which revision?     a line of narration or a question, as a script has it
  *   $ K set "a"            a shell variable was set; `export` if exported, `$ K` alone if unset
  *   < /home/x/y.scope      a script was loaded ...
@@ -63,6 +64,7 @@ void journal_close(struct journal *j, bool keep);
 /* The first of these that cannot write leaves a message.  So does journal_end when it resumes. */
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
+void journal_undo(struct journal *j, struct buf *err);
 /* line begins with `#`, and has no newline. */
 void journal_annotation(struct journal *j, struct bytes line, struct buf *err);
 void journal_position(struct journal *j, const char *branch, struct player_position at,

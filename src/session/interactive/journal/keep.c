@@ -47,7 +47,7 @@ static bool needs_file(const struct session *s, size_t i)
 	       (keeps_text && player_branch_is_annotated(s->player, i));
 }
 
-/* The present branch, or its nearest ancestor with a typed command, or else the newest branch that
+/* The present branch, even after `undo`, or its nearest ancestor with a typed command, or else the newest branch that
  * needs a file.  There must be one. */
 static size_t latest_branch(const struct session *s)
 {
@@ -56,6 +56,8 @@ static size_t latest_branch(const struct session *s)
 
 	while (strcmp(player_branch_at(p, i), player_branch_name(p)) != 0)
 		i++;
+	if (player_is_in_empty_branch(p) && player_typed_with_shared(p))
+		return i;
 	for (; i != SIZE_MAX; i = player_branch_line(p, i).parent)
 		if (player_branch_typed(p, i))
 			return i;

@@ -107,6 +107,9 @@ static void read_record(struct left_journal *l, struct bytes line)
 	case '#':
 		buf_put_bytes(&add_record(l, RECORD_ANNOTATION)->text, line);
 		break;
+	case 'u':
+		add_record(l, RECORD_UNDO);
+		break;
 	case 'w':
 		l->writer = rest;
 		break;

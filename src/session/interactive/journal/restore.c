@@ -308,6 +308,10 @@ static bool replay(struct restoring *g, const struct record *r, struct buf *err)
 	case RECORD_ANNOTATION:
 		session_annotate(s, buf_bytes(&r->text));
 		break;
+	case RECORD_UNDO:
+		if (!g->lacks_cluster)
+			session_drop_later_commands(s);
+		break;
 	case RECORD_COMMAND:
 		if (g->lacks_cluster && !replaces_cluster(r))
 			return false;

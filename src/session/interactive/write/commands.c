@@ -549,8 +549,7 @@ const struct command_row cmd_save = {
     .usage = "save <file> [--all | --solutions] [--force]",
     .summary = "Saves the session's commands and their output as a script (current branch only; "
 	       "see `help branch`)",
-    .description =
-	"Commands that you have undone are saved too, until a new command starts another branch.",
+    .description = "Commands that you have stepped back over are saved too; `undo` takes them out.",
     .example = "save lesson.scope",
     .arguments = "@file",
     .flags = save_flags,

@@ -169,7 +169,7 @@ static void read_checklist(struct reader *r)
 		buf_printf(&r->g->status, "%d of %zu", __builtin_popcount(a->goals_met),
 			   r->e->goals.n);
 	else
-		buf_puts(&r->g->status, is_solved ? "solved" : "failed: ← undoes");
+		buf_puts(&r->g->status, is_solved ? "solved" : "failed: ← goes back");
 }
 
 /* --- predictions */
