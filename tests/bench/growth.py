@@ -70,8 +70,13 @@ CASES = {
         lambda n: "set etcd 3.5\n" + each(n, "put /k{} v") + compacting(n + 2, n, "put /hot {}"), "compacted"),
     "puts after a compacted delete": (
         lambda n: "set etcd 3.5\n" + each(n, "put /k{} v") + f"del /k --prefix\ncompaction {n + 2}\n" + each(n, "put /k v"), "OK"),
+    "leased keys at the prompt": (lambda n: "lease grant 600\n" + each(n, "put /k{} v --lease=1"), "OK"),
+    "an informer's keys at the prompt": (lambda n: "informer /k\n" + each(n, "put /k{} v"), "PUT"),
     "keys": (lambda n: each(n, "put /key{:07} " + "v" * 64), "OK"),
 }
+
+# The KiB that each of many keys may take.  Copies in checkpoints show only at this size.
+KIB_A_KEY = {"keys": 2, "leased keys at the prompt": 3.5, "an informer's keys at the prompt": 2.4}
 
 
 def cost(program, name, n):
@@ -100,16 +105,15 @@ def grows_well(program, name, n):
     return good
 
 
-def history_is_small(program):
-    """A command of the benchmark's size keeps at most 2 KiB."""
-    kib = (cost(program, "keys", 90000)[1] - cost(program, "keys", 10000)[1]) / 80000
-    print(f"history: {kib:.2f} KiB a command", "" if kib <= 2 else "IS TOO MUCH")
-    return kib <= 2
+def history_is_small(program, name):
+    kib = (cost(program, name, 100000)[1] - cost(program, name, 10000)[1]) / 90000
+    print(f"history of {name}: {kib:.2f} KiB a command", "" if kib <= KIB_A_KEY[name] else "IS TOO MUCH")
+    return kib <= KIB_A_KEY[name]
 
 
 def main(program, n="1000", part=""):
     good = [grows_well(program, name, int(n)) for name in CASES if part in name]
-    return not all(good + [part not in "keys" or history_is_small(program)])
+    return not all(good + [history_is_small(program, name) for name in KIB_A_KEY if part in name])
 
 
 sys.exit(main(*sys.argv[1:]))

@@ -14,8 +14,9 @@ enum {
 	/* With actors, for the caches of Kubernetes and the checker's model of compacted rows. */
 	ACTORS_COPY_BYTES = 3 << 20,
 	THING_BYTES = 512,
-	THINGS_PER_JOB = 6,    /* a background command, its calls and its streams */
-	ENTRY_BYTES = 1 << 10, /* an entry's request and records, without its value */
+	THINGS_PER_JOB = 6,	   /* a background command, its calls and its streams */
+	CACHED_KEYS_PER_THING = 4, /* an informer has only a pointer for each key */
+	ENTRY_BYTES = 1 << 10,	   /* an entry's request and records, without its value */
 	/* Entries whose data the checker and the observers keep beyond the log. */
 	OBSERVED_ENTRIES = 2000,
 	ACTORS_OBSERVED_ENTRIES = 20000, /* for `show writes` */
@@ -31,9 +32,13 @@ static uint64_t saturating_sub(uint64_t a, uint64_t b)
 uint64_t things_copied(const struct shell *sh)
 {
 	const struct world *w = sh->w;
+	const struct lessor *lessor = &world_member(w, world_counters_member(w))->lessor;
+	uint64_t cached = 0;
 
-	return w->watches.n + THINGS_PER_JOB * sh->bg.n +
-	       world_member(w, world_view(w))->lessor.leases.n;
+	for (size_t i = 0; i < w->watches.n; i++)
+		cached += w->watches.v[i].cache.n;
+	return w->watches.n + THINGS_PER_JOB * sh->bg.n + lessor->leases.n + lessor->items.n +
+	       cached / CACHED_KEYS_PER_THING;
 }
 
 struct footprint footprint_of(const struct shell *sh)

@@ -139,7 +139,7 @@ void branch_add_point(struct branch *b, struct checkpoint *c);
 void checkpoint_drop(struct checkpoint *c);
 
 /* budget.c */
-/* The number of watchers, leases and background commands, each of which a checkpoint copies. */
+/* The weighted number of what a checkpoint copies: watchers, cached and leased keys, leases and jobs. */
 uint64_t things_copied(const struct shell *sh);
 struct footprint footprint_of(const struct shell *sh);
 /* Drops checkpoints until those that are not near the position hold at most `budget` bytes. */
