@@ -11,8 +11,6 @@ struct own_fault {
 	/* For `why`: whether a real watcher would have been unharmed.  May be NULL. */
 	bool (*is_excused)(const struct watch_client *c);
 	const char *what; /* behind the name of the member or watcher */
-	const char
-	    *more_exactly; /* for `why`, since recordings fix the words of `check`; or NULL */
 	const char *cause, *releases, *way_out;
 };
 
@@ -54,8 +52,7 @@ static const struct own_fault faults[] = {
     },
     {
 	.of_watcher = has_repeated,
-	.what = "has got a change again",
-	.more_exactly = "has got the last change from before its start",
+	.what = "has got the last change from before its start",
 	.cause = "A client that reconnects before its first event resumes at the revision at which "
 		 "the watch was created, instead of the next one.",
 	.releases = "Seen in 3.4.23, 3.5.16 and 3.6.14.",
@@ -155,7 +152,7 @@ void own_faults_explain_watcher(struct buf *out, const struct watch_client *c)
 {
 	for (const struct own_fault *f = faults; f < faults + sizeof faults / sizeof *faults; f++)
 		if (f->of_watcher && f->of_watcher(c) && !(f->is_excused && f->is_excused(c))) {
-			put_watcher(out, c, f->more_exactly ? f->more_exactly : f->what);
+			put_watcher(out, c, f->what);
 			explain(out, f);
 		}
 }

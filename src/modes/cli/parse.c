@@ -91,7 +91,7 @@ static bool has_endpoints(char **word)
 	return false;
 }
 
-/* A file of that name is a script, as in earlier releases. */
+/* A file of that name is a script. */
 static bool is_word(const char *operand, const char *word)
 {
 	return operand && strcmp(operand, word) == 0 && !files_is_file(word);
