@@ -16,6 +16,7 @@
 #include "session/interactive/ready_page.h"
 #include "session/interactive/replaced.h"
 #include "session/interactive/solutions.h"
+#include "session/script/migrate.h"
 
 /* In the home that engine.js names. */
 #define SETTINGS_PATH "/./.config/etcdscope/settings.json"
@@ -185,6 +186,7 @@ bool solutions_read(const char *name, struct buf *text)
 
 	if (solution)
 		buf_put_bytes(text, buf_bytes(solution));
+	migrate_lines(text); /* it names no release */
 	return solution != NULL;
 }
 

@@ -8,6 +8,7 @@
 #include "session/exercise/open.h"
 #include "session/exercise/typography.h"
 #include "session/script/line_reader.h"
+#include "session/script/migrate.h"
 #include "session/script/scope.h"
 #include "session/script/script_file.h"
 
@@ -487,6 +488,7 @@ static grade_list grade_file(struct grade_request request, struct bytes file)
 	}
 	buf_put_bytes(&text, file);
 	script_decode(&text);
+	migrate_file(&text);
 	if (text_invalid_line(buf_bytes(&text))) {
 		vec_push(&grades, grade_unread(text_read_error(EILSEQ)));
 	} else {

@@ -8,9 +8,8 @@
 #include "session/interactive/solutions.h"
 #include "session/exercise/grade.h"
 #include "session/exercise/open.h"
+#include "session/script/release.h"
 #include "session/script/rows.h"
-
-#define HEADING "# Solutions of exercises, for `etcdscope run --grade`"
 
 static const struct command_row *row_of(const struct scope_item *it)
 {
@@ -100,7 +99,7 @@ bool session_hand_in(struct session *s, const char *path, struct buf *err)
 {
 	struct buf text = {0};
 
-	buf_puts(&text, HEADING "\n");
+	buf_puts(&text, SOLUTIONS_HEADING "\n" RELEASE_LINE "\n");
 	size_t count = put_solutions(&text, s);
 	if (!count)
 		buf_puts(err, "no exercise is solved yet: `exercise` lists them");
@@ -122,7 +121,7 @@ bool hand_in_has_heading(struct bytes text)
 {
 	struct bytes line;
 
-	return scope_next_line(&text, &line) && bytes_is(line, HEADING);
+	return scope_next_line(&text, &line) && bytes_is(line, SOLUTIONS_HEADING);
 }
 
 struct restoring {

@@ -10,6 +10,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/stored_positions.h"
+#include "session/script/migrate.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
 #include "session/player/exercises.h"
@@ -173,7 +174,7 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 {
 	struct branch_line here = player_branch_line(p, current_branch(p));
 
-	buf_puts(out, "{\"title\": ");
+	buf_puts(out, "{\"format\": 2, \"title\": ");
 	put_string(out, player_lesson_title(p));
 	if (player_first_exercise(p))
 		put_exercise(out, player_first_exercise(p), content);
@@ -213,6 +214,15 @@ static bool script_of(const cJSON *branch, struct buf *out)
 	const char *text = cJSON_GetStringValue(cJSON_GetObjectItem(branch, "script"));
 
 	return text && go_read_base64(out, bytes_of(text), NULL);
+}
+
+static bool commands_of(const cJSON *lesson, const cJSON *branch, struct buf *out)
+{
+	bool ok = script_of(branch, out);
+
+	if (!number_of(lesson, "format"))
+		migrate_lines(out);
+	return ok;
 }
 
 /* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
@@ -269,14 +279,15 @@ static size_t last_before_settings(const struct scope *scope)
 }
 
 /* Types a branch's commands again where it left its parent. */
-static bool type_branch(struct player *p, struct stored_positions *positions, const cJSON *branch,
-			struct buf *err)
+static bool type_branch(struct player *p, struct stored_positions *positions, const cJSON *lesson,
+			const cJSON *branch, struct buf *err)
 {
 	struct buf text = {0};
 	size_t commands = 0;
 	struct command_line line = {0};
 	struct scope scope = {0};
-	bool ok = script_of(branch, &text) && scope_parse(&scope, "branch", buf_bytes(&text), err);
+	bool ok = commands_of(lesson, branch, &text) &&
+		  scope_parse(&scope, "branch", buf_bytes(&text), err);
 	size_t last = last_before_settings(&scope);
 
 	go_to(p, positions, branch, "parent");
@@ -335,7 +346,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
 	struct buf script = {0};
 	struct stored_positions positions = {0};
-	bool ok = title && script_of(branch, &script);
+	bool ok = title && commands_of(root, branch, &script);
 
 	if (!ok)
 		buf_puts(err,
@@ -348,7 +359,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	ok = ok && restore_annotations(s, &positions, branch, err);
 	while (ok && branch->next) {
 		branch = branch->next;
-		ok = type_branch(s->player, &positions, branch, err) &&
+		ok = type_branch(s->player, &positions, root, branch, err) &&
 		     restore_annotations(s, &positions, branch, err);
 	}
 	player_reset_stepping(s->player, s->resets_stepping);

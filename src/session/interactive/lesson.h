@@ -4,6 +4,7 @@
  * The format is a JSON object in ASCII without `<`, so that it can be embedded in HTML.  Scripts
  * are in base64, since they may contain any byte.  Text that the user has typed with `ask` or `say`
  * is in a branch's optional field "annotations", because lines in its script would move the positions.
+ * Releases before 1.0.21 wrote no field "format", and their scripts are migrated (session/script/migrate.h).
  */
 #ifndef SESSION_LESSON_H
 #define SESSION_LESSON_H

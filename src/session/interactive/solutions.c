@@ -6,6 +6,7 @@
 #include "base/os/replace.h"
 #include "base/vec.h"
 #include "session/interactive/files.h"
+#include "session/script/migrate.h"
 
 /* --- in memory */
 
@@ -69,6 +70,7 @@ bool solutions_read(const char *name, struct buf *text)
 
 	buf_printf(&path, "/%s.scope", name);
 	found = found && buf_read_file(text, path.p) == 0;
+	migrate_lines(text); /* the file names no release */
 	buf_free(&path);
 	return found;
 }

@@ -8,6 +8,7 @@
 #include "session/interactive/session_state.h"
 #include "session/attempt/allow.h"
 #include "session/exercise/open.h"
+#include "session/script/migrate.h"
 
 /* --- pasted programs */
 
@@ -138,6 +139,7 @@ void session_keep_unfinished(struct session *s)
 	buf_puts(&directory, "/unfinished");
 	buf_printf(&path, "%s/%s.scope", directory.p, a->exercise->name);
 	buf_read_file(&kept, path.p);
+	migrate_lines(&kept); /* the file names no release */
 	if (is_new && !is_pasted && kept.n &&
 	    player_end(s->player).input == player_inputs_begun(s->player) && !a->nlines &&
 	    !a->edits) {

@@ -14,6 +14,7 @@
 #include "base/os/message.h"
 #include "base/split.h"
 #include "session/exercise/notes.h"
+#include "session/script/migrate.h"
 #include "session/script/reader.h"
 #include "base/os/replace.h"
 #include "session/script/release.h"
@@ -278,6 +279,7 @@ static int status_of_message(enum rerun_result result)
 static void rerun_text(struct run *r, const char *name, struct buf *text)
 {
 	struct script_form form = script_decode(text);
+	bool is_migrated = !r->o->target && !is_standard_input(name) && migrate_file(text);
 	struct buf out = {0}, err = {0};
 	bool flow = r->o->mode == RUN_TRANSCRIPT;
 
@@ -293,6 +295,8 @@ static void rerun_text(struct run *r, const char *name, struct buf *text)
 
 	if (flow)
 		sink_put(&r->out, buf_bytes(&out));
+	if (is_migrated && result == RERUN_SAME && r->o->mode == RUN_UPDATE)
+		result = RERUN_DIFFERS;
 	count(r, name, result, &out, &form);
 	if (err.n)
 		complain(r, buf_bytes(&err), status_of_message(result));

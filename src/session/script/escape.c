@@ -22,18 +22,13 @@ static struct bytes cut(struct bytes *rest, size_t n)
 
 static void escape_word(struct buf *out, struct bytes word)
 {
-	struct buf line = {0}, ignored = {0};
-	struct words cut = {0};
+	struct buf text = {0};
 
-	buf_puts(&line, "put "); /* a first word has rules of its own */
-	buf_put_bytes(&line, word);
-	if (words_cut(&cut, buf_bytes(&line), &ignored) && cut.words.n == 2)
-		words_put_quoted(out, cut.words.v[1]);
+	if (words_unquote(&text, word))
+		words_put_quoted(out, buf_bytes(&text));
 	else
 		buf_put_bytes(out, word);
-	words_free(&cut);
-	buf_free(&line);
-	buf_free(&ignored);
+	buf_free(&text);
 }
 
 static void escape_head(struct buf *out, struct bytes head)

@@ -369,8 +369,7 @@ static bool read_without_password(struct line_reader *r, struct bytes line, bool
 	return read_shell_syntax(r, buf_bytes(&r->closed), is_program, err);
 }
 
-/* The text after `why` is someone else's, so nothing in it may run. */
-static bool check_why(struct bytes line, struct buf *err)
+struct bytes line_separator_after_why(struct bytes line)
 {
 	struct bytes rest = bytes_starts(line, BYTES("why ")) ? line : BYTES("");
 
@@ -378,16 +377,24 @@ static bool check_why(struct bytes line, struct buf *err)
 		bool is_list = bytes_starts(rest, BYTES("&& ")) || bytes_starts(rest, BYTES("|| "));
 		size_t n = is_list ? 2 : rest.p[0] == ';';
 
-		if (n && line_is_command(
-			     without_leading_blanks((struct bytes){rest.p + n, rest.n - n}))) {
-			buf_printf(err,
-				   "why takes the rest of its line as text: put the command after "
-				   "`%.*s` on a line of its own, or remove it",
-				   (int)n, rest.p);
-			return false;
-		}
+		if (n &&
+		    line_is_command(without_leading_blanks((struct bytes){rest.p + n, rest.n - n})))
+			return (struct bytes){rest.p, n};
 	}
-	return true;
+	return BYTES("");
+}
+
+/* The text after `why` is someone else's, so nothing in it may run. */
+static bool check_why(struct bytes line, struct buf *err)
+{
+	struct bytes separator = line_separator_after_why(line);
+
+	if (separator.n)
+		buf_printf(err,
+			   "why takes the rest of its line as text: put the command after "
+			   "`%.*s` on a line of its own, or remove it",
+			   (int)separator.n, separator.p);
+	return !separator.n;
 }
 
 static bool read_commands(struct line_reader *r, struct bytes line, bool is_program,

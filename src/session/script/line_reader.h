@@ -94,6 +94,9 @@ bool line_reader_excuse(struct line_reader *r, struct bytes line, struct bytes f
 
 /* Returns true if command i is a one-line txn that `;` and a write follow.  Such a line is rejected. */
 bool line_splits_txn(const struct pasted_commands *c, size_t i);
+/* Returns the first ; && or || in the text after `why` that a command follows, or nothing.  Such a line is
+ * rejected too. */
+struct bytes line_separator_after_why(struct bytes line);
 
 /* These return true if the next command's condition needs the previous exit status, or if reading
  * `line` needs the previous output.  They are for a caller that reads ahead. */

@@ -12,8 +12,10 @@
 #include <unistd.h>
 
 #include "base/die.h"
+#include "session/script/migrate.h"
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
+#include "session/script/release.h"
 #include "session/script/script_file.h"
 #include "session/script/served.h"
 
@@ -63,12 +65,35 @@ static bool is_regular_file(int fd)
 	return fstat(fd, &st) == 0 && S_ISREG(st.st_mode);
 }
 
+static bool file_has_mark(int fd, struct bytes mark)
+{
+	char part[64 << 10];
+	size_t kept = 0;
+	ssize_t n;
+
+	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
+		size_t all = kept + (size_t)n;
+		if (bytes_find((struct bytes){part, all}, mark))
+			return true;
+		kept = all < mark.n ? all : mark.n - 1;
+		memmove(part, part + all - kept, kept);
+	}
+	return false;
+}
+
+/* Its lines may need migrate_file. */
+static bool is_of_other_release(int fd)
+{
+	return file_has_mark(fd, BYTES(RELEASE_PREFIX)) && !file_has_mark(fd, BYTES(RELEASE_LINE));
+}
+
 /* Whether a script that begins so is converted in one piece.  UTF-16 is what editors of Windows write,
  * not what programs do, so even a pipe can be read to its end. */
 static bool needs_whole_text(const struct reader *r, struct bytes begin)
 {
 	return text_form_of(begin).code != TEXT_UTF8 || served_is_old(begin) ||
-	       (begin.n && begin.n <= SCRIPT_INDENTED_MAX && is_regular_file(r->fd));
+	       (begin.n && is_regular_file(r->fd) &&
+		(begin.n <= SCRIPT_INDENTED_MAX || is_of_other_release(r->fd)));
 }
 
 static int take_over(struct reader *r)
@@ -82,6 +107,8 @@ static int take_over(struct reader *r)
 		return -1;
 	}
 	script_decode(&text);
+	if (is_regular_file(r->fd))
+		migrate_file(&text);
 	free(r->buf);
 	r->buf = text.p;
 	r->end = text.n;
@@ -158,22 +185,6 @@ static int unreadable(struct reader *r, struct buf *err)
 {
 	buf_printf(err, "%s:%zu: cannot be read: %s", r->name, r->line + 1, text_read_error(errno));
 	return -1;
-}
-
-static bool file_has_mark(int fd, struct bytes mark)
-{
-	char part[64 << 10];
-	size_t kept = 0;
-	ssize_t n;
-
-	for (off_t at = 0; (n = pread(fd, part + kept, sizeof part - kept, at)) > 0; at += n) {
-		size_t all = kept + (size_t)n;
-		if (bytes_find((struct bytes){part, all}, mark))
-			return true;
-		kept = all < mark.n ? all : mark.n - 1;
-		memmove(part, part + all - kept, kept);
-	}
-	return false;
 }
 
 int reader_find_question(struct reader *r, struct buf *err)

@@ -10,6 +10,8 @@
 
 #define RELEASE_PREFIX "# recorded by etcdscope "
 #define RELEASE_LINE RELEASE_PREFIX PROGRAM_VERSION
+/* The first line of a file of `save --solutions`.  Since 1.0.21, the line that names the release follows it. */
+#define SOLUTIONS_HEADING "# Solutions of exercises, for `etcdscope run --grade`"
 
 /* Returns true if a line, without its newline, names a release. */
 bool release_is_line(struct bytes line);

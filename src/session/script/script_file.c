@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/blanks.h"
+#include "session/script/migrate.h"
 #include "session/script/open_watch.h"
 #include "session/script/release.h"
 #include "session/script/scope.h"
@@ -145,6 +146,7 @@ int script_read_file(struct buf *text, const char *path)
 		return -1;
 	script_unindent(text);
 	served_migrate(text);
+	migrate_file(text);
 	return 0;
 }
 

@@ -83,7 +83,7 @@ static bool is_redirection(struct bytes s)
 	enum { TOO_LONG = sizeof "&>/dev/null" };
 	struct bytes w = s;
 
-	for (w.n = 0; w.n < s.n && w.n < TOO_LONG && !strchr(" \t\n", s.p[w.n]);)
+	for (w.n = 0; w.n < s.n && w.n < TOO_LONG && !strchr(" \t\n;", s.p[w.n]);)
 		w.n++;
 	return bytes_is(w, "<") || bytes_is(w, ">") || bytes_is(w, ">>") ||
 	       bytes_is(w, ">/dev/null") || bytes_is(w, "&>/dev/null") ||

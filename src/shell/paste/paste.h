@@ -104,6 +104,8 @@ bool pasted_is_own(struct bytes text);
 bool pasted_is_shells(struct bytes line);
 /* Returns whether the line has the word etcdctl, followed by a command or a flag. */
 bool pasted_calls_etcdctl(struct bytes line);
+/* Returns true if the command's arguments are free text, as those of `say` are. */
+bool pasted_takes_text(struct bytes command);
 /* Appends a word, quoted for the program's own language if necessary. */
 void pasted_put_word(struct buf *out, struct bytes word);
 /* Returns the length of the variable name with which `s` begins, or 0. */

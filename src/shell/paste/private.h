@@ -81,8 +81,6 @@ enum beginning pasted_beginning(struct bytes s);
 bool pasted_names_command(struct bytes w);
 /* Returns true if the word is etcdctl, or the unabbreviated first word of a command's name. */
 bool pasted_is_full_name(struct bytes w);
-/* Returns true if the command's arguments are free text, as those of `say` are. */
-bool pasted_takes_text(struct bytes command);
 /* Returns true if the word is a program that starts another one, such as sudo or sh. */
 bool pasted_is_starter(struct bytes w);
 /* Returns true if the word is docker, ssh, kubectl or another program that runs commands

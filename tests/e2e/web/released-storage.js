@@ -15,7 +15,7 @@ const address = () => `http://127.0.0.1:${server.address().port}/page.html`;
 // A built-in exercise has today's text.
 async function assertOpen(session, { exercise, ...was }) {
   await shows("> " + session.command);
-  const { exercise: today, ...is } = await value("openWork()");
+  const { exercise: today, format, ...is } = await value("openWork()");
   assert.deepStrictEqual({ name: session.name, ...is }, { name: session.name, ...was });
 }
 
@@ -74,4 +74,13 @@ async function detoursInChangedDemos() {
   }
 }
 
-server.listen(0, "127.0.0.1", () => check(storage, links, workOnAChangedDemo, detoursInChangedDemos));
+// This session has words and filters that are now rejected.
+async function rejectedLines() {
+  const session = { lesson: "null", ...JSON.parse(fs.readFileSync("tests/golden/released/744d4d2b/words/page-storage.json", "utf8")) };
+  for (const begin of [() => reloadWith(session), reload, () => open(address() + session.link)]) {
+    await begin();
+    for (const text of ["> put last 'L&'", "version >=1.2", "shell it's $(x)", "quote —anon"]) await shows(text);
+  }
+}
+
+server.listen(0, "127.0.0.1", () => check(storage, links, rejectedLines, workOnAChangedDemo, detoursInChangedDemos));

@@ -12,6 +12,7 @@
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
 #include "session/run/progress.h"
+#include "session/script/migrate.h"
 #include "session/script/rows.h"
 #include "session/script/script_file.h"
 #include "session/interactive/write/passwords.h"
@@ -148,13 +149,21 @@ static bool pass_time(struct session *s, struct bytes command, struct buf *err)
 	return player_pass_time(s->player, command, err) == SHELL_OK;
 }
 
-static bool run_command(struct session *s, const struct record *r, struct buf *err)
+static void migrate(const struct restoring *g, struct buf *text)
 {
+	if (!g->l->writer.n)
+		migrate_lines(text);
+}
+
+static bool run_command(const struct restoring *g, const struct record *r, struct buf *err)
+{
+	struct session *s = g->s;
 	struct buf command = {0}, out = {0};
 
 	buf_put_bytes(&command, buf_bytes(&r->text));
 	if (lacks_empty_password(buf_bytes(&r->text)))
 		buf_putc(&command, '\n');
+	migrate(g, &command);
 	player_interrupt_typed(s->player, r->stop);
 	s->was_rejected = false;
 	bool ok =
@@ -236,10 +245,12 @@ static void compare_script(struct restoring *g, const struct record *r)
 		else
 			d = demos_named(&g->s->demos, which, &ignored);
 	}
-	if (d ? demos_read(d, &now, &ignored) : script_read_file(&now, name) == 0)
-		tell_change(&g->changed, name, buf_bytes(&r->script), buf_bytes(&now));
-	else
+	if (d ? demos_read(d, &now, &ignored) : script_read_file(&now, name) == 0) {
+		migrate(g, &now);
+		tell_change(&g->changed, name, g->s->script_then, buf_bytes(&now));
+	} else {
 		buf_printf(&g->changed, "; %s is missing, so the journal's copy is used", name);
+	}
 	free(which);
 	buf_free(&now);
 	buf_free(&ignored);
@@ -315,7 +326,7 @@ static bool replay(struct restoring *g, const struct record *r, struct buf *err)
 	case RECORD_COMMAND:
 		if (g->lacks_cluster && !replaces_cluster(r))
 			return false;
-		return r->untyped ? pass_time(s, buf_bytes(&r->text), err) : run_command(s, r, err);
+		return r->untyped ? pass_time(s, buf_bytes(&r->text), err) : run_command(g, r, err);
 	}
 	return true;
 }
@@ -352,9 +363,11 @@ static void recover(struct restoring *g, const struct record *r, const char *why
 
 static void restore_record(struct restoring *g, const struct record *r)
 {
-	struct buf why = {0};
+	struct buf why = {0}, script = {0};
 
-	g->s->script_then = buf_bytes(&r->script);
+	buf_put_bytes(&script, buf_bytes(&r->script));
+	migrate(g, &script);
+	g->s->script_then = buf_bytes(&script);
 	bool ok = replay(g, r, &why);
 
 	if (replaces_cluster(r))
@@ -368,6 +381,8 @@ static void restore_record(struct restoring *g, const struct record *r)
 	else if (r->script.n &&
 		 (r->kind == RECORD_LOAD || !exercise_is_text(buf_bytes(&r->script))))
 		compare_script(g, r);
+	g->s->script_then = (struct bytes){0};
+	buf_free(&script);
 	buf_free(&why);
 }
 
@@ -430,7 +445,6 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 		else if (!r->refused && (i >= restart || survives_restart(r)))
 			restore_record(&g, r);
 	}
-	s->script_then = (struct bytes){0};
 	s->restoring = false;
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);

@@ -3,6 +3,7 @@
 #include <ctype.h>
 
 #include "base/blanks.h"
+#include "session/script/migrate.h"
 #include "session/script/release.h"
 #include "session/script/scope.h"
 #include "session/script/script_file.h"
@@ -112,6 +113,7 @@ bool script_includes_authored(struct bytes whole, struct bytes file)
 
 	buf_put_bytes(&script, file);
 	script_decode(&script);
+	migrate_file(&script);
 	bool is_included = includes(whole, buf_bytes(&script), false);
 
 	buf_free(&script);

@@ -313,6 +313,21 @@ static void settle_words(struct words *l)
 			l->words.v[i].p = buf_str(&l->text) + (uintptr_t)l->words.v[i].p;
 }
 
+bool words_unquote(struct buf *out, struct bytes word)
+{
+	struct words l = {0};
+	struct buf ignored = {0};
+	bool ok = word.n && word.p[0] != '|' &&
+		  cut_word(&(struct cutter){.l = &l, .s = word, .err = &ignored});
+
+	settle_words(&l);
+	if (ok)
+		buf_put_bytes(out, l.words.v[0]);
+	words_free(&l);
+	buf_free(&ignored);
+	return ok;
+}
+
 /* head [-N] [-n N], tail, grep [-v] TEXT, wc -l, cat: the words of one filter. */
 /* What follows `auger`, with its flag in any of the usual spellings. */
 static bool read_auger(struct pipe *p, const struct bytes *w, size_t n, struct buf *err)

@@ -80,6 +80,8 @@ bool words_cut(struct words *l, struct bytes text, struct buf *err);
 size_t words_quoted_length(struct bytes s);
 /* Returns the length of the word, with its quotes, or of the one space with which s begins. */
 size_t words_raw_length(struct bytes s);
+/* Appends the text of one word, without its quotes.  Returns false if it is invalid, or starts a filter. */
+bool words_unquote(struct buf *out, struct bytes word);
 /* Appends the word in double quotes, so that a command line reads it back unchanged. */
 void words_put_quoted(struct buf *out, struct bytes word);
 /* Returns how much of the text after `why` is its argument: all of it, unless ; & or | follows

@@ -1,0 +1,197 @@
+#include "session/script/migrate.h"
+
+#include <ctype.h>
+
+#include "base/blanks.h"
+#include "commands/simulator/rows.h"
+#include "session/script/line_reader.h"
+#include "session/script/release.h"
+#include "session/script/rows.h"
+#include "session/script/scope.h"
+#include "session/script/served.h"
+#include "shell/paste/stray.h"
+
+struct migration {
+	struct buf out;
+	struct bytes rest;    /* the text that has not been copied yet */
+	const char *line_end; /* of the command that is being migrated */
+	bool is_program;
+};
+
+static void copy_to(struct migration *m, const char *end, size_t skipped)
+{
+	size_t n = (size_t)(end - m->rest.p);
+
+	buf_add(&m->out, m->rest.p, n);
+	m->rest = (struct bytes){end + skipped, m->rest.n - n - skipped};
+}
+
+static bool is_boundary(char c)
+{
+	return c == ' ' || c == '\t' || c == '\n' || c == ';';
+}
+
+/* Copies the line up to the next `words` outside quotes, and skips them.  False: the line lacks them. */
+static bool take_out(struct migration *m, struct bytes words)
+{
+	for (const char *at = m->rest.p; at < m->line_end;) {
+		struct bytes rest = {at, (size_t)(m->line_end - at)};
+
+		if (bytes_starts(rest, words) &&
+		    (at == m->rest.p || is_boundary(at[-1]) || is_boundary(*at)) &&
+		    (rest.n == words.n || is_boundary(at[words.n]) ||
+		     is_boundary(at[words.n - 1]))) {
+			copy_to(m, at, words.n);
+			return true;
+		}
+		at += *at == '"' || *at == '\'' ? words_quoted_length(rest) : 1;
+	}
+	return false;
+}
+
+static void put_part(struct buf *out, const char *begin, const char *end)
+{
+	struct bytes part = {begin, (size_t)(end - begin)};
+
+	if (!scope_is_plain(part))
+		words_put_quoted(out, part);
+	else if (part.n)
+		pasted_put_word(out, part);
+}
+
+/* Appends a word's text in quotes.  A $NAME stays outside them, since the script may set it. */
+static void put_text(struct buf *out, struct bytes text, bool has_variables)
+{
+	const char *from = text.p, *end = text.p + text.n;
+
+	for (const char *at = from; has_variables && at < end; at++) {
+		size_t name =
+		    *at == '$' ? pasted_name((struct bytes){at + 1, (size_t)(end - at) - 1}) : 0;
+
+		if (!name)
+			continue;
+		put_part(out, from, at);
+		buf_add(out, at, 1 + name);
+		from = at + 1 + name;
+	}
+	put_part(out, from, end);
+}
+
+static void quote_words(struct migration *m, struct bytes command)
+{
+	struct buf text = {0};
+	size_t from = 0;
+
+	for (struct bytes word; (word = stray_find(command, from, m->is_program).word).n;) {
+		from = (size_t)(word.p + word.n - command.p);
+		buf_clear(&text);
+		if (words_unquote(&text, word) && take_out(m, word))
+			put_text(&m->out, buf_bytes(&text), !memchr(word.p, '\'', word.n));
+	}
+	buf_free(&text);
+}
+
+/* Returns the command's filters, with the space before them, if they are now rejected. */
+static struct bytes rejected_filters(struct command_line *l, struct bytes command)
+{
+	struct buf ignored = {0};
+
+	l->cut.filters = BYTES("");
+	bool is_rejected = command_line_peek(l, command)
+			       ? !command_line_check_filters(l, &ignored)
+			       : bytes_starts(l->cut.filters, BYTES("|")) &&
+				     bytes_find(l->cut.filters, BYTES("grep "));
+	struct bytes filters = without_trailing_blanks(l->cut.filters);
+
+	buf_free(&ignored);
+	if (!is_rejected)
+		return (struct bytes){command.p + command.n, 0};
+	filters.n -= l->cut.background;
+	return without_trailing_blanks((struct bytes){filters.p - 1, filters.n + 1});
+}
+
+static void join_numbers(struct migration *m, struct bytes first, struct bytes second)
+{
+	if (!second.n || isalpha((unsigned char)second.p[0]) || !take_out(m, first))
+		return;
+	buf_put_bytes(&m->out, first);
+	m->rest = without_leading_blanks(m->rest);
+}
+
+static void migrate_command(struct migration *m, const struct pasted_commands *c, size_t i)
+{
+	struct command_line l = {0};
+	struct bytes command = pasted_command(c, i), filters = rejected_filters(&l, command);
+	struct bytes name = {command.p, words_raw_length(command)};
+
+	command.n = (size_t)(filters.p - command.p);
+	if (command_line_peek(&l, command)) { /* else it is prose, or output */
+		m->is_program = l.row == &cmd_open_exercise || (m->is_program && l.row != &cmd_new);
+		if (i && take_out(m, name))
+			buf_put_bytes(&m->out, name);
+		quote_words(m, command);
+		if (l.row == &cmd_wait && l.nargs == 2)
+			join_numbers(m, l.args[0], l.args[1]);
+		if (filters.n)
+			take_out(m, filters);
+		if (line_splits_txn(c, i) && take_out(m, BYTES(";")))
+			buf_puts(&m->out, m->rest.p[0] == ' ' ? " &&" : " && ");
+	}
+	command_line_free(&l);
+}
+
+static void migrate_line(struct migration *m, struct bytes line)
+{
+	struct pasted_commands commands = {0};
+	struct buf ignored = {0};
+
+	copy_to(m, line.p, 0);
+	m->line_end = line.p + line.n;
+	if (pasted_is_plain(line) && pasted_takes_text(line)) {
+		struct bytes separator = line_separator_after_why(line);
+
+		if (separator.n) /* what follows it never ran */
+			copy_to(m, separator.p, (size_t)(m->line_end - separator.p));
+	} else if (pasted_read(NULL, line, &commands, &ignored)) {
+		for (size_t i = 0; i < commands.v.n; i++)
+			migrate_command(m, &commands, i);
+	}
+	pasted_commands_free(&commands);
+	buf_free(&ignored);
+}
+
+bool migrate_lines(struct buf *text)
+{
+	if (!text->n || command_mode() == IN_CONNECT)
+		return false;
+	struct migration m = {.rest = buf_bytes(text)};
+	struct buf ignored = {0};
+	struct scope s;
+
+	scope_parse(&s, "", m.rest, &ignored);
+	for (size_t i = 0; i < s.items.n; i++)
+		if (s.items.v[i].kind == ITEM_COMMAND)
+			migrate_line(&m, s.items.v[i].text);
+	buf_put_bytes(&m.out, m.rest);
+	bool has_changed = !bytes_eq(buf_bytes(&m.out), buf_bytes(text));
+
+	scope_free(&s);
+	buf_free(&ignored);
+	buf_free(text);
+	*text = m.out;
+	return has_changed;
+}
+
+bool migrate_file(struct buf *text)
+{
+	struct bytes rest = buf_bytes(text), line;
+	bool is_old = bytes_starts(rest, BYTES(RECORDING_TITLE)) ||
+		      bytes_starts(rest, BYTES(SOLUTIONS_HEADING));
+
+	if (!bytes_find(rest, BYTES(RELEASE_PREFIX)))
+		return is_old && migrate_lines(text);
+	while (scope_next_line(&rest, &line))
+		if (release_is_line(line))
+			is_old = !release_is_after(release_version(line), BYTES("1.0.20"));
+	return is_old && migrate_lines(text);
+}

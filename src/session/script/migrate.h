@@ -1,0 +1,21 @@
+/* Migrates text that a release before 1.0.21 stored, so that lines which are now rejected keep their meaning:
+ *
+ *   put k >=1.2                        put k '>=1.2'
+ *   watch k | wc -l                    watch k
+ *   wait 1 2s                          wait 12s
+ *   why no leader; put a 1             why no leader
+ *   txn then put a 1; put b 2          txn then put a 1 && put b 2
+ *
+ * No line is added or removed, so stored positions stay valid.  Text for a real cluster is never changed.
+ */
+#ifndef SESSION_SCRIPT_MIGRATE_H
+#define SESSION_SCRIPT_MIGRATE_H
+
+#include "base/buf.h"
+
+/* Rewrites a script, or one command, in place.  Returns true if it has changed. */
+bool migrate_lines(struct buf *text);
+/* Does so only if the text of a file shows that such a release stored it. */
+bool migrate_file(struct buf *text);
+
+#endif

@@ -1,0 +1,3 @@
+# The words of a command line: see words.py.
+command -v python3 >/dev/null || { echo 'python3 is not installed' && exit 77; }
+exec python3 -B tests/e2e/cli/words.py -v
