@@ -30,24 +30,21 @@ bool entry_is_v2(struct bytes payload)
 	return payload.n && payload.p[0] == 1 << 3 && pb_find(payload, 2).bytes.n;
 }
 
-static const char *text_field(struct bytes message, uint64_t number, struct heap *h)
-{
-	struct bytes text = pb_find(message, number).bytes;
-
-	return text.n ? heap_dup(h, text.p, text.n) : "";
-}
-
 /* etcd 3.6 publishes with API v3: 1 the member, 2 {1 name, 2 client URLs}. */
 static bool read_attributes(struct bytes payload, struct member_info *m, struct heap *h)
 {
+	static const struct field fields[] = {
+	    ROW(1, "name", TEXT, struct member_info, name),
+	    ROW(2, "client_urls", TEXT, struct member_info, client_url, .form = FIELD_JOINED),
+	    {0}};
+	static const struct schema attributes = SCHEMA("Attributes", fields, struct member_info);
 	struct bytes request = pb_find(payload, MEMBER_ATTRIBUTES_SET).bytes;
-	struct bytes attributes = pb_find(request, 2).bytes;
+	struct buf ignored = {0};
 
-	*m = (struct member_info){.id = pb_find(request, 1).value,
-				  .name = text_field(attributes, 1, h),
-				  .peer_url = "",
-				  .client_url = text_field(attributes, 2, h)};
-	return m->name[0];
+	*m = (struct member_info){.id = pb_find(request, 1).value, .peer_url = ""};
+	bool is_valid = schema_decode(&attributes, pb_find(request, 2).bytes, m, h, &ignored);
+	buf_free(&ignored);
+	return is_valid && m->name[0];
 }
 
 bool entry_names_member(uint64_t type, struct bytes payload, struct member_info *m, struct heap *h)

@@ -2,6 +2,8 @@
 
 #include <cjson/cJSON.h>
 
+#include "base/buf.h"
+
 enum { HEX_DIGITS = 16 };
 
 bool member_id_read(struct bytes text, uint64_t *id)
@@ -18,12 +20,18 @@ bool member_id_read(struct bytes text, uint64_t *id)
 	return text.n > 0 && text.n <= HEX_DIGITS;
 }
 
+/* A string, or the strings of an array with commas between them. */
 static const char *text_of(const cJSON *v, struct heap *h)
 {
-	const char *s = cJSON_IsArray(v) ? cJSON_GetStringValue(cJSON_GetArrayItem(v, 0))
-					 : cJSON_GetStringValue(v);
+	struct buf text = {0};
 
-	return s ? heap_dup(h, s, strlen(s)) : "";
+	buf_puts(&text, cJSON_IsString(v) ? v->valuestring : "");
+	for (const cJSON *item = cJSON_IsArray(v) ? v->child : NULL; item; item = item->next)
+		if (cJSON_IsString(item))
+			buf_printf(&text, "%s%s", text.n ? "," : "", item->valuestring);
+	const char *copy = heap_dup(h, buf_str(&text), text.n);
+	buf_free(&text);
+	return copy;
 }
 
 /* Its id is taken from the key: cJSON's numbers are doubles, and have no room for 64 bits. */

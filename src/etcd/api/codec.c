@@ -6,6 +6,9 @@
  */
 #include "etcd/api/schema.h"
 
+#include <stdio.h>
+
+#include "base/split.h"
 #include "etcd/api/pb.h"
 
 enum { DEEPEST = 100, ROOM_PER_BYTE = 32 };
@@ -55,12 +58,17 @@ uint64_t field_number(const struct field *f, const void *value)
 	}
 }
 
-struct bytes field_bytes(const struct field *f, const void *value)
+struct bytes field_bytes(const struct field *f, const void *value, size_t i)
 {
 	if (f->type != FIELD_TEXT)
 		return *(const struct bytes *)value;
 	const char *text = *(const char *const *)value;
-	return text ? bytes_of(text) : (struct bytes){0};
+	struct bytes rest = text ? bytes_of(text) : (struct bytes){0}, part = rest;
+
+	for (size_t k = 0; f->form == FIELD_JOINED && k <= i; k++)
+		if (!bytes_split(&rest, ',', &part))
+			return (struct bytes){0};
+	return part;
 }
 
 const void *schema_show(const struct schema *s, const void *from, struct schema_view *view)
@@ -120,20 +128,25 @@ size_t field_count(const struct schema *s, const struct field *f, const void *fr
 	const void *value = field_value(f, from, 0);
 	if (f->type < FIELD_BYTES)
 		return field_number(f, value) != 0;
+	if (f->form == FIELD_JOINED) {
+		for (n = 0; field_bytes(f, value, n).p;)
+			n++;
+		return n;
+	}
 	if (f->type < FIELD_MESSAGE)
-		return field_bytes(f, value).n != 0;
+		return field_bytes(f, value, 0).n != 0;
 	return value && (f->form == FIELD_LINK || !is_empty(f->message, value));
 }
 
 /* ---- writing ---- */
 
 /* Without its tag. */
-static size_t value_size(const struct field *f, const void *value)
+static size_t value_size(const struct field *f, const void *value, size_t i)
 {
 	if (f->type < FIELD_BYTES)
 		return pb_varint_size(field_number(f, value));
 	size_t n =
-	    f->type == FIELD_MESSAGE ? schema_size(f->message, value) : field_bytes(f, value).n;
+	    f->type == FIELD_MESSAGE ? schema_size(f->message, value) : field_bytes(f, value, i).n;
 	return pb_varint_size(n) + n;
 }
 
@@ -149,17 +162,17 @@ size_t schema_size(const struct schema *s, const void *from)
 		size_t n = is_plain(f) ? 1 : field_count(s, f, from);
 		size += n * pb_varint_size((uint64_t)f->number << 3);
 		for (size_t i = 0; i < n; i++)
-			size += value_size(f, field_value(f, from, i));
+			size += value_size(f, field_value(f, from, i), i);
 	}
 	return size;
 }
 
-static void put_value(struct buf *out, const struct field *f, const void *value)
+static void put_value(struct buf *out, const struct field *f, const void *value, size_t i)
 {
 	if (f->type < FIELD_BYTES) {
 		pb_put_number(out, f->number, field_number(f, value));
 	} else if (f->type < FIELD_MESSAGE) {
-		pb_put_bytes(out, f->number, field_bytes(f, value));
+		pb_put_bytes(out, f->number, field_bytes(f, value, i));
 	} else {
 		pb_put_length(out, f->number, schema_size(f->message, value));
 		schema_encode(out, f->message, value);
@@ -173,7 +186,7 @@ void schema_encode(struct buf *out, const struct schema *s, const void *from)
 	from = schema_show(s, from, &view);
 	for (const struct field *f = s->fields; f->number; f++)
 		for (size_t i = 0, n = field_count(s, f, from); i < n; i++)
-			put_value(out, f, field_value(f, from, i));
+			put_value(out, f, field_value(f, from, i), i);
 }
 
 /* ---- reading ---- */
@@ -235,7 +248,15 @@ static bool read_text(struct reader *r, const struct schema *s, const struct fie
 {
 	if (in.n && memchr(in.p, 0, in.n))
 		return refuse(r, s, f, "a text with a zero byte");
-	*(const char **)to = heap_dup(r->heap, in.p, in.n);
+	const char **text = to;
+	size_t kept = f->form == FIELD_JOINED && **text ? strlen(*text) + 1 : 0;
+	char *joined = kept ? take_room(r, kept + in.n + 1, 1) : NULL;
+
+	if (kept && !joined)
+		return refuse(r, s, f, "more values than its length can hold");
+	if (kept)
+		snprintf(joined, kept + in.n + 1, "%s,%.*s", *text, (int)in.n, in.p);
+	*text = kept ? joined : heap_dup(r->heap, in.p, in.n);
 	return true;
 }
 
@@ -323,8 +344,6 @@ static bool read_field(struct reader *r, const struct schema *s, const struct fi
 		place = next_place(r, f, message, to);
 	else if (f->form == FIELD_LINK)
 		place = new_struct(r, f, to);
-	else if (f->form == FIELD_FIRST && **(const char **)place)
-		return true;
 	if (!place)
 		return refuse(r, s, f, "more values than its length can hold");
 	return read_value(r, s, f, in, place);

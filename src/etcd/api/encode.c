@@ -9,6 +9,8 @@
  */
 #include "etcd/api/schema.h"
 
+#include "base/go/quote.h"
+#include "base/split.h"
 #include "etcd/api/pb.h"
 
 enum { HEADER = 100 };
@@ -44,6 +46,16 @@ static void put_message(struct buf *out, unsigned number, const struct schema *s
 {
 	pb_put_length(out, number, schema_size(s, from));
 	schema_encode(out, s, from);
+}
+
+void member_urls_put_json(struct buf *out, const char *urls)
+{
+	buf_putc(out, '[');
+	for (struct bytes rest = bytes_of(urls), url; bytes_split(&rest, ',', &url);) {
+		buf_puts(out, url.p == urls ? "" : ",");
+		go_put_json_string(out, url);
+	}
+	buf_putc(out, ']');
 }
 
 /* What members tell each other of themselves. */

@@ -243,8 +243,8 @@ struct member_status {
 
 struct member_info {
 	uint64_t id;
-	const char *name; /* "" while it has not started */
-	const char *peer_url, *client_url;
+	const char *name;		   /* "" while it has not started */
+	const char *peer_url, *client_url; /* several URLs are separated by commas */
 	bool is_learner;
 };
 

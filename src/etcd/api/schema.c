@@ -117,9 +117,9 @@ const struct schema schema_permission = SCHEMA("Permission", permission_fields, 
 static const struct field member_fields[] = {
     ROW(1, "ID", U64, struct member_info, id, LABEL("ID"), .id = ID_MEMBER),
     ROW(2, "name", TEXT, struct member_info, name, LABEL("Name")),
-    ROW(3, "peerURLs", TEXT, struct member_info, peer_url, LABEL("PeerURL"), .form = FIELD_FIRST),
+    ROW(3, "peerURLs", TEXT, struct member_info, peer_url, LABEL("PeerURL"), .form = FIELD_JOINED),
     ROW(4, "clientURLs", TEXT, struct member_info, client_url, LABEL("ClientURL"),
-	.form = FIELD_FIRST),
+	.form = FIELD_JOINED),
     ROW(5, "isLearner", BOOL, struct member_info, is_learner, LABEL("IsLearner")),
     {0},
 };
@@ -271,7 +271,7 @@ static void make_member_list(struct heap *h, const void *view, void *to)
 }
 
 static const struct field member_add_request[] = {
-    ASK(1, "peerURLs", TEXT, member.peer_url, .form = FIELD_FIRST),
+    ASK(1, "peerURLs", TEXT, member.peer_url, .form = FIELD_JOINED),
     ASK(2, "isLearner", BOOL, member.is_learner),
     {0},
 };
@@ -280,7 +280,7 @@ static const struct field member_request[] = {ASK(1, "ID", U64, member.id), {0}}
 
 static const struct field member_update_request[] = {
     ASK(1, "ID", U64, member.id),
-    ASK(2, "peerURLs", TEXT, member.peer_url, .form = FIELD_FIRST),
+    ASK(2, "peerURLs", TEXT, member.peer_url, .form = FIELD_JOINED),
     {0},
 };
 

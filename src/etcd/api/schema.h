@@ -30,7 +30,7 @@ enum field_type {
 enum field_form {
 	FIELD_ONE,    /* absent if it is zero or empty */
 	FIELD_ALWAYS, /* there although it may be zero */
-	FIELD_FIRST,  /* a list in etcd's message, of which we have the first value */
+	FIELD_JOINED, /* a list of URLs in etcd's message; here one FIELD_TEXT, with commas */
 	FIELD_MANY,   /* a pointer to the first value, and a size_t at `count` */
 	FIELD_LINK,   /* a pointer to one struct; NULL: absent */
 };
@@ -99,7 +99,11 @@ extern const struct schema schema_member;     /* struct member_info */
 size_t field_count(const struct schema *s, const struct field *f, const void *from);
 const void *field_value(const struct field *f, const void *from, size_t i);
 uint64_t field_number(const struct field *f, const void *value);
-struct bytes field_bytes(const struct field *f, const void *value);
+/* `i` is that of field_value; it selects the URL of a FIELD_JOINED. */
+struct bytes field_bytes(const struct field *f, const void *value, size_t i);
+
+/* Appends a FIELD_JOINED as a JSON array of strings. */
+void member_urls_put_json(struct buf *out, const char *urls);
 
 /* Room for the view of a struct that is laid out otherwise. */
 struct schema_view {

@@ -71,7 +71,7 @@ static inline const char *json_enum_name(const struct field *f, uint64_t value)
 
 static inline bool json_field_is_list(const struct field *f)
 {
-	return f->form == FIELD_MANY || f->form == FIELD_FIRST;
+	return f->form == FIELD_MANY || f->form == FIELD_JOINED;
 }
 
 #endif

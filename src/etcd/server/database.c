@@ -215,13 +215,16 @@ static void put_member(struct buf *b, const struct member_info *m)
 {
 	buf_puts(b, "{\"id\":");
 	buf_put_u64(b, m->id);
-	buf_printf(b, ",\"peerURLs\":[\"%s\"]", m->peer_url);
+	buf_puts(b, ",\"peerURLs\":");
+	member_urls_put_json(b, m->peer_url);
 	if (m->is_learner)
 		buf_puts(b, ",\"isLearner\":true");
 	if (*m->name)
 		buf_printf(b, ",\"name\":\"%s\"", m->name);
-	if (*m->client_url)
-		buf_printf(b, ",\"clientURLs\":[\"%s\"]", m->client_url);
+	if (*m->client_url) {
+		buf_puts(b, ",\"clientURLs\":");
+		member_urls_put_json(b, m->client_url);
+	}
 	buf_putc(b, '}');
 }
 

@@ -403,7 +403,8 @@ static bool run_command(void *script, const struct command_line *l, struct bytes
 	else if (b->failed_write)
 		buf_printf(err, "%sthe remaining lines were not run",
 			   result->out.n ? result->out.p : "the write failed; ");
-	else if (b->saw_secret && s->run->mode == RUN_UPDATE && !s->options->show_secrets)
+	else if (b->saw_secret && !s->options->show_secrets &&
+		 (s->run->mode == RUN_UPDATE || s->run->mode == RUN_TRANSCRIPT))
 		buf_puts(err, "the response names a Secret: recording it needs --show-secrets");
 	return !err->n;
 }

@@ -47,6 +47,7 @@
 	X(SSL_new)                                                                                 \
 	X(SSL_read)                                                                                \
 	X(SSL_select_next_proto)                                                                   \
+	X(SSL_set_hostflags)                                                                       \
 	X(SSL_set1_host)                                                                           \
 	X(SSL_set_accept_state)                                                                    \
 	X(SSL_set_alpn_protos)                                                                     \

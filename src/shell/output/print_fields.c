@@ -7,11 +7,11 @@
 #include "etcd/api/version.h"
 #include "shell/output/print.h"
 
-static void put_value(struct buf *out, const struct field *f, const void *value,
+static void put_value(struct buf *out, const struct field *f, const void *value, size_t i,
 		      const struct print_options *o)
 {
 	if (f->type >= FIELD_BYTES) {
-		go_quote(out, field_bytes(f, value));
+		go_quote(out, field_bytes(f, value, i));
 		return;
 	}
 	uint64_t v = field_number(f, value);
@@ -57,7 +57,7 @@ static void put_message(struct buf *out, const struct schema *s, const void *fro
 			buf_puts(out, prefix);
 			buf_puts(out, f->label);
 			buf_puts(out, "\" : ");
-			put_value(out, f, value, o);
+			put_value(out, f, value, i, o);
 			buf_putc(out, '\n');
 		}
 }

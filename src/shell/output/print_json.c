@@ -9,7 +9,8 @@
 
 static void put_message(struct buf *out, const struct schema *s, const void *from, bool tags);
 
-static void put_value(struct buf *out, const struct field *f, const void *value, bool tags)
+static void put_value(struct buf *out, const struct field *f, const void *value, size_t i,
+		      bool tags)
 {
 	switch (f->type) {
 	case FIELD_BOOL:
@@ -20,12 +21,12 @@ static void put_value(struct buf *out, const struct field *f, const void *value,
 		break;
 	case FIELD_BYTES:
 		buf_putc(out, '"');
-		go_put_base64(out, field_bytes(f, value));
+		go_put_base64(out, field_bytes(f, value, i));
 		buf_putc(out, '"');
 		break;
 	case FIELD_STRING:
 	case FIELD_TEXT:
-		go_put_json_string(out, field_bytes(f, value));
+		go_put_json_string(out, field_bytes(f, value, i));
 		break;
 	case FIELD_MESSAGE:
 		put_message(out, f->message, value, tags);
@@ -43,7 +44,7 @@ static void put_fields(struct buf *out, const struct schema *s, const void *from
 	from = schema_show(s, from, &view);
 	for (const struct field *f = s->fields; f->number; f++) {
 		size_t n = field_count(s, f, from);
-		bool list = f->form == FIELD_MANY || f->form == FIELD_FIRST;
+		bool list = f->form == FIELD_MANY || f->form == FIELD_JOINED;
 		if (!n)
 			continue;
 		buf_puts(out, out->p[out->n - 1] == '{' ? "\"" : ",\"");
@@ -52,7 +53,7 @@ static void put_fields(struct buf *out, const struct schema *s, const void *from
 		for (size_t i = 0; i < n; i++) {
 			if (i)
 				buf_putc(out, ',');
-			put_value(out, f, field_value(f, from, i), tags);
+			put_value(out, f, field_value(f, from, i), i, tags);
 		}
 		if (list)
 			buf_putc(out, ']');
@@ -120,13 +121,10 @@ bool print_is_flat(const struct response *r)
 static void put_urls(struct buf *out, const char *name, const char *url)
 {
 	buf_printf(out, ",\"%s\":", name);
-	if (url && *url) {
-		buf_putc(out, '[');
-		go_put_json_string(out, bytes_of(url));
-		buf_putc(out, ']');
-	} else {
+	if (url && *url)
+		member_urls_put_json(out, url);
+	else
 		buf_puts(out, "null");
-	}
 }
 
 /* member list --hex, which 3.5's client writes by hand: ids are text, the term is hexadecimal

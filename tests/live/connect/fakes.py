@@ -30,14 +30,16 @@ class FakeMember:
 
     def __init__(self, range_response):
         self.responses = {"Range": range_response, "Status": {1: response_header(5), 2: "3.5.16", 4: 1}}
+        self.trailers = {}  # by method, instead of the status OK
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.url = "http://127.0.0.1:%d" % self.listener.getsockname()[1]
         threading.Thread(target=self.serve, daemon=True).start()
 
     def response(self, stream, path):
-        message = self.responses.get(path.split("/")[-1], {1: response_header(5)})
+        method = path.split("/")[-1]
+        message = self.responses.get(method, {1: response_header(5)})
         return (headers(stream, 0, {":status": "200", "content-type": "application/grpc"}) + frame(DATA, 0, stream, framed(message))
-                + headers(stream, END_STREAM, {"grpc-status": "0"}))
+                + headers(stream, END_STREAM, self.trailers.get(method, {"grpc-status": "0"})))
 
     def serve(self):
         inflater = Inflater()

@@ -16,6 +16,17 @@ class BadInput(Case):
             with self.subTest(name):
                 self.assertIn("Cannot list keys: invalid response", self.pipe(FakeMember(response), "history a\nshow screen\n"))
 
+    def test_the_status_decides_after_a_response(self):
+        """gRPC over HTTP/2: a response ends with trailers, which must have a status."""
+        for trailers, error in (({"grpc-status": "13", "grpc-message": "broken"}, "Error: rpc error: code = Internal desc = broken"),
+                                ({"grpc-status": "2"}, "Error: rpc error: code = Unknown"), ({"other": "x"}, "without a status")):
+            with self.subTest(trailers):
+                member = FakeMember({1: response_header(5)})
+                member.trailers["Put"] = trailers
+                status, text = self.etcdscope("connect", endpoints([member]), "--allow=write", lines="put a 1\n")
+                self.assertEqual((status, "OK" in text.split("\n")), (1, False), text)
+                self.assertIn(error, text)
+
     def test_a_watch_that_is_never_confirmed_fails(self):
         member = FakeMember({1: response_header(5)})
         status, text = self.etcdscope("connect", endpoints([member]), lines="watch a\n")

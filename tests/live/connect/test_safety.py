@@ -255,6 +255,9 @@ class Secrets(Case):
             until((self.home / ("%d.txt" % i)).exists)
         script.write_text("get / --prefix\n")
         self.assertIn("--show-secrets", self.etcdscope("run", "--update", endpoints([member]), script)[1])
+        status, text = self.etcdscope("run", "--transcript", endpoints([member]), script)
+        self.assertEqual((status, "hunter2" in text, "--show-secrets" in text), (2, False, True), text)
+        self.assertIn("hunter2", self.etcdscope("run", "--transcript", "--show-secrets", endpoints([member]), script)[1])
         for path in filter(pathlib.Path.is_file, self.home.rglob("*")):
             self.assertNotIn(b"hunter2", path.read_bytes(), path)
             self.assertNotRegex(path.name, "journal|history")

@@ -5,6 +5,7 @@
 
 #include "commands/etcdctl/member/peer_urls.h"
 #include "base/go/quote.h"
+#include "base/split.h"
 #include "shell/interpreter/scratch.h"
 
 enum { ADD_PEER_URLS, ADD_LEARNER, ADD_FLAGS };
@@ -24,7 +25,9 @@ static void initial_cluster(struct buf *out, const struct response *r, const cha
 	for (size_t i = 0; i < r->member_list.n; i++) {
 		const struct member_info *m = &r->member_list.members[i];
 		bool added = m->id == r->member_list.added->id;
-		buf_printf(out, "%s%s=%s", i ? "," : "", added ? name : m->name, m->peer_url);
+		for (struct bytes rest = bytes_of(m->peer_url), url; bytes_split(&rest, ',', &url);)
+			buf_printf(out, "%s%s=%.*s", i || url.p != m->peer_url ? "," : "",
+				   added ? name : m->name, (int)url.n, url.p);
 	}
 }
 

@@ -151,7 +151,8 @@ static int on_close(nghttp2_session *session, int32_t id, uint32_t error, void *
 	if (!s)
 		return 0;
 	if (!s->status_text.n)
-		buf_printf(&s->status_text, "stream closed without a response (%s)",
+		buf_printf(&s->status_text, "stream closed without a %s (%s)",
+			   fifo_bytes(&s->in).n && s->code ? "status of OK" : "response",
 			   nghttp2_http2_strerror(error));
 	s->refused = error == NGHTTP2_REFUSED_STREAM && !s->has_response; /* RFC 9113, 8.7 */
 	detach(s);
@@ -388,6 +389,16 @@ bool channel_stream_receive(struct channel_stream *s, struct bytes *message)
 	buf_free(&why);
 	s->delivered = message->p ? RPC_PREFIX + message->n : 0;
 	return message->p != NULL;
+}
+
+bool channel_stream_result(struct channel_stream *s, struct bytes *message)
+{
+	s->delivered = 0; /* the response stays buffered until the trailers arrive */
+	if (channel_stream_receive(s, message) && s->stays_open)
+		return true;
+	if (s->code != RPC_OK)
+		*message = (struct bytes){0};
+	return !s->channel;
 }
 
 void channel_stream_close(struct channel_stream **s)

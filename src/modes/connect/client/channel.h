@@ -57,6 +57,10 @@ struct channel_stream *channel_call(struct channel *c, const struct rpc_method *
 void channel_stream_send(struct channel_stream *s, struct bytes message);
 /* Takes the next message, valid until the next call or turn of the poller.  False: there is none. */
 bool channel_stream_receive(struct channel_stream *s, struct bytes *message);
+/* Returns true once a call with one response has ended.  *message is then that response, or has a
+ * NULL pointer if the call failed: the status in the trailers decides.  A stream that stays open,
+ * such as a keep-alive, has no trailers, so its first response is the result. */
+bool channel_stream_result(struct channel_stream *s, struct bytes *message);
 /* Cancels and frees *s, which may be NULL, and sets it to NULL. */
 void channel_stream_close(struct channel_stream **s);
 

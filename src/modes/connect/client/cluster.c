@@ -151,11 +151,12 @@ static void poll_member(struct remote *r, struct remote_member *m)
 
 /* ---- the member list ---- */
 
-static struct remote_member *dialed_at(struct remote *r, const char *url)
+static struct remote_member *dialed_at(struct remote *r, const char *urls)
 {
-	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
-		if (m->channel && url_matches(&m->channel->dialer.url, bytes_of(url)))
-			return m;
+	for (struct bytes rest = bytes_of(urls), url; bytes_split(&rest, ',', &url);)
+		for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+			if (m->channel && url_matches(&m->channel->dialer.url, url))
+				return m;
 	return NULL;
 }
 
@@ -200,8 +201,8 @@ static void discover(struct remote *r, struct remote_member *m, const char *adve
 {
 	struct url url;
 
-	if (url_parse(&url, bytes_of(advertised), false) && !url_is_unix(&url) &&
-	    url.tls == (r->tls != NULL))
+	if (url_parse(&url, (struct bytes){advertised, strcspn(advertised, ",")}, false) &&
+	    !url_is_unix(&url) && url.tls == (r->tls != NULL))
 		m->channel = channel_new(&url, &r->poller, r->tls);
 }
 

@@ -107,6 +107,9 @@ static void start_tls(struct dialer *d)
 	openssl.SSL_set_alpn_protos(d->tls, protocols, sizeof protocols);
 	if (openssl.X509_VERIFY_PARAM_set1_ip_asc(openssl.SSL_get0_param(d->tls), d->url.host))
 		return;
+	/* Go matches only the alternative names, and only a wildcard that is a whole label. */
+	openssl.SSL_set_hostflags(d->tls, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT |
+					      X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
 	check_that(openssl.SSL_set1_host(d->tls, d->url.host));
 	openssl.SSL_set_tlsext_host_name(d->tls, d->url.host);
 }

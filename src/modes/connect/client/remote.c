@@ -325,10 +325,10 @@ static struct response *receive_response(struct remote *r, struct remote_call *c
 {
 	struct bytes message;
 
-	if (channel_stream_receive(call->stream, &message))
-		return decode(r, call, message);
-	if (call->stream->channel)
+	if (!channel_stream_result(call->stream, &message))
 		return NULL;
+	if (message.p)
+		return decode(r, call, message);
 	struct response *response = stream_failure(r, call);
 	if (call->stream->refused ? ++call->refusals > REFUSALS_MAX
 				  : !retry_after_login(r, call, response->error))

@@ -1,0 +1,50 @@
+"""Members' URLs and host names are treated as etcdctl treats them."""
+
+import re
+
+from harness import SeriesCase, endpoints
+from certificates import certificate, extensions
+from realetcd import free_port
+from served import main
+
+
+class Addresses(SeriesCase):
+    def test_all_urls_of_a_member(self):
+        def advertise(member):
+            return ["--advertise-client-urls=%s,http://127.0.0.1:%d" % (member.url, free_port())]
+
+        member = self.member(own_flags=advertise)
+        peers = sorted("http://127.0.0.1:%d" % free_port() for _ in range(2))
+        add = "member add S4 --learner --peer-urls=" + ",".join(peers)
+        for text in member.ctl(*add.split()), self.etcdscope("run", "-", lines="wait 6\n" + add)[1]:
+            self.assertIn("S4=%s,S4=%s" % tuple(peers), text)
+        member.ctl("snapshot", "save", str(self.home / "now.db"))
+        self.assertEqual(member.ctl("member", "list").count("http://"), 5)
+        self.assertEqual(self.etcdscope("open", "now.db", "snapshot", "save", "copy.db")[0], 0)
+        stored = member.ctl("member", "list")
+        if self.series == "3.5":  # its database lacks the client URLs
+            stored = re.sub(r"\S+(?=, false)", "", stored)
+        for path in "now.db", "copy.db":
+            self.assertIn(stored, self.etcdscope("open", path, "member", "list")[1])
+        for options in "", "-w table", "-w fields", "-w json", "-w json --hex":
+            self.assertEqual(self.pipe(member, "member list %s\n" % options), member.ctl("member", "list", *options.split()))
+
+    def test_a_common_name_is_no_host_name(self):
+        certificate(self.home, "ca")
+        for names, is_valid in ("IP:127.0.0.1", False), ("IP:127.0.0.1,DNS:localhost", True):
+            certificate(self.home, "localhost", "ca", *extensions("subjectAltName=" + names))
+            member = self.member("--cert-file=home/localhost.pem", "--key-file=home/localhost.key", scheme="https")
+            member.url = member.url.replace("127.0.0.1", "localhost")
+            ca = "--cacert=%s/ca.pem" % self.home
+            status, text = member.try_ctl(ca, "get", "a", *([] if is_valid else ["--command-timeout=1s"]))
+            self.assertEqual(status == 0, is_valid, text)
+            self.assertIn("found 0 leases" if is_valid else "not valid for the host name",
+                          self.etcdscope("connect", endpoints([member]), ca, lines="lease list\n")[1])
+
+
+class Addresses35(Addresses):
+    series = "3.5"
+
+
+if __name__ == "__main__":
+    main()
