@@ -10,6 +10,7 @@
 
 #include "../suite/seed.h"
 #include "shell_help.h"
+#include "sim/cluster/client/obstacle.h"
 
 enum { SESSIONS = 120, ACTIONS = 16, WATCHERS_MAX = 8 };
 
@@ -160,6 +161,18 @@ static void disturb_any_member(struct session *s)
 		    1 + any(s, 3));
 }
 
+/* Whether `why` gives the all-clear, although an open watch lacks the latest write of its key. */
+static bool hides_a_wait(struct session *s, uint32_t watchers)
+{
+	const struct world *w = s->shell->w;
+	const struct row *row = mvcc_get(&most_applied_member(w)->store, BYTES("k"), 0);
+
+	for (uint32_t i = 1; row && i <= watchers; i++)
+		if (!is_canceled(s, i) && world_watch(w, i)->seen < row->main)
+			return strstr(say(s->shell, "why"), "nothing is held up") != NULL;
+	return false;
+}
+
 static bool catches_up_or_is_canceled(struct session *s)
 {
 	static const char *const commands[] = {
@@ -174,8 +187,11 @@ static bool catches_up_or_is_canceled(struct session *s)
 	run(s, "grpc-proxy start");
 	for (size_t i = 0; i < WATCHERS; i++)
 		run(s, "%s", commands[i]);
-	for (int i = 0; i < ACTIONS; i++)
+	for (int i = 0; i < ACTIONS; i++) {
 		(any(s, 2) ? write_or_wait : disturb_any_member)(s);
+		if (hides_a_wait(s, WATCHERS))
+			return false;
+	}
 	repair_and_write(s);
 	for (uint32_t watcher = 1; watcher <= WATCHERS; watcher++)
 		if (!has_last_write(s, watcher) && !is_canceled(s, watcher))

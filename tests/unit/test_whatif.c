@@ -232,13 +232,12 @@ static void slow_runs_replay_to_their_cells(void **state)
 	check_states(states);
 }
 
-/* A watch that resumes before its first event also gets the put of 1, which is not counted. */
 static int64_t count_events(const char *output)
 {
 	int64_t n = 0;
 
 	for (const char *at = output; (at = strstr(at, "w1: ")); at++)
-		n += bytes_starts(bytes_of(at), BYTES("w1: PUT a 2")) ||
+		n += bytes_starts(bytes_of(at), BYTES("w1: PUT")) ||
 		     bytes_starts(bytes_of(at), BYTES("w1: DELETE"));
 	return n;
 }
@@ -266,14 +265,14 @@ static int64_t surplus_events(struct shell *from, const struct whatif *w,
 }
 
 /* Returns whether the conclusion vouches for the watcher. */
-static bool check_watcher(uint32_t members, const char *first, const char *second)
+static bool check_watcher(uint32_t members, bool has_had_event, const char *first)
 {
 	struct shell *sh = shell_with(members);
-	struct whatif_query query = {.first = bytes_of(first), .second = bytes_of(second)};
+	struct whatif_query query = {.first = bytes_of(first), .second = BYTES("")};
 	struct buf err = {0};
 
-	say(sh, "put a 1");
-	say(sh, "watch a");
+	say(sh, has_had_event ? "watch a" : "put a 1");
+	say(sh, has_had_event ? "put a 1" : "watch a");
 	struct whatif *w = whatif_new(sh, query, &(struct whatif_waiter){0}, &err);
 	assert_non_null(w);
 	bool vouches = says(&w->conclusion, "watchers get each change once");
@@ -284,8 +283,8 @@ static bool check_watcher(uint32_t members, const char *first, const char *secon
 
 		if ((vouches && surplus) || (says_fewer && surplus >= 0) ||
 		    says(story, "more events") != (surplus > 0))
-			fail_msg("%s; %s: %+d events, but: %s %s", first, second, (int)surplus,
-				 buf_str(story), buf_str(&w->conclusion));
+			fail_msg("%s: %+d events, but: %s %s", first, (int)surplus, buf_str(story),
+				 buf_str(&w->conclusion));
 	}
 	whatif_free(w);
 	shell_free(sh);
@@ -295,10 +294,12 @@ static bool check_watcher(uint32_t members, const char *first, const char *secon
 static void test_claims_about_a_watcher_are_true(void **state)
 {
 	(void)state;
-	assert_true(check_watcher(1, "put a 2", ""));
+	assert_true(check_watcher(1, true, "put a 2"));
+	/* A watch that resumes before its first event also gets the put of 1. */
+	assert_false(check_watcher(1, false, "put a 2"));
 	/* An isolated member cancels this watcher. */
-	assert_false(check_watcher(3, "put a 2", ""));
-	check_watcher(1, "del a", "");
+	assert_false(check_watcher(3, true, "put a 2"));
+	check_watcher(1, false, "del a");
 }
 
 /* A compacted store no longer shows which changes the watcher was to get. */

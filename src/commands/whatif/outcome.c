@@ -147,14 +147,17 @@ static uint64_t count_changes(const struct mvcc *store, const struct watch_clien
 }
 
 static enum watch_trouble trouble_of(struct outcome *out, const struct observer *o,
-				     const struct watch_client *c)
+				     const struct watch_client *c, const struct comparison *runs)
 {
+	const struct watch_client *before = world_watch(runs->start->sh->w, c->number);
 	const struct mvcc *store = &most_applied_member(o->sh->w)->store;
 	uint64_t received = c->number <= o->received.n ? o->received.v[c->number - 1] : 0;
 	int64_t start = o->shared->start_revision;
 
 	if (c->state == WATCH_IS_CANCELED)
 		return WATCHER_CANCELED;
+	if (c->got_again && !(before && before->got_again))
+		return WATCHER_GETS_MORE;
 	if (c->informer || store->compact_rev > start)
 		return WATCHERS_COMPLETE; /* a list, or the compaction, has replaced events */
 	uint64_t changes = count_changes(store, c, start, INT64_MAX);
@@ -182,7 +185,7 @@ static void judge_watchers(struct outcome *out, const struct observer *o,
 
 	for (size_t i = 0; i < w->watches.n && !out->trouble; i++)
 		if (is_judged(&w->watches.v[i], c)) {
-			out->trouble = trouble_of(out, o, &w->watches.v[i]);
+			out->trouble = trouble_of(out, o, &w->watches.v[i], c);
 			out->watcher = w->watches.v[i].number;
 		}
 }
@@ -428,7 +431,8 @@ static void find_troubled_watchers(const struct observer *o, struct comparison *
 	for (size_t i = 0; i < w->watches.n; i++) {
 		if (!is_judged(&w->watches.v[i], c))
 			continue;
-		enum watch_trouble trouble = trouble_of(&(struct outcome){0}, o, &w->watches.v[i]);
+		enum watch_trouble trouble =
+		    trouble_of(&(struct outcome){0}, o, &w->watches.v[i], c);
 
 		if (!c->troubled.n)
 			c->first_trouble = trouble;

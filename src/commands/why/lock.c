@@ -82,7 +82,8 @@ static bool put_wait(struct buf *out, const struct shell *s, const struct job *j
 	buf_puts(out, "the older key ");
 	why_put_key(out, own->before);
 	buf_puts(out, " is gone, but its watch has not reported that yet. ");
-	why_put_obstacle(out, s->w, watch_obstacle(s->w, world_watch(s->w, j->relay)), PRESENT);
+	if (world_watch(s->w, j->relay)->state != WATCH_IS_CUT)
+		why_put_reconnection(out, s, world_watch(s->w, j->relay));
 	return true;
 }
 
@@ -93,7 +94,7 @@ bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
 	const struct watch_client *k = j->relay ? world_watch(s->w, j->relay) : NULL;
 	bool told = put_wait(out, s, j);
 
-	if (k && (k->stalled || k->state == WATCH_IS_CUT))
+	if (k && (k->stalled || k->state == WATCH_IS_CUT || (!told && k->told_created)))
 		told |= why_watcher_is_silent(out, s, k);
 	return told;
 }

@@ -91,5 +91,5 @@ bool why_pending(struct buf *out, const struct shell *s)
 		if (!k->gone && !k->actor && k->state != WATCH_IS_CANCELED)
 			lines += end_line(out, why_watcher_is_silent(out, s, k));
 	}
-	return lines > 0;
+	return lines + end_line(out, why_put_held_api_server(out, s)) > 0;
 }

@@ -146,7 +146,7 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 		    name);
 		return;
 	}
-	bool must_recover = watch_obstacle(s->w, k).kind != OBSTACLE_NONE;
+	bool must_recover = watch_resume_obstacle(s->w, k).kind != OBSTACLE_NONE;
 
 	if (must_recover)
 		why_put_recovery(out, s);
@@ -157,7 +157,7 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 
 /* "w1" and "w1", or for the watcher of a `lock` or `elect`, "r2's watcher" and "r2". */
 struct watcher_name {
-	char subject[40], argument[24];
+	char subject[48], argument[24];
 };
 
 /* NULL: it is not the watcher of a background command. */
@@ -178,7 +178,8 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 		snprintf(name.argument, sizeof name.argument, "r%" PRIu64, waiter->number);
 	else
 		snprintf(name.argument, sizeof name.argument, "w%" PRIu32, k->number);
-	snprintf(name.subject, sizeof name.subject, "%s%s", name.argument,
+	snprintf(name.subject, sizeof name.subject, "%s%s%s",
+		 k->actor ? "The API server's watch " : "", name.argument,
 		 waiter ? "'s watcher" : "");
 	return name;
 }
@@ -194,30 +195,45 @@ static bool put_stalled(struct buf *out, const struct watch_client *k,
 	return k->stalled;
 }
 
+/* Returns k, or its proxy's watch if k's own stream is in order. */
+static const struct watch_client *waiting_part(const struct world *w, const struct watch_client *k)
+{
+	return k->state == WATCH_WAITING ? k : watch_source(w, k);
+}
+
 bool why_put_lost_connection(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
 	struct watcher_name name = name_of(s, k);
 	enum watch_phase phase = watch_phase_of(s->w, k);
+	const struct watch_client *source = waiting_part(s->w, k);
+	const char *state =
+	    source->connection.open ? "hears nothing on its connection" : "has no connection";
 
 	if (phase == PHASE_CUT)
 		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
-	else if (phase == PHASE_CONNECTING && !put_stalled(out, k, &name))
-		buf_printf(out, "%s %s. ", name.subject,
-			   k->connection.open ? "hears nothing on its connection"
-					      : "has no connection");
-	return phase == PHASE_CUT || phase == PHASE_CONNECTING;
+	else if (phase != PHASE_CONNECTING || put_stalled(out, k, &name))
+		return phase == PHASE_CONNECTING;
+	else if (source != k)
+		buf_printf(out, "%s depends on the watch of %s, which %s. ", name.subject,
+			   address_name(k->endpoint), state);
+	else
+		buf_printf(out, "%s %s. ", name.subject, state);
+	return true;
 }
 
 static void put_next_attempt(struct buf *out, const struct world *w, const struct watch_client *k)
 {
-	int64_t dial_ms = k->waits_for_leader ? k->dial_ms : k->retry_ms;
+	int64_t dial_ms = k->waits_for_leader && !k->connection.open ? k->dial_ms : k->retry_ms;
 
 	if (k->stalled)
 		return;
-	if (why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT) || k->connection.open ||
-	    dial_ms <= w->now_ms)
+	bool has_obstacle = why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT);
+
+	if (dial_ms <= w->now_ms || has_obstacle != k->connection.open)
 		return;
-	buf_puts(out, "Its client waits between attempts to connect, and tries again in ");
+	buf_puts(out, has_obstacle
+			  ? "The connection times out in "
+			  : "Its client waits between attempts to connect, and tries again in ");
 	time_put_clock(out, dial_ms - w->now_ms);
 	buf_puts(out, ". ");
 }
@@ -227,7 +243,7 @@ void why_put_reconnection(struct buf *out, const struct shell *s, const struct w
 	struct watcher_name name = name_of(s, k);
 
 	if (k->state != WATCH_IS_CUT)
-		put_next_attempt(out, s->w, k);
+		put_next_attempt(out, s->w, waiting_part(s->w, k));
 	else if (!put_futile_resume(out, s, k, name.argument))
 		buf_printf(out, "`resume %s` reconnects it at the first revision that it missed. ",
 			   name.argument);
@@ -237,18 +253,14 @@ void why_put_reconnection(struct buf *out, const struct shell *s, const struct w
 static bool put_lagging(struct buf *out, const struct world *w, const struct watch_client *k,
 			const struct watcher_name *name)
 {
-	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
-	const struct watch_client *upstream = proxy_upstream(w, k);
+	unsigned member = watch_lagging_member(w, k);
 
-	if (upstream && watch_phase_of(w, upstream) == PHASE_SYNCED)
-		k = upstream;
-	if (!k->at || !watch_backlog(w, k).events ||
-	    world_member(w, k->at)->store.current_rev >= newest)
+	if (!member)
 		return false;
 	buf_printf(out,
 		   "%s is synced with S%u, which lags at revision %" PRId64
 		   ": it has neither the new events nor an error. ",
-		   name->subject, k->at, world_member(w, k->at)->store.current_rev);
+		   name->subject, member, world_member(w, member)->store.current_rev);
 	return true;
 }
 
@@ -287,6 +299,18 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 		return put_lagging(out, s->w, k, &name) || put_early(out, s->w, k, &name);
 	case PHASE_UNSYNCED:
 		break;
+	}
+	return false;
+}
+
+bool why_put_held_api_server(struct buf *out, const struct shell *s)
+{
+	for (size_t i = s->w->watches.n; i > 0; i--) {
+		const struct watch_client *k = &s->w->watches.v[i - 1];
+		bool is_open = k->actor && !k->gone && k->state != WATCH_IS_CANCELED;
+
+		if (is_open && watch_is_held(s->w, k) && why_watcher_is_silent(out, s, k))
+			return true;
 	}
 	return false;
 }

@@ -182,16 +182,20 @@ static void put_leaderless_advice(struct buf *out, const struct shell *s,
 	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
 }
 
-/* Whether an actor's watch, such as the API server's, lacks an event. */
+static bool lacks_event(const struct world *w, const struct watch_client *k)
+{
+	return !k->gone && watch_backlog(endpoint_backend(w, k->endpoint), k).events;
+}
+
+/* Whether the watch of an API server, a proxy or a command such as `lock` lacks an event. */
 static bool has_lagging_actor(const struct world *w)
 {
-	for (size_t i = 0; i < w->watches.n; i++) {
-		const struct watch_client *k = &w->watches.v[i];
-
-		if (k->actor && !k->gone &&
-		    watch_backlog(endpoint_backend(w, k->endpoint), k).events)
+	for (size_t i = 0; i < w->watches.n; i++)
+		if (w->watches.v[i].actor && lacks_event(w, &w->watches.v[i]))
 			return true;
-	}
+	for (size_t i = 0; i < w->relays.n; i++)
+		if (lacks_event(w, &w->relays.v[i]))
+			return true;
 	return false;
 }
 
@@ -265,7 +269,9 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
-		buf_printf(out, "r%" PRIu64 " is running%s.", n, quorum_clause(s, j));
+		buf_printf(out, "r%" PRIu64 " is running%s. ", n, quorum_clause(s, j));
+		if (row_asks_api_server(j->row))
+			why_put_held_api_server(out, s);
 	}
 	why_end_line(out);
 	if (k)

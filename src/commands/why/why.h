@@ -168,6 +168,8 @@ void why_put_mistaken_watcher(struct buf *out, const struct shell *s);
 /* Appends why a watcher gets no events.  Returns false, and appends nothing, if it finds no
  * reason. */
 bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* The same, for one watch of an API server from which a fault keeps an event. */
+bool why_put_held_api_server(struct buf *out, const struct shell *s);
 /* Appends the state of a watcher that is disconnected or waits for a connection.  Returns false, and
  * appends nothing, for any other watcher. */
 bool why_put_lost_connection(struct buf *out, const struct shell *s, const struct watch_client *k);

@@ -1,5 +1,7 @@
 #include "shell/account/watch_phase.h"
 #include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/client/obstacle.h"
+#include "sim/endpoints/proxy/proxy.h"
 
 #include <inttypes.h>
 
@@ -10,6 +12,23 @@ const struct watcher *watch_served(const struct world *w, const struct watch_cli
 	return k->at && k->at <= w->nmembers
 		   ? watchable_find(&world_member(w, k->at)->watchable, k->stream)
 		   : NULL;
+}
+
+const struct watch_client *watch_source(const struct world *w, const struct watch_client *k)
+{
+	const struct watch_client *upstream = proxy_upstream(w, k);
+
+	return upstream ? upstream : k;
+}
+
+/* Whether the stream is open, but no event can come: its member is paused, the link from it is cut, or its proxy has lost it. */
+static bool is_silent(const struct world *w, const struct watch_client *k)
+{
+	const struct watch_client *source = watch_source(w, k);
+	unsigned at = source->at;
+
+	return (source->state == WATCH_WAITING && source->told_created) ||
+	       (at && (world_member(w, at)->condition == MEMBER_PAUSED || w->cut[at][LINK_CLIENT]));
 }
 
 enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k)
@@ -31,7 +50,7 @@ enum watch_phase watch_phase_of(const struct world *w, const struct watch_client
 	if (k->at && k->at <= w->nmembers && !served &&
 	    watch_next_revision(k) < world_member(w, k->at)->store.compact_rev)
 		return PHASE_UNSYNCED; /* its cancellation is in flight */
-	return PHASE_SYNCED;
+	return is_silent(w, k) ? PHASE_CONNECTING : PHASE_SYNCED;
 }
 
 const char *watch_phase_name(enum watch_phase phase)
@@ -66,6 +85,25 @@ struct backlog watch_backlog(const struct world *w, const struct watch_client *k
 	return (struct backlog){events, i < end};
 }
 
+unsigned watch_lagging_member(const struct world *w, const struct watch_client *k)
+{
+	const struct watch_client *source = watch_source(w, k);
+	int64_t newest = world_member(w, world_counters_member(w))->store.current_rev;
+
+	if (!source->at || world_member(w, source->at)->store.current_rev >= newest)
+		return 0;
+	return watch_backlog(w, source).events ? source->at : 0;
+}
+
+bool watch_is_held(const struct world *w, const struct watch_client *k)
+{
+	const struct watch_client *source = watch_source(w, k);
+	enum obstacle_kind kind = source->at ? watch_obstacle(w, source).kind : OBSTACLE_NONE;
+
+	/* In any write, a member is behind between the commit and its apply. */
+	return kind && kind != OBSTACLE_BEHIND && watch_backlog(w, source).events;
+}
+
 /* Returns false, and appends nothing, if the watcher lacks no event. */
 static bool put_backlog(struct buf *out, const struct world *w, const struct watch_client *k)
 {
@@ -82,11 +120,14 @@ void watch_put_status(struct buf *out, const struct world *w, const struct watch
 	const struct mvcc *store = &world_member(backend, world_counters_member(backend))->store;
 	enum watch_phase phase = watch_phase_of(w, k);
 	int64_t next = watch_next_revision(k);
+	unsigned lagging = phase == PHASE_SYNCED ? watch_lagging_member(w, k) : 0;
 
 	buf_puts(out, watch_phase_name(phase));
 	if (phase == PHASE_CANCELED) {
 		const char *reason = error_text(k->cancel_reason), *last = strrchr(reason, ':');
 		buf_printf(out, ": %s", k->cancel_compact ? "compacted" : last ? last + 2 : reason);
+	} else if (lagging && watch_is_held(w, k)) {
+		buf_printf(out, ", S%u lags", lagging);
 	} else if (phase != PHASE_SYNCED && next > 0 && next < store->compact_rev) {
 		buf_printf(out, ", needs %" PRId64, next);
 	} else if ((phase == PHASE_SYNCED || next <= 0 || !put_backlog(out, backend, k)) &&

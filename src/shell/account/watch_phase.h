@@ -16,6 +16,8 @@ enum watch_phase {
 
 /* Returns the member's side of a client's watch; NULL if the member has none. */
 const struct watcher *watch_served(const struct world *w, const struct watch_client *k);
+/* Returns the watch that gets k's events from a member: that of its proxy, or else k. */
+const struct watch_client *watch_source(const struct world *w, const struct watch_client *k);
 enum watch_phase watch_phase_of(const struct world *w, const struct watch_client *k);
 /* Returns the phase's static label, such as "synced" or "CUT". */
 const char *watch_phase_name(enum watch_phase phase);
@@ -28,6 +30,10 @@ struct backlog {
 };
 /* Counts the events that the watcher has not received and whose rows are still stored. */
 struct backlog watch_backlog(const struct world *w, const struct watch_client *k);
+/* Returns the watcher's member, or its proxy's, if that has yet to apply one of its events; else 0. */
+unsigned watch_lagging_member(const struct world *w, const struct watch_client *k);
+/* Returns true if the watcher lacks an event, and a fault affects its member or its proxy's. */
+bool watch_is_held(const struct world *w, const struct watch_client *k);
 /* Appends the phase and its cause or extent: "synced, seen 3", "CUT, 3 behind". */
 void watch_put_status(struct buf *out, const struct world *w, const struct watch_client *k);
 

@@ -1138,7 +1138,10 @@ static bool revision_is_compacted(const struct claim *c)
 
 static bool watcher_is_waiting(const struct claim *c)
 {
-	return watcher(c)->state == WATCH_WAITING;
+	const struct watch_client *k = watcher(c);
+
+	return k->state == WATCH_WAITING ||
+	       (k->at && (!runs(world_member(c->w, k->at)) || c->w->cut[k->at][LINK_CLIENT]));
 }
 
 static bool watcher_resumed(const struct claim *c)
@@ -1599,7 +1602,8 @@ static const struct claim_row claims[] = {
     /* story_numbers.c checks these. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
-     "Its client waits|[0-9] other watchers? also|Existing leases|--rev=|A put without --lease|"
+     "Its client waits|The connection times out|"
+     "[0-9] other watchers? also|Existing leases|--rev=|A put without --lease|"
      "The leader, S., was paused for)",
      NULL},
     /* These add to the sentence before them. */

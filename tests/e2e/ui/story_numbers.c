@@ -461,6 +461,9 @@ static bool a_watcher_retries_in(const struct claim *c)
 	for (size_t i = 0; i < c->w->watches.n; i++)
 		if (c->w->watches.v[i].dial_ms == due_ms || c->w->watches.v[i].retry_ms == due_ms)
 			return true;
+	for (size_t i = 0; i < c->w->relays.n; i++)
+		if (c->w->relays.v[i].dial_ms == due_ms || c->w->relays.v[i].retry_ms == due_ms)
+			return true;
 	return false;
 }
 
@@ -510,6 +513,7 @@ static const struct claim_row phrases[] = {
     {N " other watchers? also", others_reconnected},
     {"(needed|resumed at) revision " N ", and revisions below " N, a_watcher_needed},
     {"tries again in " SECONDS, a_watcher_retries_in},
+    {"connection times out in " SECONDS, a_watcher_retries_in},
 };
 
 static bool phrases_hold_at(struct claim *c, const char *word)

@@ -712,14 +712,68 @@ static void a_watch_that_stayed_is_told_on_its_member(void **state)
 #define WEB "kube on; kubectl create deployment web --image=w; "
 #define SCALE "kubectl scale deployment web --replicas=3; "
 
+#define NO_POWER "hears nothing on its connection. S1 has no power. The connection times out in "
+#define LAGS "w1 is synced with S1, which lags at revision 1"
+#define POWER_OFF "kill S1 --power; wait 2; "
+
+static void each_wait_of_a_watch_is_named(void **state)
+{
+	static const struct session sessions[] = {
+	    {"watch k; " POWER_OFF "put k 1", "w1 hears nothing", NO_POWER "14 s", ALL_CLEAR},
+	    {"informer k; " POWER_OFF "put k 1", "w1 hears nothing", NO_POWER "14 s", ALL_CLEAR},
+	    {"informer k; partition S1; wait 2; put k 1", LAGS, LAGS, ALL_CLEAR},
+	    {"watch k; pause-member S1; wait 2; put k 1", "w1 hears nothing",
+	     "S1 is paused. The connection times out in 14 s", "lags"},
+	    {"grpc-proxy start; watch k --endpoints=P1; kill S1 --power; wait 2", "the watch of P1",
+	     NO_POWER "14 s", ALL_CLEAR},
+	    {"grpc-proxy start; watch k --endpoints=P1; " POWER_OFF "put k 1", NULL,
+	     "w1 depends on the watch of P1", "catching up"},
+	    {"grpc-proxy start; watch k --endpoints=P1; partition S1; wait 8; put k 1", LAGS, LAGS,
+	     ALL_CLEAR},
+	    {"elect e -l &; partition S1; wait 8; elect e a &; wait 1",
+	     "r1's watcher is synced with S1, which lags",
+	     "r1's watcher is synced with S1, which lags", "nothing"},
+	    {"elect e -l &; " POWER_OFF "elect e a &; wait 1", "r1's watcher", NO_POWER "13 s",
+	     "nothing holds"},
+	    {"elect e -l --endpoints=S2 &; kill S2", NULL,
+	     "r1's watcher has no connection. S2 is down.", ALL_CLEAR},
+	    {"elect e -l &; cut client S1", NULL, "The link from the client to S1 is cut.",
+	     ALL_CLEAR},
+	    {"lock m &; lock m &; " POWER_OFF "interrupt r1; wait 1", "its watch has not reported",
+	     "S1 has no power. The connection times out in", ALL_CLEAR},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void only_resume_is_advised_where_it_is_enough(void **state)
+{
+	static const struct session sessions[] = {
+	    {"watch k; partition S1; wait 8", "`resume w1` starts the watch again.",
+	     "Next: `resume w1`", "After `heal`"},
+	    {"watch k; partition S1; wait 8; resume w1; put k 1", "w1 got", NULL, NULL},
+	    {"watch k --endpoints=S1; partition S1; wait 8", NULL, "Next: After `heal`", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define API_LAGS "The API server's watch w14 is synced with S1, which lags"
+#define API_HEARS_NOTHING "The API server's watch w14 " NO_POWER
+
 static void there_is_no_all_clear_while_the_api_server_lacks_an_event(void **state)
 {
 	static const struct session sessions[] = {
-	    /* Its watches have stayed on S1, or have not left it yet. */
-	    {WEB "wait 700; partition S1; wait 2; " SCALE "wait 1; kubectl get pods", NULL,
-	     NO_ERROR, ALL_CLEAR},
-	    {WEB "wait 3; partition S1; wait 1.3; " SCALE "wait 0.2; kubectl get pods", NULL,
-	     NO_ERROR, ALL_CLEAR},
+	    {WEB "wait 700; partition S1; wait 2; " SCALE "wait 1; kubectl get pods", API_LAGS,
+	     API_LAGS, ALL_CLEAR},
+	    {WEB "wait 3; partition S1; wait 1.3; " SCALE "wait 0.2; kubectl get pods", API_LAGS,
+	     API_LAGS, ALL_CLEAR},
+	    {WEB "kill S1 --power; wait 2; " SCALE "wait 1", API_HEARS_NOTHING, API_HEARS_NOTHING,
+	     ALL_CLEAR},
+	    {"kube on; kubectl get pods -w &; kill S1 --power; wait 2; kubectl run p --image=w",
+	     NULL, "r1 is running. The API server's watch", ALL_CLEAR},
 	    {WEB "wait 700; partition S1; wait 2; " SCALE "wait 9; kubectl get pods", NULL,
 	     ALL_CLEAR, NULL},
 	};
@@ -1159,6 +1213,8 @@ int main(void)
 	    cmocka_unit_test(no_informer_resumes_from_a_compacted_revision),
 	    cmocka_unit_test(a_resumed_informer_is_told_to_list_again),
 	    cmocka_unit_test(a_watch_that_stayed_is_told_on_its_member),
+	    cmocka_unit_test(each_wait_of_a_watch_is_named),
+	    cmocka_unit_test(only_resume_is_advised_where_it_is_enough),
 	    cmocka_unit_test(there_is_no_all_clear_while_the_api_server_lacks_an_event),
 	    cmocka_unit_test(no_resume_is_advised_that_would_be_denied),
 	    cmocka_unit_test(there_is_no_all_clear_while_the_stepped_command_is_blocked),

@@ -407,8 +407,10 @@ static void tell_lock_change(struct narrator *n)
 	for (size_t i = 0; i < n->sh->bg.n && !n->is_for_why; i++)
 		if ((n->sh->bg.v[i]->wait == WAIT_SIGNAL ||
 		     why_misses_release(n->sh, n->sh->bg.v[i])) &&
-		    why_lock_waits(n->out, n->sh, n->sh->bg.v[i]))
+		    why_lock_waits(n->out, n->sh, n->sh->bg.v[i])) {
+			n->told.silent_watcher = n->sh->bg.v[i]->relay;
 			return; /* the former or the next holder has not noticed */
+		}
 }
 
 /* After the client's end, and while the user waits for its lock to pass on. */
@@ -541,19 +543,16 @@ void tell_cluster_changes(struct narrator *n)
 
 void tell_details(struct narrator *n)
 {
-	static void (*const details[])(struct narrator *
-				       n) = {tell_late_commit,	    tell_lost_write,
-					     tell_lost_forward,	    tell_client_causes,
-					     tell_abandoned_lease,  tell_next_step,
-					     tell_expiry_causes,    tell_lock_change,
-					     tell_watch_advice,	    tell_resume,
-					     tell_repair,	    tell_snapshots,
-					     tell_catch_up,	    tell_events,
-					     tell_missed_events,    tell_restarted_leases,
-					     tell_compaction,	    tell_other_writes,
-					     tell_ended_client,	    tell_stopped_countdown,
-					     tell_lost_connections, tell_blocked_client,
-					     tell_signaled_client,  tell_renewed_leases};
+	static void (*const details[])(struct narrator * n) = {
+	    tell_late_commit,	   tell_lost_write,	  tell_lost_forward,
+	    tell_client_causes,	   tell_abandoned_lease,  tell_next_step,
+	    tell_expiry_causes,	   tell_lock_change,	  tell_watch_advice,
+	    tell_resume,	   tell_repair,		  tell_snapshots,
+	    tell_catch_up,	   tell_events,		  tell_missed_events,
+	    tell_held_watches,	   tell_restarted_leases, tell_compaction,
+	    tell_other_writes,	   tell_ended_client,	  tell_stopped_countdown,
+	    tell_lost_connections, tell_blocked_client,	  tell_signaled_client,
+	    tell_renewed_leases};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);

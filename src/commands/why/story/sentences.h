@@ -106,6 +106,8 @@ void tell_resume(struct narrator *n);
 void tell_events(struct narrator *n);
 /* Tells of a watcher that the command's write did not reach. */
 void tell_missed_events(struct narrator *n);
+/* Tells of one watch of an API server, `lock` or `elect` from which a fault keeps an event. */
+void tell_held_watches(struct narrator *n);
 
 /* unchanged.c.  These tell something only after a `wait` or a fault. */
 /* Tells which leases keep-alives have renewed. */

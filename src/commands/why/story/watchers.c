@@ -3,6 +3,7 @@
 
 #include "commands/why/story/sentences.h"
 #include "shell/account/watch_phase.h"
+#include "shell/interpreter/job.h"
 #include "sim/cluster/sim.h"
 
 /* The user's watchers to which something happened during the command. */
@@ -149,7 +150,8 @@ void tell_missed_events(struct narrator *n)
 	for (size_t i = 0; i < n->w->watches.n && i < CLIENTS_READ; i++) {
 		const struct watch_client *k = &n->w->watches.v[i];
 
-		if (k->gone || k->actor || k->endpoint || k->state == WATCH_IS_CANCELED)
+		if (k->gone || k->actor || k->state == WATCH_IS_CANCELED ||
+		    watch_source(n->w, k)->endpoint)
 			continue;
 		if (missed_write(n, k)) {
 			buf_printf(n->out,
@@ -157,10 +159,25 @@ void tell_missed_events(struct narrator *n)
 				   k->number, watch_next_revision(k));
 			return;
 		}
-		if (watch_backlog(n->w, k).events && why_watcher_is_silent(n->out, n->sh, k)) {
+		if (watch_backlog(n->w, watch_source(n->w, k)).events &&
+		    why_watcher_is_silent(n->out, n->sh, k)) {
 			n->told.silent_watcher = k->number;
 			return;
 		}
+	}
+}
+
+void tell_held_watches(struct narrator *n)
+{
+	if (n->is_for_why || n->told.silent_watcher || why_put_held_api_server(n->out, n->sh))
+		return;
+	for (size_t i = 0; i < n->sh->bg.n && i < CLIENTS_READ; i++) {
+		const struct job *j = n->sh->bg.v[i];
+		const struct watch_client *k = j->relay ? world_watch(n->w, j->relay) : NULL;
+		bool is_own = j->command == n->account->command.start.number;
+
+		if (k && !is_own && watch_is_held(n->w, k) && why_lock_waits(n->out, n->sh, j))
+			return;
 	}
 }
 

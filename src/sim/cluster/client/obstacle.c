@@ -198,9 +198,8 @@ static struct obstacle of_service(const struct world *w, unsigned member, int64_
 	return o;
 }
 
-struct obstacle watch_obstacle(const struct world *w, const struct watch_client *k)
+static struct obstacle of_watch_at(const struct world *w, unsigned address)
 {
-	unsigned address = watch_address(k) ? watch_address(k) : watch_client_choose(w, k);
 	int64_t waited_ms = server_request_timeout_ms(w->cfg.election_ms);
 
 	if (address_is_endpoint(address))
@@ -208,6 +207,16 @@ struct obstacle watch_obstacle(const struct world *w, const struct watch_client 
 	return FIRST_OF(of_process(world_member(w, address)),
 			of_link(w, LINK_CLIENT, address, waited_ms),
 			of_service(w, address, waited_ms));
+}
+
+struct obstacle watch_obstacle(const struct world *w, const struct watch_client *k)
+{
+	return watch_address(k) ? of_watch_at(w, watch_address(k)) : watch_resume_obstacle(w, k);
+}
+
+struct obstacle watch_resume_obstacle(const struct world *w, const struct watch_client *k)
+{
+	return of_watch_at(w, watch_client_choose(w, k));
 }
 
 static struct obstacle of_endpoint_call(const struct world *w, const struct call *c)

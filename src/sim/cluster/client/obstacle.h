@@ -8,6 +8,8 @@
 /* Returns what now keeps a watcher from being created or from getting events.  The kind is
  * OBSTACLE_NONE if nothing does. */
 struct obstacle watch_obstacle(const struct world *w, const struct watch_client *k);
+/* The same, for a new connection of the watcher, which may go to another member. */
+struct obstacle watch_resume_obstacle(const struct world *w, const struct watch_client *k);
 /* Returns the member with the highest applied index, which has the newest membership.  It may be
  * down. */
 const struct member *most_applied_member(const struct world *w);
