@@ -63,7 +63,7 @@ static bool ends_implied_stepping(const struct player *p, const struct command_r
 bool player_has_leftover_stepping(const struct player *p, const struct command_line *l)
 {
 	if ((p->keeps_lessons && p->resets_stepping) || !player_is_lesson(p) ||
-	    !player_is_at_end(p))
+	    !player_is_at_end(p) || player_missing_steps(p))
 		return false;
 	const struct input *in = stepping_input(p);
 

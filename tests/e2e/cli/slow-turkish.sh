@@ -52,7 +52,7 @@ export XDG_CONFIG_HOME="$work/home/config" XDG_STATE_HOME="$work/home/state" XDG
 commands() { grep -vE '^([|#]|set etcd)' "$1"; }
 
 printf 'save %s\n' "$work/restored.scope" "--solutions $work/solutions.scope" | in_turkish "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
-accepted=$(sed -n '/--sort-by/d; s/^> //p' "$stored/state/etcdscope/journal-1")
+accepted=$(sed -n 's/^> //p' "$stored/state/etcdscope/journal-1")
 is 'the commands of the journal' "$(commands "$work/restored.scope")" "$accepted"
 is 'the solutions' "$(in_turkish "$ETCDSCOPE" run --grade "$work/solutions.scope" | tail -n 1)" '3 passed, 0 failed, 0 rejected'
 echo "save $work/reopened.scope" | in_turkish "$ETCDSCOPE" repl "$XDG_STATE_HOME/etcdscope/work-4.scope" >"$work/out"
