@@ -477,8 +477,8 @@ static void plan_durations(struct plan *p, const struct beginning *b, const stru
 	if (!whatif_has_second(w))
 		return;
 	w->second_ms = max_i64(w->fault_ms, whole_seconds_ms(p->window_ms));
-	/* A new etcdctl never connects over a cut link, but the simulated client keeps its connections.
-	 * Once it has given that one up, the cell holds for both. */
+	/* A new etcdctl never connects over a cut link, but a simulated client without endpoints
+	 * stays with the leader.  Once it has given that one up, the cell holds for both. */
 	if (p->comparison.second_has_choice)
 		w->second_ms = max_i64(w->second_ms, SILENCE_MS);
 	w->fault_ms = w->second_ms + result_ms(b->timeout_ms[WHATIF_SECOND], SERVER_TIMEOUT_MS);

@@ -133,6 +133,10 @@ static inline bool link_is_cut(const struct world *w, unsigned from, unsigned to
 {
 	return w->faulty && link_hears_no_more(w, from, to);
 }
+static inline bool link_loses_all(const struct world *w, unsigned a, unsigned b)
+{
+	return a != b && (w->link[a][b].loss == 100 || w->link[b][a].loss == 100);
+}
 /* Is nothing set, in either direction? */
 bool link_is_plain(const struct world *w, unsigned a, unsigned b);
 /* Has no client given its connections to the member up, because of a cut? */

@@ -255,9 +255,10 @@ unsigned world_default_endpoint(const struct world *w)
 
 uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
 {
-	for (unsigned i = 0; i < c->nasked; i++)
-		if (client_can_connect(w, c->asked[i]))
-			return c->asked[i];
+	unsigned running = client_choose_running(w, c->asked, c->nasked, 0);
+
+	if (running)
+		return (uint8_t)running;
 	if (c->nasked)
 		return watch_address(c) ? (uint8_t)watch_address(c) : c->asked[0];
 	if (c->confined_to && !watch_is_relay(c)) /* a lock's requests follow the present setting */

@@ -25,7 +25,8 @@ import scenarios
 ONE_OF_EACH_KIND = [
     "keepalive/all/follower/kill", "keepalive/all/follower/pause", "keepalive/ttl10/follower/partition", "keepalive/ttl15/follower/cut",
     "keepalive/ttl15/follower/power", "holder/all/follower/power", "holder/unlock-fails", "waiter/all/follower/pause", "waiter/compacted",
-    "watch/15s/follower/power", "watch/default/no-quorum", "observer/session-ends"]
+    "watch/15s/follower/power", "watch/default/no-quorum", "observer/session-ends", "watch/default/leader/partition",
+    "watch/default/leader/power", "watch/silent-first/cut", "holder/silent-first/cut"]
 CONNECT_SECONDS = 0.7  # for etcdctl to start and open its streams
 
 

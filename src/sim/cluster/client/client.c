@@ -58,20 +58,39 @@ static void set_limit(struct world *w, struct call *c, int64_t *limit, int64_t m
 		agenda_set(&w->index.limits, c->id, limit_of(c));
 }
 
-unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first)
+/* Whether a new connection would become ready.  gRPC's balancer uses no other, if it has a choice. */
+static bool responds(const struct world *w, unsigned address)
+{
+	return address_is_endpoint(address) ||
+	       (world_member(w, address)->was_ready && net_connected(w, LINK_CLIENT, address) &&
+		!link_loses_all(w, LINK_CLIENT, address));
+}
+
+unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, unsigned n,
+			       unsigned first)
 {
 	unsigned silent = 0;
 
-	for (unsigned i = n; i-- > 0;)
-		if (w->npaused && !address_is_endpoint(endpoints[i]) &&
-		    stands_still(w, endpoints[i]))
-			silent = endpoints[i];
 	for (unsigned i = 0; i < n; i++) {
 		unsigned at = endpoints[(i + first) % n];
-		if (client_can_connect(w, at))
+
+		if (!client_can_connect(w, at))
+			continue;
+		if (responds(w, at))
 			return at;
+		silent = silent ? silent : at;
 	}
 	return silent;
+}
+
+unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first)
+{
+	unsigned at = client_choose_running(w, endpoints, n, first);
+
+	for (unsigned i = 0; !at && w->npaused && i < n; i++)
+		if (!address_is_endpoint(endpoints[i]) && stands_still(w, endpoints[i]))
+			at = endpoints[i];
+	return at;
 }
 
 /* Each try begins one endpoint further: the client's balancer, simplified. */

@@ -73,11 +73,6 @@ static struct obstacle of_link(const struct world *w, unsigned from, unsigned to
 	return back.kind && (!there.kind || back.kind < there.kind) ? back : there;
 }
 
-static bool loses_all(const struct world *w, unsigned a, unsigned b)
-{
-	return a != b && (w->link[a][b].loss == 100 || w->link[b][a].loss == 100);
-}
-
 /* The member that m takes for a voter; 0 if there is none.  A restore gives the voters new IDs, so a member
  * that was not restored has only the voter's peer URL. */
 static unsigned process_of_voter(const struct world *w, const struct member *m, uint64_t id)
@@ -109,7 +104,7 @@ static struct obstacle of_voters(const struct world *w, const struct conf_state 
 			o.down |= bit;
 		else if (!member_up(peer))
 			o.paused |= bit;
-		else if (!net_connected(w, m->number, voter) || loses_all(w, m->number, voter))
+		else if (!net_connected(w, m->number, voter) || link_loses_all(w, m->number, voter))
 			o.cut_off |= bit;
 		else if (peer->cluster != m->cluster)
 			foreign |= bit;
