@@ -20,7 +20,7 @@ void apiserver_serve(struct process *p, const struct exchange *x)
 
 	cachers_check(p);
 	if (needs_cache && op.kind < CACHED_KINDS && !cacher_of(p, op.kind))
-		respond_not_ready(p, &op);
+		respond_status(p, &op, 429, "TooManyRequests", "storage is (re)initializing");
 	else if (needs_body && !cJSON_IsObject(r->body))
 		respond_status(p, &op, 400, "BadRequest", "the body of the request is no object");
 	else

@@ -234,7 +234,8 @@ static void cacher_start(struct process *p, enum kind kind)
 	for (size_t i = server->subscribers.n; i-- > 0;) {
 		if (server->subscribers.v[i].kind != kind)
 			continue;
-		respond_not_ready(p, &(struct operation){.x = server->subscribers.v[i].x});
+		respond_status(p, &(struct operation){.x = server->subscribers.v[i].x}, KUBE_CLOSED,
+			       "", "");
 		unsubscribe(p, i);
 	}
 	if (server->cachers[kind].watcher) {

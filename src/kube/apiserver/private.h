@@ -57,7 +57,6 @@ void respond_storage_error(struct process *p, const struct operation *op,
 void respond_not_found(struct process *p, const struct operation *op);
 void respond_conflict(struct process *p, const struct operation *op, const char *why);
 void respond_forbidden(struct process *p, const struct operation *op, const char *why);
-void respond_not_ready(struct process *p, const struct operation *op);
 /* With the error of op->response. */
 void respond_etcd_error(struct process *p, const struct operation *op);
 /* `deployments.apps "web"` */

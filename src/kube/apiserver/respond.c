@@ -68,11 +68,6 @@ void respond_forbidden(struct process *p, const struct operation *op, const char
 		       plane_text(p, "%s is forbidden: %s", respond_subject(p, op), why));
 }
 
-void respond_not_ready(struct process *p, const struct operation *op)
-{
-	respond_status(p, op, 429, "TooManyRequests", "storage is (re)initializing");
-}
-
 static enum kube_storage_error storage_error_of(enum error e)
 {
 	if (e == ERR_NO_SPACE)

@@ -53,8 +53,14 @@ struct kube_request {
 };
 
 /* In place of an HTTP status: no server listens; it died with the request; the time is over;
- * the server has reset the stream at its own timeout. */
-enum { KUBE_REFUSED = -1, KUBE_BROKEN = -2, KUBE_TIMED_OUT = -3, KUBE_RESET = -4 };
+ * the server has reset the stream at its own timeout; it has ended a watch without an error. */
+enum {
+	KUBE_REFUSED = -1,
+	KUBE_BROKEN = -2,
+	KUBE_TIMED_OUT = -3,
+	KUBE_RESET = -4,
+	KUBE_CLOSED = -5
+};
 
 enum kube_change { KUBE_ADDED, KUBE_MODIFIED, KUBE_DELETED };
 

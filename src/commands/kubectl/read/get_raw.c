@@ -113,7 +113,7 @@ static void print_events(struct kubectl *k)
 			   kubectl_quote(k, r->message), r->reason, r->code);
 		return;
 	}
-	if (r->code == KUBE_TIMED_OUT || kubectl_refused(k, ""))
+	if (r->code == KUBE_TIMED_OUT || r->code == KUBE_CLOSED || kubectl_refused(k, ""))
 		return;
 	for (size_t i = 0; i < r->nitems; i++)
 		print_line(k, get_watch_event(k, r->items[i]));
