@@ -237,6 +237,8 @@ const char *kubectl_address(struct kubectl *k);
 
 /* --- requests (request.c) */
 
+#define ROLES_NOT_SIMULATED "what roles allow is not simulated: they are stored, and have no effect"
+
 /* Returns true if Kubernetes is on or the run is offline.  Otherwise stops the run and returns
  * false. */
 bool kubectl_has_cluster(struct kubectl *k);

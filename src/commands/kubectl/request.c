@@ -4,8 +4,11 @@
  * store (no permission, too large, a wrong type, an unknown field, a selector that cannot be read) is
  * therefore answered here, in the server's words.
  */
+#include "shell/interpreter/screen_setting.h"
 #include "kube/components/api.h"
+#include "kube/components/view.h"
 #include "commands/kubectl/filter.h"
+#include "commands/kubectl/verbs.h"
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "kube/strategy/names.h"
@@ -45,7 +48,43 @@ static bool has_address(struct kubectl *k, const struct kube_request *r)
 	return fits_in_path(k, "namespace", r->ns) && fits_in_path(k, "resource name", r->name);
 }
 
-/* The control plane has no roles, so any other user than the administrator may do nothing. */
+/* `folder` is a key prefix after /registry/, without its last slash.  '0' is the byte after a slash. */
+static bool has_objects(struct kubectl *k, const char *folder)
+{
+	return kube_has_keys(k->w, kubectl_format(k, "/registry/%s/", folder),
+			     kubectl_format(k, "/registry/%s0", folder));
+}
+
+/* Whether a real cluster might have a binding for the user. */
+static bool may_be_bound(struct kubectl *k, const char *user, const char *ns)
+{
+	return k->offline || bytes_starts(bytes_of(user), BYTES("system:")) ||
+	       has_objects(k, "clusterrolebindings") ||
+	       (*ns && has_objects(k, kubectl_format(k, "rolebindings/%s", ns)));
+}
+
+/* Whether the request names a role or binding that only a real cluster has.  Add-ons also create
+ * theirs with the prefix "system:". */
+static bool names_default_role(struct kubectl *k, const struct kube_request *r)
+{
+	const char *name = r->name ? r->name : tree_text(r->body, "metadata.name");
+	const char *folder = r->resource->folder;
+	bool creates = r->verb == KUBE_CREATE || k->verb == &verb_apply;
+
+	if (k->offline || !bytes_is(resource_group(r->resource), "rbac.authorization.k8s.io") ||
+	    kube_has_keys(
+		k->w,
+		kubectl_format(k, "/registry/%s/%s%s%s", folder, r->ns, *r->ns ? "/" : "", name),
+		""))
+		return false;
+	if (bytes_starts(bytes_of(name), BYTES("system:")))
+		return !creates;
+	if (strcmp(folder, "clusterroles") == 0)
+		return choice_index("cluster-admin|admin|edit|view", bytes_of(name)) >= 0;
+	return strcmp(folder, "clusterrolebindings") == 0 && strcmp(name, "cluster-admin") == 0;
+}
+
+/* Without a binding, any other user than the administrator may do nothing. */
 static bool is_allowed(struct kubectl *k, const struct kube_request *r)
 {
 	static const char *const verbs[] = {
@@ -55,8 +94,12 @@ static bool is_allowed(struct kubectl *k, const struct kube_request *r)
 	struct bytes group = resource_group(r->resource);
 	const char *user = kubectl_flag(k, "as");
 
+	if (names_default_role(k, r))
+		return refuse(k, 0, "", "the default roles and bindings are not simulated");
 	if (!*user)
 		return true;
+	if (may_be_bound(k, user, r->ns))
+		return refuse(k, 0, "", ROLES_NOT_SIMULATED);
 	const char *name = r->name ? kubectl_format(k, " \"%s\"", r->name) : "";
 	const char *scope =
 	    *r->ns ? kubectl_format(k, "in the namespace \"%s\"", r->ns) : "at the cluster scope";

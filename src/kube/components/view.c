@@ -28,6 +28,16 @@ const char *kube_writer(const struct world *w, const struct row *row)
 		   : NULL;
 }
 
+bool kube_has_keys(const struct world *w, const char *first, const char *end)
+{
+	struct row_list found = {0};
+
+	mvcc_range(&world_member(w, world_counters_member(w))->store,
+		   (struct key_range){bytes_of(first), bytes_of(end)}, 0, 1, &found);
+	vec_free(&found.rows);
+	return found.count > 0;
+}
+
 const char *kube_sender(const struct world *w, const struct entry *e)
 {
 	return kube_is_on(w) && e->payload ? audit_caller(kube_plane(w), e->payload->call) : NULL;

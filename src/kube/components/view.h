@@ -24,6 +24,8 @@ const char *kube_reason(const struct world *w, int64_t revision);
 
 /* Whether only the kubelets are simulated, for a real control plane. */
 bool kube_has_only_kubelets(const struct world *w);
+/* Returns true if etcd has a key from `first` up to, but not including, `end`; or `first`, if `end` is "". */
+bool kube_has_keys(const struct world *w, const char *first, const char *end);
 
 /* A cache that was filled before etcd went back to earlier revisions. */
 struct kube_stale_cache {

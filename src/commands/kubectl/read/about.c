@@ -99,7 +99,7 @@ static void refuse_top(struct kubectl *k)
 
 static void refuse_roles(struct kubectl *k)
 {
-	kubectl_fail(k, "what roles allow is not simulated: they are stored, and have no effect");
+	kubectl_fail(k, ROLES_NOT_SIMULATED);
 }
 
 /* No user but the administrator has a right unless a binding gives one, and those are not evaluated. */
