@@ -19,9 +19,19 @@ static bool has_split(const struct member *m)
 	return m->disk.store_split;
 }
 
-static bool has_repeated(const struct watch_client *c)
+static bool got_old(const struct watch_client *c)
 {
-	return c->got_again;
+	return c->got_old;
+}
+
+static bool got_twice(const struct watch_client *c)
+{
+	return c->got_twice;
+}
+
+static bool got_late(const struct watch_client *c)
+{
+	return c->got_late;
 }
 
 static bool came_early(const struct watch_client *c)
@@ -51,12 +61,28 @@ static const struct own_fault faults[] = {
 		   "Avoid reads with --rev in a transaction that writes.",
     },
     {
-	.of_watcher = has_repeated,
+	.of_watcher = got_old,
 	.what = "has got the last change from before its start",
 	.cause = "A client that reconnects before its first event resumes at the revision at which "
 		 "the watch was created, instead of the next one.",
 	.releases = "Seen in 3.4.23, 3.5.16 and 3.6.14.",
 	.way_out = "Ignore events at or below the revision that you had already read.",
+    },
+    {
+	.of_watcher = got_twice,
+	.what = "has got a change again",
+	.cause = "A client that reconnects after a progress notification resumes at that revision, "
+		 "instead of the next one.",
+	.releases = "Simulated for 3.4.23.",
+	.way_out = "Ignore events at or below the revision that you had already read.",
+    },
+    {
+	.of_watcher = got_late,
+	.what = "has got a change after a progress notification that covered it",
+	.cause = "The member reported its revision before it had sent all events up to it.",
+	.releases = "Fixed in 3.4.25 and 3.5.8 (etcd issue 15220).",
+	.way_out =
+	    "Upgrade etcd. Until then, resume after the last event, and not after a notification.",
     },
     {
 	.of_watcher = came_early,

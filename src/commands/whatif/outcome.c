@@ -156,7 +156,8 @@ static enum watch_trouble trouble_of(struct outcome *out, const struct observer 
 
 	if (c->state == WATCH_IS_CANCELED)
 		return WATCHER_CANCELED;
-	if (c->got_again && !(before && before->got_again))
+	if ((c->got_old && !(before && before->got_old)) ||
+	    (c->got_twice && !(before && before->got_twice)))
 		return WATCHER_GETS_MORE;
 	if (c->informer || store->compact_rev > start)
 		return WATCHERS_COMPLETE; /* a list, or the compaction, has replaced events */

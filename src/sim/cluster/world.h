@@ -212,8 +212,9 @@ struct watch_client {
 	 * serveSubstream). */
 	bool repeats;
 	bool resumed; /* the application has named the next revision itself: nothing is repeated */
-	/* etcd's bugs that it has met: an event came twice, before its start, or not at all. */
-	bool got_again, got_early, missed_delete;
+	/* etcd's bugs that it has met: it got the last change from before its start, a change before
+	 * its --rev, a change twice, a change after its progress notification, or not at all. */
+	bool got_old, got_early, got_twice, got_late, missed_delete;
 	/* The latest delete that it missed and had yet to see; all 0 if there is none. */
 	struct {
 		int64_t revision;
@@ -221,6 +222,7 @@ struct watch_client {
 	} lost_delete;
 	int64_t first_seen; /* revision of its first event; 0: it has had none */
 	int64_t seen;	    /* last revision received */
+	int64_t last_event; /* revision of its last event, or else at its creation; 0: none */
 	uint64_t nevents;   /* received since it began */
 	uint64_t nprogress; /* reports of progress likewise */
 	enum watch_state state;

@@ -1285,7 +1285,7 @@ static bool left_working_member(const struct claim *c, unsigned number)
 
 static bool got_old_event_from_etcd(const struct claim *c)
 {
-	return watcher(c)->got_again && !left_working_member(c, first_member_of_watcher(c));
+	return watcher(c)->got_old && !left_working_member(c, first_member_of_watcher(c));
 }
 
 static bool resumed_by_itself(const struct claim *c)

@@ -275,7 +275,7 @@ static bool a_canceled_watcher_missed_no_put(const struct claim *c)
 
 static bool got_event_again(const struct claim *c)
 {
-	return world_watch(c->w, (uint32_t)c->n[1])->got_again;
+	return world_watch(c->w, (uint32_t)c->n[1])->got_old;
 }
 
 static bool got_early_event(const struct claim *c)

@@ -68,7 +68,7 @@ void tell_resume(struct narrator *n)
 		buf_printf(n->out,
 			   "%" PRId64 " other watcher%s also reconnected to another member. ",
 			   others, plural(others));
-	if (narrator_offer(n) && resume->watch.is_early && !resumed->got_again)
+	if (narrator_offer(n) && resume->watch.is_early && !resumed->got_old)
 		buf_puts(n->out, RESUMES_EARLY " ");
 }
 
@@ -79,7 +79,7 @@ static bool began_with_old_event(const struct narrator *n, const struct watch_cl
 {
 	const struct deliveries *d = &n->account->command.deliveries;
 
-	return d->nwatchers == 1 && k->got_again && k->nevents == d->events &&
+	return d->nwatchers == 1 && k->got_old && k->nevents == d->events &&
 	       account_effect(n->account, EFFECT_WATCH_RESUME);
 }
 

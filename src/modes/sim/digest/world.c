@@ -168,7 +168,9 @@ static void watch_received(struct digest *d, const struct watch_client *c)
 	digest_int(d, c->seen);
 	digest_int(d, c->alone_ms);
 	digest_int(d, c->dial_ms);
-	digest_add(d, c->repeats | 2u * c->got_again | 4u * c->got_early | 8u * c->missed_delete);
+	digest_add(d, c->repeats | 2u * c->got_old | 4u * c->got_early | 8u * c->missed_delete |
+			  16u * c->got_twice | 32u * c->got_late);
+	digest_add(d, (uint64_t)c->last_event);
 	digest_add(d, c->nevents);
 	digest_add(d, c->nprogress);
 	digest_add(d, c->listed_count);

@@ -109,10 +109,16 @@ void watch_client_note_missed_deletes(struct world *w, const struct member *m)
 /* Should the client not have got what begins at this revision? */
 static void note_fault(const struct world *w, struct watch_client *c, int64_t rev)
 {
+	bool is_reported = c->repeats && rev <= c->seen;
+
 	if (rev < c->asked_rev)
 		c->got_early |= !bug_on(w->cfg.bugs, BUG_WATCH_TOO_EARLY);
-	else if (c->repeats && rev <= c->seen)
-		c->got_again = true;
+	else if (is_reported && rev > c->last_event)
+		c->got_late = true;
+	else if (is_reported && c->nevents)
+		c->got_twice = true;
+	else if (is_reported)
+		c->got_old = true;
 }
 
 /* The events of a fragmented response count only when its last fragment has arrived (clientv3:
@@ -132,7 +138,7 @@ static void got_events(struct world *w, struct watch_client *c, const struct wat
 	for (size_t i = 0; i < c->parts.n; i++)
 		got(w, c, c->parts.v[i], r, i > 0);
 	if (c->parts.n) {
-		c->seen = c->parts.v[c->parts.n - 1]->row->main;
+		c->seen = c->last_event = c->parts.v[c->parts.n - 1]->row->main;
 		c->repeats = false;
 	}
 	c->parts.n = 0;

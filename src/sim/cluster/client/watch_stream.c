@@ -29,7 +29,7 @@ static bool has_to_wait(struct world *w, const struct watch_client *c, struct me
 static void begin_after(struct watch_client *c, int64_t revision)
 {
 	c->from = revision + 1;
-	c->seen = revision;
+	c->seen = c->last_event = revision;
 	c->repeats = !c->outside;
 }
 
