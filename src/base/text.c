@@ -206,15 +206,22 @@ size_t line_at(const char *text, const char *p)
 	return line;
 }
 
+struct bytes text_prefix(struct bytes s, size_t most)
+{
+	size_t n = s.n < most ? s.n : most;
+
+	while (n > 0 && n < s.n && ((unsigned char)s.p[n] & 0xc0) == 0x80)
+		n--;
+	return (struct bytes){s.p, n};
+}
+
 static size_t common(const char *a, const char *b, size_t n)
 {
 	size_t i = 0;
 
 	while (i < n && a[i] == b[i])
 		i++;
-	while (i > 0 && i < n && ((unsigned char)a[i] & 0xc0) == 0x80)
-		i--; /* not inside a character */
-	return i;
+	return text_prefix((struct bytes){a, n}, i).n;
 }
 
 size_t text_shared_start(const char *lines, size_t *count)

@@ -39,6 +39,9 @@ void text_quote(struct buf *out, struct bytes s);
 /* Appends one word of a line; in quotes only if it could be misread without. */
 void text_word(struct buf *out, struct bytes s);
 
+/* Returns the longest prefix of s that has at most `most` bytes and splits no character. */
+struct bytes text_prefix(struct bytes s, size_t most);
+
 /* Columns of a safe text. */
 int text_columns(struct bytes s);
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "etcd/api/request.h"
 #include "tui/diagrams/moments_reader.h"
 #include "tui/layout/scene.h"
@@ -62,9 +63,11 @@ void moments_read_request(struct moment_reader *a)
 	struct buf text = {0};
 
 	if (a->m->folded || strcmp(client, DEFAULT_CLIENT) != 0) {
-		struct bytes name = short_client_name(client);
-		for (size_t i = 0; i < name.n && i < NAME; i++)
-			buf_putc(&text, name.p[i] >= ' ' && name.p[i] <= '~' ? name.p[i] : '?');
+		struct buf name = {0};
+
+		text_safe(&name, short_client_name(client), false);
+		buf_put_bytes(&text, text_prefix(buf_bytes(&name), NAME));
+		buf_free(&name);
 	}
 	if (!a->m->folded || a->r->request.number)
 		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->request.req));

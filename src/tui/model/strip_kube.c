@@ -1,6 +1,7 @@
 /* The strip of a step with Kubernetes, where newer requests begin all the time (strip.h). */
 #include <stdio.h>
 
+#include "base/text.h"
 #include "kube/components/view.h"
 #include "tui/model/stations.h"
 
@@ -42,16 +43,18 @@ static const struct call *object_write_of_step(const struct world *w, uint64_t s
 	return last_event_of_progress(&best->progress, best->done_event) > step_start ? best : NULL;
 }
 
-/* The first station is the writer's name, in printable ASCII. */
+/* The first station is the writer's name. */
 static void add_writer(struct strip *s, struct bytes name)
 {
 	enum { WRITER_MAX = sizeof "replicaset-controller" - 1 };
-	char *text = strip_add(s, "", true)->detail;
-	size_t n = name.n <= WRITER_MAX ? name.n : WRITER_MAX - 1;
+	struct buf safe = {0};
 
-	for (size_t i = 0; i < n; i++)
-		text[i] = (char)(name.p[i] < ' ' || name.p[i] > '~' ? '?' : name.p[i]);
-	snprintf(text + n, STRIP_TEXT - n, "%s", n < name.n ? "…" : "");
+	text_safe(&safe, name, false);
+	size_t n = text_prefix(buf_bytes(&safe), WRITER_MAX - (safe.n > WRITER_MAX)).n;
+
+	snprintf(strip_add(s, "", true)->detail, STRIP_TEXT, "%.*s%s", (int)n, buf_str(&safe),
+		 n < safe.n ? "…" : "");
+	buf_free(&safe);
 }
 
 /* "WRITE kubectl√ API√ append√ commit√ apply√ ►WATCH◄" */
