@@ -303,6 +303,9 @@ static const char *hint_for(const struct scene *s, const struct exchange *newest
 
 	if (!newest->command.n && s->selection.kind)
 		return "no command is known to have made it";
+	if (!newest->command.n && !player_inputs_begun(s->p) &&
+	    player_shell(s->p)->account.command.start.row)
+		return "the last command has no request to show"; /* a view has no inputs */
 	if (!newest->command.n)
 		return s->v->asks      ? "no command in this step"
 		       : s->v->clients ? "no recent request (keep-alives are not shown)"

@@ -81,6 +81,14 @@ static const struct call *newest_served_call(const struct scene *s)
 	return NULL;
 }
 
+/* Whether the last command is kubectl, and came after the call's.  A view has no inputs that would tell. */
+static bool precedes_program(const struct shell *sh, const struct call *c)
+{
+	const struct command_start *last = &sh->account.command.start;
+
+	return last->program && label_of(sh, c)->command < last->number;
+}
+
 const struct call *client_pane_call(const struct scene *s)
 {
 	const struct call *c =
@@ -91,6 +99,8 @@ const struct call *client_pane_call(const struct scene *s)
 		return NULL;
 	if (s->v->clients)
 		return newest_served_call(s);
+	if (c && !newest && precedes_program(player_shell(s->p), c))
+		return NULL;
 	if (!c || !newest || call_is_of_last_command(s, c))
 		return c;
 	struct player_input command = player_input_at(s->p, newest - 1);

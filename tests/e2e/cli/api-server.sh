@@ -13,6 +13,9 @@ shows() # TEXT COMMAND...
 
 shows 'WRITE API√' 'kubectl create configmap c' 'show path'
 shows 'READ  API√' 'kubectl get configmap c' 'show path'
+shows 'WRITE API√' 'get k' 'kubectl create configmap c' 'show path'
+shows 'the last command has no request' 'get k' 'kubectl create configmap c' 'show client'
+shows 'WRITE Zoë√' 'as Zoë kubectl create configmap c' 'show screen'
 shows 'WRITE client√' 'put k v' 'show path'
 shows 'writes writer' 'kubectl run web --image=web:1.4' 'show latency'
 finish
