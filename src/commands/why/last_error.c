@@ -212,7 +212,7 @@ void why_put_outage_advice(struct buf *out, const struct shell *s, uint32_t watc
 	const struct watch_client *k = world_watch(s->w, watcher);
 
 	if (k)
-		why_put_watch_advice(out, s, k);
+		why_put_watch_advice(out, s, k, true);
 	else
 		why_put_next_step(out, s, c);
 }

@@ -43,7 +43,9 @@ static void put_compacted(struct buf *out, const struct question *q)
 {
 	int64_t compacted = q->m->store.compact_rev, asked = asked_revision(q->c->req);
 
-	if (asked > 0 && q->c->req->kind == REQ_COMPACTION)
+	if (asked == compacted && q->c->req->kind == REQ_COMPACTION)
+		buf_puts(out, "This repeats the last compaction: ");
+	else if (asked > 0 && q->c->req->kind == REQ_COMPACTION)
 		buf_printf(out, "Cannot compact at revision %" PRId64 ": ", asked);
 	else if (asked > 0)
 		buf_printf(out, "Revision %" PRId64 " cannot be read: ", asked);

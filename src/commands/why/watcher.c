@@ -125,7 +125,8 @@ static bool put_futile_resume(struct buf *out, const struct shell *s, const stru
 	return true;
 }
 
-void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k)
+void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k,
+			  bool with_undo)
 {
 	char name[sizeof "w4294967295"];
 
@@ -139,7 +140,8 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 	if ((k->nasked || k->confined_to == k->at) && why_put_removed_endpoint(out, s->w, k->at))
 		return;
 	if (!active_faults_are_simple(&s->account.faults, s->w)) {
-		why_put_undo(out, s);
+		if (with_undo)
+			why_put_undo(out, s);
 		buf_printf(
 		    out,
 		    "The watch stays canceled: type `resume %s` once its member has a leader. ",

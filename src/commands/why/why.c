@@ -178,7 +178,7 @@ static void explain_last(const struct shell *s, struct buf *out)
 static void put_leaderless_advice(struct buf *out, const struct shell *s,
 				  const struct watch_client *k)
 {
-	why_put_watch_advice(out, s, k);
+	why_put_watch_advice(out, s, k, true);
 	buf_puts(out, "By default a Go client does not ask for a leader, and waits in silence. ");
 }
 

@@ -177,8 +177,10 @@ bool why_put_lost_connection(struct buf *out, const struct shell *s, const struc
 void why_put_reconnection(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* Completes a sentence whose subject is a canceled watcher: " needed revision 2, and ...". */
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k);
-/* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing. */
-void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing.
+ * with_undo: it may begin with why_put_undo. */
+void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k,
+			  bool with_undo);
 /* For a synced watcher that has had no event, appends why existing keys were not sent; else
  * nothing. */
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k);

@@ -398,7 +398,8 @@ void command_print(struct shell *s, struct job *j, const struct response *r,
 				  .id = j->id};
 
 	command_end(j);
-	if (j->ncalls && (r->kind == REQ_RANGE || r->kind == REQ_DELETE_RANGE))
+	/* `lock` and `elect` print reads that the user did not ask for. */
+	if (j->ncalls && !j->row->holds && (r->kind == REQ_RANGE || r->kind == REQ_DELETE_RANGE))
 		s->unexplained_read = j->calls[j->ncalls - 1];
 	if (j->npipes && pipe_decodes(j->pipes))
 		print_objects(s, j, &r->range, &req->range);

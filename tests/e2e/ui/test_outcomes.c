@@ -213,6 +213,30 @@ static void show_path_prints_the_strip_of_the_latest_request(void **state)
 	}
 }
 
+static void the_story_says_once_how_to_undo_the_faults(void **state)
+{
+	static const char *const sessions[] = {
+	    "disk S1 --full; lock m &", "net S2 --loss=50; disk S1 --delay=2s; put a 1 &; kill S1",
+	    "disk S2 --delay=8s; watch a; partition S1; endpoint health --cluster",
+	    "disk S2 --delay=8s; watch a; partition S1; wait 8", "disk S2 --delay=2s; kill S1"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		struct rig rig;
+		struct buf story = {0};
+
+		play(&rig, sessions[i]);
+		rig_draw(&rig, 200, 55);
+		commentary_put(&rig.s, &story);
+		const char *first = strstr(buf_str(&story), "Undo the faults");
+
+		if (!first || strstr(first + 1, "Undo the faults"))
+			fail_msg("%s: %s", sessions[i], buf_str(&story));
+		buf_free(&story);
+		rig_close(&rig);
+	}
+}
+
 static const char *failed_station(const struct strip *strip)
 {
 	const struct station *current = &strip->stations[strip->current];
@@ -510,6 +534,7 @@ int main(void)
 	    cmocka_unit_test(a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is),
 	    cmocka_unit_test(an_unanswered_write_takes_effect_only_if_the_store_changes),
 	    cmocka_unit_test(no_effect_is_claimed_or_denied_without_evidence),
+	    cmocka_unit_test(the_story_says_once_how_to_undo_the_faults),
 	    cmocka_unit_test(show_path_prints_the_strip_of_the_latest_request),
 	    cmocka_unit_test(a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank),
 	    cmocka_unit_test(a_request_that_a_member_cannot_finish_fails_there),

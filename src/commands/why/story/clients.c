@@ -296,15 +296,26 @@ void tell_client_causes(struct narrator *n)
 		tell_causes(n, find_group(n, kinds[k], 0));
 }
 
+/* The advice for a failed or waiting request, and the outlook without a leader, say how to undo the faults. */
+static bool may_name_undo_elsewhere(const struct narrator *n)
+{
+	if (n->is_for_why)
+		return n->told.outage || n->sh->explanation.is_outage || n->sh->bg.n;
+	return n->account->command.error.is_outage || n->told.failure ||
+	       account_open_request(n->account, n->w) || !sim_has_leader(n->w);
+}
+
 void tell_watch_advice(struct narrator *n)
 {
 	struct client_group canceled = find_group(n, CLIENT_CANCELED, 0);
 	const struct watch_client *own = world_watch(n->w, n->account->command.start.watcher);
+	bool with_undo = !may_name_undo_elsewhere(n);
 
 	if (canceled.count)
 		why_put_watch_advice(n->out, n->sh,
-				     world_watch(n->w, (uint32_t)canceled.newest[0]->number));
+				     world_watch(n->w, (uint32_t)canceled.newest[0]->number),
+				     with_undo);
 	else if (own && own->cancel_reason == ERR_NO_LEADER && !n->is_for_why &&
 		 !n->account->command.error.is_outage)
-		why_put_watch_advice(n->out, n->sh, own);
+		why_put_watch_advice(n->out, n->sh, own, with_undo);
 }

@@ -121,11 +121,21 @@ static bool has_partial_cut(const struct world *w)
 	return false;
 }
 
+/* If so, the narrative's advice says how to undo the faults. */
+static bool has_failed_request(const struct shell *sh)
+{
+	const struct call *own = account_request(&sh->account, sh->w);
+
+	return (own && own->response && own->response->error) ||
+	       account_background_failure(&sh->account);
+}
+
 /* The faults in force may prevent every election, so waiting promises nothing. */
 static void put_hindered_election(const struct shell *sh, bool offers_space, struct buf *out)
 {
 	buf_puts(out, "No running member leads. ");
-	why_put_undo(out, sh);
+	if (!has_failed_request(sh))
+		why_put_undo(out, sh);
 	put_timer_advice(out, offers_space);
 }
 
