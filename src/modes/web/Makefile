@@ -45,9 +45,9 @@ $(B)/etcdscope.wasm: $(objects) src/modes/web/web.h src/modes/web/Makefile
 		-sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=0,-Oz \
 		-sEXPORTED_FUNCTIONS=$(exported) -o $@ $(objects)
 
-$(B)/unpack.wasm: src/modes/web/unpack/unpack.c $(B)/libraries/ready
+$(B)/unpack.wasm: src/modes/web/unpack/unpack.c src/modes/web/Makefile $(B)/libraries/ready
 	$(call say,LD,$@)
-	$(Q)$(EMCC) -Os -I$(B)/libraries --no-entry -sSTANDALONE_WASM -sMALLOC=emmalloc -sEXPORTED_FUNCTIONS=_unpack,_malloc \
+	$(Q)$(EMCC) -Os -I$(B)/libraries --no-entry -sSTANDALONE_WASM -sALLOW_MEMORY_GROWTH -sMALLOC=emmalloc -sEXPORTED_FUNCTIONS=_unpack,_malloc \
 		-o $@ $< $(B)/libraries/lzma/LzmaDec.c
 
 $(B)/obj/%.o: %.c | $(B)/libraries/ready
