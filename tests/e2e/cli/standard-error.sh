@@ -65,7 +65,7 @@ prints '2\na\nb' 'put a b >/dev/null' 'get a | grep -c .' "get a | grep 'a\\|b'"
 prints 'é\né' 'put ab é >/dev/null' "get ab | grep -E '^.\$'" 'get ab | grep -i É'
 prints 'a1\n--x' 'put k -- "\xffa1\x00--x" >/dev/null' "get k | grep -o 'a[0-9]\\|--.'"
 prints 0 'put a 1 >/dev/null' "get a | grep -vc ''"
-for pattern in "'['" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{65}'" '"a\nb"'; do
+for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{65}'" '"a\nb"'; do
 	rejects 'unsupported pattern' "get a | grep $pattern"
 done
 rejects 'usage of the built-in grep' 'get a | grep -c'

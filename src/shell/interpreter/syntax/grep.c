@@ -13,6 +13,11 @@
 #define REG_STARTEND 0
 #endif
 
+/* macOS needs it for GNU's operators, such as \| and \w. */
+#ifndef REG_ENHANCED
+#define REG_ENHANCED 0
+#endif
+
 #define BASIC_SPECIALS "\\.[*^$"
 
 /* regcomp and regexec can take exponential time for back-references and nested repeats. */
@@ -34,25 +39,40 @@ static bool is_small_interval(const char *bounds)
 	       (*end != ',' || strtoul(end + 1, NULL, 10) <= INTERVAL_MAX);
 }
 
-/* C libraries disagree on escapes such as \d and \t, so those are unsupported too. */
+/* Returns the length of the character, escape or bracket expression at the start of a string. */
+static size_t token_length(const char *text)
+{
+	size_t n = 1;
+
+	if (*text != '[')
+		return *text == '\\' && text[1] ? 2 : 1;
+	n += text[n] == '^';
+	for (n += text[n] == ']'; text[n] && text[n] != ']'; n++)
+		if (text[n] == '[' && text[n + 1] == ':' && strstr(text + n + 2, ":]"))
+			n = (size_t)(strstr(text + n + 2, ":]") + 1 - text);
+	return n + (text[n] == ']');
+}
+
+/* C libraries disagree on escapes such as \d and \t.  GNU grep rejects [:alpha:] for [[:alpha:]]. */
 static bool is_supported(const char *pattern, bool extended)
 {
 	size_t repeats = 0;
 	bool follows_group = false; /* or a repeat */
 
-	for (const char *c = pattern; *c; c++) {
-		bool escaped = *c == '\\' && c[1];
-
-		c += escaped;
+	for (size_t n; *pattern; pattern += n) {
+		n = token_length(pattern);
+		bool escaped = *pattern == '\\' && n == 2;
+		const char *c = pattern + escaped;
 		bool is_operator = *c == '*' ? !escaped : escaped != extended;
-		if (escaped && isalnum((unsigned char)*c) && !strchr("wWsSbB", *c))
-			return false;
-		if (is_operator && *c == '{' && (follows_group || !is_small_interval(c + 1)))
+
+		if ((escaped && isalnum((unsigned char)*c) && !strchr("wWsSbB", *c)) ||
+		    (n > 4 && c[1] == ':' && c[n - 2] == ':') ||
+		    (is_operator && *c == '{' && (follows_group || !is_small_interval(c + 1))))
 			return false;
 		repeats += is_operator && strchr("*+?{", *c);
 		follows_group = is_operator && strchr("*+?})", *c);
 	}
-	return strlen(pattern) <= REGEX_BYTES_MAX && repeats <= REPEATS_MAX;
+	return repeats <= REPEATS_MAX;
 }
 
 /* Copies text to `room`.  NUL and invalid UTF-8 would end a search, so they become \1. */
@@ -85,9 +105,9 @@ static bool is_literal(const struct grep *g, struct bytes pattern)
 static bool compile(struct matcher *m, const struct grep *g, const char *expression)
 {
 	int flags = (g->extended ? REG_EXTENDED : 0) | (g->only_matching ? 0 : REG_NOSUB) |
-		    (g->ignore_case ? REG_ICASE : 0);
+		    (g->ignore_case ? REG_ICASE : 0) | REG_ENHANCED;
 
-	if (!is_supported(expression, g->extended) || regcomp(&m->regex, expression, flags) != 0)
+	if (regcomp(&m->regex, expression, flags) != 0)
 		return false;
 	if (!g->only_matching || REG_STARTEND)
 		return true;
@@ -117,8 +137,9 @@ static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes p
 			buf_putc(&expression, '\\');
 		buf_putc(&expression, pattern.p[i]);
 	}
-	bool valid = utf8_valid(pattern) && strlen(expression.p) == expression.n &&
-		     compile(m, g, expression.p);
+	bool valid = pattern.n <= REGEX_BYTES_MAX && utf8_valid(pattern) &&
+		     strlen(expression.p) == expression.n &&
+		     is_supported(expression.p, g->extended) && compile(m, g, expression.p);
 	buf_free(&expression);
 	return valid;
 }
