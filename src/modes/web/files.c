@@ -1,5 +1,5 @@
-/* What replaces the host's files in a page.  It reads what the page's script has added, and what it
- * writes goes to the outbox. */
+/* What replaces the host's files in a page.  It reads what the page's script has added and what it
+ * has written, which also goes to the outbox. */
 #include <errno.h>
 #include <string.h>
 
@@ -61,6 +61,13 @@ static struct bytes text_in_room(void)
 
 /* ---- files ---- */
 
+static const char *file_key(const char *path)
+{
+	while (strncmp(path, "./", 2) == 0)
+		path += 2;
+	return path;
+}
+
 void web_add_file(void)
 {
 	put(&files, page.room.p[0] ? page.room.p : SETTINGS_PATH, text_in_room());
@@ -68,7 +75,7 @@ void web_add_file(void)
 
 int text_read_path(struct buf *file, const char *path)
 {
-	const struct buf *found = find(&files, path);
+	const struct buf *found = find(&files, file_key(path));
 
 	if (!found) {
 		errno = ENOENT;
@@ -90,8 +97,7 @@ bool replace_file(const char *path, struct bytes text, struct buf *err)
 	bool is_settings = strcmp(path, SETTINGS_PATH) == 0;
 
 	(void)err;
-	if (is_settings)
-		put(&files, path, text);
+	put(&files, file_key(path), text);
 	outbox_add(is_settings ? OUTBOX_SETTINGS : OUTBOX_DOWNLOAD, path, text);
 	return true;
 }

@@ -106,6 +106,8 @@ void web_stop(void)
 	tty_page_drop_keys(page.app.loop.tty);
 	page.app.v.playing = false;
 	app_notice(&page.app, "Stopped.");
+	while (player_is_resting(page.app.p))
+		web_go_on();
 }
 
 /* ---- keys ---- */

@@ -137,6 +137,16 @@ function onHide() {
   if (calls && !calls.web_is_busy()) keepWork();
 }
 
+// A running command is stored as far as it has run, so it must be stopped before the page leaves its lesson.
+function stopIfBusy() {
+  if (calls?.web_is_busy()) act(calls.web_stop);
+}
+
+function onPageHide() {
+  stopIfBusy();
+  if (calls) keepWork();
+}
+
 function onBeforeUnload(event) {
   onHide();
   if (refused.size || calls?.web_has_unsaved_recording()) event.preventDefault();
@@ -144,7 +154,7 @@ function onBeforeUnload(event) {
 
 function listen() {
   const on = (target, listeners) => Object.entries(listeners).forEach(([type, listener]) => target.addEventListener(type, listener, { passive: false }));
-  on(window, { keydown: onKey, paste: onPaste, dragover: onDrag, drop: onDrag, hashchange: followAddress, pagehide: onHide, beforeunload: onBeforeUnload });
+  on(window, { keydown: onKey, paste: onPaste, dragover: onDrag, drop: onDrag, hashchange: followAddress, pagehide: onPageHide, beforeunload: onBeforeUnload });
   on(document, { visibilitychange: () => document.hidden && onHide() });
   on($("screen"), { mousedown: onMouseDown, click: onClick, wheel: onWheel, touchstart: onTouchStart, touchmove: onTouchMove });
   on($("line"), { beforeinput: onBeforeInput, input: () => act(readField) });

@@ -64,6 +64,7 @@ function openLink(link, otherwise = () => {}) {
 
 async function followAddress() {
   const link = await readLink();
+  if (link) stopIfBusy();
   act(() => openLink(link));
 }
 

@@ -96,7 +96,7 @@ int web_is_busy(void);
 /* Milliseconds until web_go_on has something to do; -1: never. */
 int web_due(void);
 void web_go_on(void);
-/* Interrupts it, and drops the input that waits. */
+/* Interrupts it, and drops the input that waits.  The command has ended when this returns. */
 void web_stop(void);
 
 /* ---- buttons.c.  The room has a button's name. */

@@ -225,6 +225,7 @@ async function openFile(file) {
   if (file.size > FILE_BYTES_MAX) return act(() => notice(`${file.name} is too large: expected a script of at most 4 MiB`));
   const data = await withoutUtf16(file).then((content) => new Blob([file.name, "\0", content]).arrayBuffer()).catch(() => null);
   if (!data) return act(() => notice(`cannot read ${file.name}: expected a script or an exercise`));
+  stopIfBusy();
   act(() => {
     callWith(new Uint8Array(data), calls.web_add_file);
     calls.web_protect_solutions(hasForeignExercise()); // its rules would judge the file's solutions

@@ -42,16 +42,21 @@ static void put_string(struct buf *out, const char *text)
 	buf_free(&safe);
 }
 
-/* The current branch; for a counterexample, which `submit` finds again, that of its program. */
+/* Returns k, or for a branch in a counterexample, which `submit` finds again, that of its program. */
+static size_t outside_counterexample(const struct player *p, size_t k)
+{
+	while (player_is_in_counterexample(p, k))
+		k = player_branch_line(p, k).parent;
+	return k;
+}
+
 static size_t current_branch(const struct player *p)
 {
 	size_t k = 0;
 
 	while (strcmp(player_branch_at(p, k), player_branch_name(p)) != 0)
 		k++;
-	while (player_is_in_counterexample(p, k))
-		k = player_branch_line(p, k).parent;
-	return k;
+	return outside_counterexample(p, k);
 }
 
 static bool is_written(const struct player *p, size_t i, enum lesson_content content)
@@ -59,7 +64,7 @@ static bool is_written(const struct player *p, size_t i, enum lesson_content con
 	size_t k = current_branch(p);
 
 	if (content == LESSON_ALL_BRANCHES)
-		return !player_is_in_counterexample(p, i);
+		return !player_is_in_counterexample(p, i) || player_has_typed_in(p, i);
 	while (k != SIZE_MAX && k != i)
 		k = player_branch_line(p, k).parent;
 	return k == i;
@@ -122,9 +127,13 @@ static void put_annotations(struct buf *out, const struct player *p, size_t bran
 		buf_putc(out, ']');
 }
 
-static void put_branch(struct buf *out, const struct player *p, size_t i, size_t parent,
+static void put_branch(struct buf *out, const struct player *p, size_t i,
 		       enum lesson_content content)
 {
+	size_t parent =
+	    i ? written_number(p, outside_counterexample(p, player_branch_line(p, i).parent),
+			       content)
+	      : 0;
 	struct buf script = {0};
 	size_t left = player_write_own(p, i, &script);
 
@@ -187,10 +196,7 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 	buf_puts(out, ", \"branches\": [");
 	for (size_t i = 0; i < player_branches(p); i++)
 		if (is_written(p, i, content))
-			put_branch(out, p, i,
-				   i ? written_number(p, player_branch_line(p, i).parent, content)
-				     : 0,
-				   content);
+			put_branch(out, p, i, content);
 	buf_putc(out, ']');
 	if (player_submission(p).result && player_has_solved(p))
 		buf_puts(out, ", \"submitted\": true");

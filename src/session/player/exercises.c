@@ -96,6 +96,16 @@ bool player_is_in_counterexample(const struct player *p, size_t i)
 	return p->branches.v[i]->submission != NULL;
 }
 
+bool player_has_typed_in(const struct player *p, size_t i)
+{
+	const struct branch *b = p->branches.v[i];
+
+	for (size_t k = player_shared_inputs(p, b); k < b->inputs.n; k++)
+		if (b->inputs.v[k]->typed || b->inputs.v[k]->free_play)
+			return true;
+	return false;
+}
+
 /* --- the search */
 
 static void drop_newest_submission(struct player *p)

@@ -24,6 +24,8 @@ bool player_submit(struct player *p);
 bool player_leave_counterexample(struct player *p);
 /* Returns true if branch i is a counterexample, or has left one. */
 bool player_is_in_counterexample(const struct player *p, size_t i);
+/* Returns true if a command was typed in branch i, after it left its parent. */
+bool player_has_typed_in(const struct player *p, size_t i);
 
 /* Moves to the next hint; the task follows the last one.  player_hint returns it. */
 void player_next_hint(struct player *p);

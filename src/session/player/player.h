@@ -179,7 +179,8 @@ size_t player_written_inputs(const struct player *p);
 /* Counts the changes that altered lines of that script, instead of appending to it. */
 uint64_t player_rewrites(const struct player *p);
 /* The same of branch i alone, without outputs: the inputs since it left its parent.  Returns how
- * many inputs the parent has behind that place. */
+ * many inputs the parent has behind that place.  A branch in a counterexample is written whole, after
+ * `new`, so that it can follow the program's end; the result is then 0. */
 size_t player_write_own(const struct player *p, size_t i, struct buf *out);
 void player_write_all(struct player *p, struct buf *out);
 /* The number of commands of the present branch, without those of player_set_up. */

@@ -335,10 +335,12 @@ uint64_t player_rewrites(const struct player *p)
 size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 {
 	const struct branch *b = p->branches.v[i];
-	const struct branch *parent = player_parent_of(p, b);
-	size_t shared = player_shared_inputs(p, b);
+	const struct branch *parent = b->submission ? NULL : player_parent_of(p, b);
+	size_t shared = parent ? player_shared_inputs(p, b) : 0;
 
-	if (!parent)
+	if (b->submission)
+		buf_puts(out, "new\n");
+	else if (!parent)
 		write_settings(p, b, out);
 	for (size_t k = shared; k < b->inputs.n; k++)
 		write_input(p, b->inputs.v[k], out, false);

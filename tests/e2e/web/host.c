@@ -11,7 +11,9 @@
 #include "base/go/quote.h"
 #include "base/os/monotonic.h"
 #include "base/split.h"
+#include "modes/web/state.h"
 #include "modes/web/web.h"
+#include "session/player/state.h"
 #include "session/script/scope.h"
 #include "tui/canvas/canvas.h"
 
@@ -202,9 +204,59 @@ static void take_work(const char *name, struct bytes text)
 	abort();
 }
 
+/* Appends a branch's commands, or only the typed ones.  A command's own lines may contain newlines, so each
+ * ends with \1. */
+static void put_commands(struct buf *out, const struct branch *b, bool only_typed)
+{
+	for (size_t i = 0; i < b->inputs.n; i++) {
+		const struct input *in = b->inputs.v[i];
+
+		if (in->kind == ITEM_COMMAND && (in->typed || !only_typed))
+			buf_printf(out, "%s\1", in->text);
+	}
+}
+
+static bool has_in_order(const struct branch *b, struct bytes typed)
+{
+	struct buf commands = {0};
+	struct bytes wanted, command;
+	bool found = true;
+
+	put_commands(&commands, b, false);
+	for (struct bytes rest = buf_bytes(&commands); found && bytes_split(&typed, '\1', &wanted);)
+		for (found = false; !found && bytes_split(&rest, '\1', &command);)
+			found = bytes_eq(command, wanted);
+	buf_free(&commands);
+	return found;
+}
+
+/* What was typed in one branch before the reload must be in one branch after it. */
+static void check_typed(const char *name, struct bytes typed)
+{
+	const struct player *p = page.app.p;
+
+	for (size_t i = 0; i < p->branches.n; i++)
+		if (has_in_order(p->branches.v[i], typed))
+			return;
+	fprintf(stderr, "the commands of branch %s are lost:\n%s\nreopened:\n%s\n", name, typed.p,
+		web_lesson(true));
+	abort();
+}
+
 void host_store_work(struct host *h)
 {
+	const struct player *p = page.app.p;
+	struct buf typed = {0};
+
+	if (web_is_busy())
+		web_stop();
 	store(h, "work", "", web_lesson(true));
+	for (size_t i = 0; i < p->branches.n; i++) {
+		buf_clear(&typed);
+		put_commands(&typed, p->branches.v[i], true);
+		store(h, "typed", p->branches.v[i]->name, buf_str(&typed));
+	}
+	buf_free(&typed);
 }
 
 /* ---- the page ---- */
@@ -229,6 +281,7 @@ void host_start(struct host *h)
 	add_page_source();
 	read_text(web_legend());
 	load(h, "work", take_work);
+	load(h, "typed", check_typed);
 	host_update(h);
 }
 

@@ -1,5 +1,5 @@
 /* The page's C code, compiled natively for the sanitizers.  Each lesson gets one random session,
- * which is stored, reopened in a new process and continued.
+ * which is stored, reopened in a new process and continued.  The reload must lose no typed command.
  *
  * usage: test_sessions [LESSON.scope...]; with arguments, it prints each action before it runs.
  */
@@ -193,6 +193,17 @@ static void open_file(struct user *u)
 	host_update(&u->host);
 }
 
+/* The page is reloaded before the paste has ended. */
+static void start_long_paste(struct user *u)
+{
+	press_named_key(u, "Escape");
+	announce("paste", "a long wait");
+	host_put(BYTES("put a 1\nwait 1000000\n"));
+	web_paste();
+	for (size_t n = below(u, 5); n; n--)
+		web_go_on();
+}
+
 static void act(struct user *u)
 {
 	static void (*const frequent[])(struct user *) = {
@@ -261,6 +272,8 @@ static void visit(struct user *u, const char *path, const char *storage)
 		open_lesson(u, path);
 	for (int i = 0; i < ACTIONS_PER_VISIT; i++)
 		act(u);
+	if (below(u, 3) == 0)
+		start_long_paste(u);
 	host_store_work(&u->host);
 	check_that(file && fwrite(u->host.storage.p, u->host.storage.n, 1, file) == 1);
 	check_that(fclose(file) == 0);

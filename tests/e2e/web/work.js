@@ -1,7 +1,7 @@
 // node work.js PAGE TEACHERS_PAGE: see work.sh.  The teacher's page opens step 2 of Demo 8.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
-const { ask, value, until, shows, lacks, download, wish, newTab, useTab, open, reload, key, run, paste, click, drop, check } = require("./chromium.js");
+const { ask, value, until, shows, idle, lacks, download, wish, newTab, useTab, open, reload, key, run, paste, click, drop, check, CTRL } = require("./chromium.js");
 const { solution, storedWork, fragmentOf, branch, write, handIn } = require("./support.js");
 const [page, teachers] = process.argv.slice(2);
 const linkTo = (lesson) => page + fragmentOf(lesson);
@@ -256,6 +256,56 @@ async function damagedStorage() {
   assert.deepStrictEqual(await handIn(), ["swap"]);
 }
 
+// The page must read the copy that it has saved, not the one that was opened.
+async function savedFileIsOpened() {
+  await open(page);
+  await drop(write("two.scope", "#? The old question?\n#= The old answer.\nput /old 1\n"));
+  await shows("The old question?");
+  await run("new", "ask The new question?", "put /new 1", "save ./two.scope");
+  await download("two.scope");
+  await run("demo two.scope", "export s.html --no-answers");
+  await open(write("s.html", fs.readFileSync(await download("s.html"))));
+  await shows("The new question?");
+  assert.doesNotMatch(await value("atob(JSON.parse(ownLesson).branches[0].script)"), /old/);
+  await run("new", "put /first 1", "save fresh.scope", "new", "source fresh.scope");
+  await download("fresh.scope");
+  await shows("> put /first 1");
+}
+
+async function longCommand() {
+  const leaving = { reload, "Open": () => drop(write("other.scope", "#? Another lesson?\nput /other 1\n")), "an address": () => value("location.hash = 'demo=2'") };
+  for (const [name, leave] of Object.entries(leaving)) {
+    await newTab();
+    await open(page);
+    await value(`navigator.clipboard.writeText(${JSON.stringify("put a 1\nput b 2\nwait 1000000\nput c 3\n")})`);
+    await key("v", CTRL, ["paste"]);
+    await shows("Still running");
+    await leave();
+    await shows({ reload: "> put b 2", "Open": "Another lesson?", "an address": "Demo 2" }[name]);
+    await idle();
+    await reload();
+    const work = await storedWork();
+    assert.strictEqual(work.length, 1, name);
+    assert.match(work[0], /put a 1\nput b 2\nwait \d+ms\n$/, name);
+  }
+}
+
+async function commandsInACounterexample() {
+  await open(page);
+  await run("exercise counter", "put /n 5", "submit");
+  await shows("ounterexample");
+  await key("End");
+  await run("put /mine 1", "kill S3");
+  for (let i = 0; i < 2; i++) {
+    await reload();
+    await shows("GOALS");
+    assert.deepStrictEqual(await value("openWork().branches.map((branch) => atob(branch.script))").then((all) => [all.length, all[0]]), [2, "exercise counter\nput /n 5\n"]);
+  }
+  await run("branch b", "goto end", "get /other --print-value-only");
+  await shows("> put /mine 1");
+  assert.match((await storedWork())[0], /put \/other x\n[^]*put \/mine 1\nkill S3\n/);
+}
+
 async function files() {
   await open(page);
   await drop(write("my.scope", "# My lesson\r\n#? Which revision?\r\nput /lesson 1\r\n#? And now?\r\nput /lesson 2\r\n"));
@@ -368,5 +418,6 @@ async function releasedStorage() {
 
 check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, teachersLessonLeftAtOnce,
   fullStorage, anotherComputer,
-  uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files, links,
+  uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files,
+  savedFileIsOpened, longCommand, commandsInACounterexample, links,
   linkNamesItsAttempt, linksChangeNothing, releasedStorage);
