@@ -6,6 +6,7 @@
 #include "base/text_form.h"
 #include "session/interactive/lesson.h"
 #include "session/player/exercises.h"
+#include "session/script/migrate.h"
 
 static struct session *open_lesson(struct bytes json)
 {
@@ -79,11 +80,25 @@ static void rejected_lines_are_migrated_once(void **state)
 	buf_free(&file);
 }
 
+static void text_for_a_real_cluster_is_not_migrated(void **state)
+{
+	struct buf text = {0};
+
+	(void)state;
+	buf_puts(&text, "del /a >log\n# recorded by etcdscope 1.0.20\n");
+	command_set_mode(IN_CONNECT);
+	assert_false(migrate_file(&text));
+	command_set_mode(IN_SIMULATOR);
+	assert_true(migrate_file(&text));
+	buf_free(&text);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_submitted_program_is_still_solved),
 	    cmocka_unit_test(rejected_lines_are_migrated_once),
+	    cmocka_unit_test(text_for_a_real_cluster_is_not_migrated),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

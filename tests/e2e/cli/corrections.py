@@ -467,12 +467,12 @@ class StartUp(Case):
             done = self.pipe('set etcd 3.6', fault, 'set boot etcd', 'heal', 'wait 20', 'put a 1 --endpoints=S1')
             self.assertEqual(done.stdout, 'OK\n')
 
-    def test_a_setting_warns_if_it_removes_a_fault(self):
+    def test_a_setting_cannot_remove_a_fault(self):
         faults = 'kill S1', 'pause S2', 'disk S1 --delay=10ms', 'kill S1 --at=send'
         for fault, arguments in itertools.product(faults, [['repl'], ['run', '-']]):
-            done = self.pipe('set etcd 3.6', fault, 'set pre-vote off', 'set seed 2', 'put a 1', arguments=arguments)
-            self.assertEqual((done.stdout, done.stderr.count('warning')), ('OK\n', 1))
-            self.assertIn('`new --pre-vote=off`', done.stderr)
+            done = self.pipe('set etcd 3.6', fault, 'set pre-vote off', 'set pre-vote', arguments=arguments)
+            self.assertIn('`new --pre-vote=off`', done.stdout + done.stderr)
+            self.assertEqual(done.stdout.splitlines()[-1], 'on')
 
     def test_no_warning_if_the_fault_stays(self):
         for line in 'partition S3; set pre-vote off', 'kill S3; set pre-vote on', 'kill S3; set endpoint S2':
