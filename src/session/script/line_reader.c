@@ -10,6 +10,7 @@
 #include "session/script/open_line.h"
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
+#include "session/script/password_words.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 #include "shell/paste/stray.h"
@@ -270,8 +271,15 @@ bool line_splits_txn(const struct pasted_commands *c, size_t i)
 
 static bool check_words(const struct line_reader *r, size_t i, struct buf *err)
 {
+	struct bytes command = pasted_command(&r->commands, i);
+	struct stray stray = stray_find(command, 0, r->pasted.is_program);
+
+	if (stray.word.n) {
+		stray_put_error(err, stray, command_has_password(command));
+		return false;
+	}
 	if (!line_splits_txn(&r->commands, i))
-		return stray_check(pasted_command(&r->commands, i), r->pasted.is_program, err);
+		return true;
 	buf_puts(err,
 		 "`;` would end the txn, and the next write would ignore its condition: remove "
 		 "the `;`, or put that write on a line of its own");

@@ -125,8 +125,9 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 	struct bytes name = {command.p, words_raw_length(command)};
 
 	command.n = (size_t)(filters.p - command.p);
-	if (command_line_peek(&l, command)) { /* else it is prose, or output */
-		m->is_program = l.row == &cmd_open_exercise || (m->is_program && l.row != &cmd_new);
+	if (command_line_peek(&l, command)) {	 /* else it is prose, or output */
+		if (l.row->layer == LAYER_STAGE) /* `new`, `exercise`, or an edit of a program */
+			m->is_program = l.row != &cmd_new;
 		if (i && take_out(m, name))
 			buf_put_bytes(&m->out, name);
 		quote_words(m, command);

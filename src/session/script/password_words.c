@@ -57,3 +57,32 @@ bool inner_command_may_have_password(const struct command_line *l)
 			return true;
 	return false;
 }
+
+static bool omits_password(const struct command_line *l)
+{
+	bool has_flag = false;
+
+	for (size_t i = 0; i < l->nargs; i++) {
+		struct bytes word = l->args[i];
+		if (!bytes_starts(word, BYTES("--")) && bytes_last(word, ':'))
+			return false;
+		has_flag = has_flag || bytes_is(word, "--no-password") ||
+			   bytes_is(word, "--no-password=true");
+	}
+	return has_flag;
+}
+
+bool command_has_password(struct bytes command)
+{
+	struct command_line l = {0};
+	bool known = command_line_peek(&l, command);
+	bool found = l.row == &cmd_user_passwd ||
+		     ((l.row == &cmd_user_add || inner_command_may_have_password(&l)) &&
+		      !omits_password(&l));
+
+	for (size_t i = 0; known && !found && i < l.nargs; i++)
+		found = password_in_flag(&l, i) != NO_PASSWORD ||
+			bytes_starts(l.args[i], BYTES("--docker-password"));
+	command_line_free(&l);
+	return found;
+}

@@ -17,5 +17,7 @@ ptrdiff_t password_in_flag(const struct command_line *l, size_t i);
 bool runs_another_command(const struct command_line *l);
 /* Returns true if that command may have a password that password_in_flag does not find. */
 bool inner_command_may_have_password(const struct command_line *l);
+/* Returns true if the command sets or uses a password. */
+bool command_has_password(struct bytes command);
 
 #endif

@@ -67,6 +67,8 @@ bool pasted_refuse_program(struct reading *r);
 bool pasted_is_one_of(struct bytes w, const char *const *names);
 bool pasted_has_any(struct bytes s, const char *signs);
 bool pasted_is_assignment(struct bytes w);
+/* Returns true if the word begins like a flag whose dash a word processor has replaced. */
+bool pasted_has_false_dash(struct bytes word);
 /* Returns true for etcdctl, etcdutl and etcdctl.exe, with or without a path. */
 bool pasted_is_etcdctl(struct bytes w);
 

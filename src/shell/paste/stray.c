@@ -10,24 +10,6 @@ static struct bytes after(struct bytes s, size_t n)
 	return (struct bytes){s.p + n, s.n - n};
 }
 
-/* Returns the length of the typographic dash or minus sign with which s begins, or 0. */
-static size_t false_dash_length(struct bytes s)
-{
-	uint32_t code = 0;
-	int n = s.n ? utf8_decode(s.p, s.n, &code) : 0;
-
-	return n > 0 && ((code >= 0x2010 && code <= 0x2015) || code == 0x2212) ? (size_t)n : 0;
-}
-
-bool stray_has_false_dash(struct bytes word)
-{
-	struct bytes rest = after(word, false_dash_length(word));
-
-	return rest.n && rest.n < word.n &&
-	       ((rest.p[0] >= 'a' && rest.p[0] <= 'z') || rest.p[0] == '-' ||
-		false_dash_length(rest));
-}
-
 /* Whether a word ends at an operator, or continues with something that the operator could run. */
 static bool separates_commands(struct bytes from_operator)
 {
@@ -87,7 +69,7 @@ static const char *judge_word(struct bytes word, bool is_program)
 	if (pasted_is_one_of(word, accepted) ||
 	    (bytes_starts(word, BYTES("@repeat(")) && word.p[word.n - 1] == ')'))
 		return NULL;
-	if (stray_has_false_dash(word))
+	if (pasted_has_false_dash(word))
 		return "is not a flag: retype its dash";
 	if (bytes_is(word, "\\") || bytes_starts(word, BYTES("\\-")))
 		return "continues a line only at its end: remove the backslash";
@@ -129,22 +111,11 @@ struct stray stray_find(struct bytes command, size_t from, bool is_program)
 	return (struct stray){0};
 }
 
-static bool may_have_password(struct bytes command)
-{
-	const struct command_row *row = command_row_of(command);
-
-	return (row && bytes_starts(bytes_of(row->name), BYTES("user "))) ||
-	       bytes_find(command, BYTES("--user")) || bytes_find(command, BYTES("--password"));
-}
-
-bool stray_check(struct bytes command, bool is_program, struct buf *err)
+void stray_put_error(struct buf *err, struct stray stray, bool may_be_password)
 {
 	enum { SHOWN_BYTES = 60 };
-	struct stray stray = stray_find(command, 0, is_program);
 
-	if (!stray.word.n)
-		return true;
-	if (may_have_password(command)) {
+	if (may_be_password) {
 		buf_puts(err, "a word");
 	} else {
 		buf_puts(err, "the word ");
@@ -153,5 +124,4 @@ bool stray_check(struct bytes command, bool is_program, struct buf *err)
 		buf_puts(err, stray.word.n > SHOWN_BYTES ? "..." : "");
 	}
 	buf_printf(err, " %s, or put the word in single quotes if it is text", stray.reason);
-	return false;
 }

@@ -13,9 +13,7 @@ struct stray {
 /* Returns the first such word from offset `from` on, which is 0 or the end of a word.  `command` is one
  * that pasted_read has produced; its block is not searched.  In a program, $((...)) is allowed. */
 struct stray stray_find(struct bytes command, size_t from, bool is_program);
-/* Returns false, with a message in `err`, if the command has such a word. */
-bool stray_check(struct bytes command, bool is_program, struct buf *err);
-/* Returns true if the word begins like a flag whose dash a word processor has replaced. */
-bool stray_has_false_dash(struct bytes word);
+/* Appends the error message for such a word.  It omits the word if that may be a password. */
+void stray_put_error(struct buf *err, struct stray stray, bool may_be_password);
 
 #endif

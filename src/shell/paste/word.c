@@ -1,8 +1,8 @@
 /* Words of a shell: quotes, backslashes, variables (POSIX shell, 2.2 and 2.6). */
 #include <stdarg.h>
 
+#include "base/text.h"
 #include "shell/paste/private.h"
-#include "shell/paste/stray.h"
 
 bool pasted_refuse(struct reading *r, const char *fmt, ...)
 {
@@ -191,6 +191,25 @@ bool pasted_is_etcdctl(struct bytes w)
 		w = (struct bytes){slash + 1, w.n - (size_t)(slash + 1 - w.p)};
 	return bytes_is(w, "etcdctl") || bytes_is(w, "etcdutl") ||
 	       (w.n >= windows.n && memcmp(w.p + w.n - windows.n, windows.p, windows.n) == 0);
+}
+
+/* Returns the length of the typographic dash or minus sign with which s begins, or 0. */
+static size_t false_dash_length(struct bytes s)
+{
+	uint32_t code = 0;
+	int n = s.n ? utf8_decode(s.p, s.n, &code) : 0;
+
+	return n > 0 && ((code >= 0x2010 && code <= 0x2015) || code == 0x2212) ? (size_t)n : 0;
+}
+
+bool pasted_has_false_dash(struct bytes word)
+{
+	size_t n = false_dash_length(word);
+	struct bytes rest = {word.p + n, word.n - n};
+
+	return n && rest.n &&
+	       ((rest.p[0] >= 'a' && rest.p[0] <= 'z') || rest.p[0] == '-' ||
+		false_dash_length(rest));
 }
 
 /* --- one word */
@@ -431,7 +450,7 @@ static bool assigns(const struct reading *r)
 bool pasted_cut_word(struct reading *r)
 {
 	struct cutting c = {
-	    .w = {.at = r->words_text.n, .has_false_dash = stray_has_false_dash(r->s)},
+	    .w = {.at = r->words_text.n, .has_false_dash = pasted_has_false_dash(r->s)},
 	    .assigns = assigns(r)};
 
 	if (bytes_is(r->s, "^"))
@@ -471,7 +490,7 @@ void pasted_put_word(struct buf *out, struct bytes w)
 {
 	bool single = true;
 
-	if (w.n && pasted_plain_length(w) == w.n && w.p[0] != '#' && !stray_has_false_dash(w)) {
+	if (w.n && pasted_plain_length(w) == w.n && w.p[0] != '#' && !pasted_has_false_dash(w)) {
 		buf_put_bytes(out, w);
 		return;
 	}

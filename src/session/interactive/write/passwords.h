@@ -3,9 +3,8 @@
 #define SESSION_INTERACTIVE_WRITE_PASSWORDS_H
 
 #include "session/interactive/session.h"
+#include "session/script/password_words.h"
 
-/* Returns true if the command sets or uses a password. */
-bool command_has_password(struct bytes command);
 /* Returns true if an input of the current branch, from index `first` on, sets or uses a
  * password. */
 bool branch_has_password(const struct player *p, size_t first);
