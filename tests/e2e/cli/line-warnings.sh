@@ -19,7 +19,7 @@ count() # PATTERN NUMBER
 for mode in repl --plain; do
 	feed 'put a 1 2; put b 1 2 && get b' $mode
 	count '^warning: put stores .*`$' 2
-	feed 'exercise 14; put /color red x; goals; get /color --print-value-only' $mode
+	feed 'exercise 14; theme dark; goals; get /color --print-value-only' $mode
 	count '^red$' 1
 	is "the status of $mode" $status 0
 done

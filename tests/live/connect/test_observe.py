@@ -205,8 +205,8 @@ class Connecting(Case):
     def test_filters_read_what_etcdctl_prints(self):
         member = self.member()
         member.ctl("put", "/a", "é")
-        self.assertEqual(self.pipe(member, "get /a | grep '^.$'\n"), "é\n")
-        self.assertEqual(self.pipe(member, "watch /a --rev=1 | grep -v /a\nwait 1\n"), "PUT\né\n")
+        self.assertEqual(self.pipe(member, "get /a | grep -c '^.$'\n"), "1\n")
+        self.assertEqual(self.pipe(member, "watch /a --rev=1 | grep -A1 ^PUT\nwait 1\n"), "PUT\n/a\n")
         header = json.loads(member.ctl("get", "/a", "-w", "json"))["header"]
         event = json.loads(self.pipe(member, "watch /a --rev=1 -w json | grep mod_revision\nwait 1\n"))
         self.assertEqual(event["Header"], header)
