@@ -245,7 +245,7 @@ static void verify(struct trial *t, const struct buf *script)
 
 	config_init(&o.cfg);
 	o.cfg.check = CHECK_STEP;
-	if (rerun(&o, "saved", buf_bytes(script), &diff, NULL, &err) != RERUN_SAME ||
+	if (rerun(&o, "saved", buf_bytes(script), &diff, NULL, &(int){0}, &err) != RERUN_SAME ||
 	    strstr(buf_str(script), "no time has passed"))
 		buf_printf(&t->failure, "the saved script fails: %s\n%s%s", buf_str(&err),
 			   buf_str(&diff), buf_str(script));

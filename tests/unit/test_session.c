@@ -351,7 +351,8 @@ static void assert_verifies(const char *file)
 
 	config_init(&o.cfg);
 	assert_int_equal(buf_read_file(&text, file), 0);
-	assert_int_equal(rerun(&o, file, buf_bytes(&text), &out, NULL, &err), RERUN_SAME);
+	assert_int_equal(rerun(&o, file, buf_bytes(&text), &out, NULL, &(int){0}, &err),
+			 RERUN_SAME);
 	assert_string_equal(buf_str(&out), "");
 	assert_string_equal(buf_str(&err), "");
 	buf_free(&text);

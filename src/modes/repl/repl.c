@@ -188,13 +188,7 @@ static int leave(struct repl *r)
 		return 128 + signal_number; /* it is ignored */
 	}
 	session_end_input(r->session);
-	if (r->loop.interactive || session_was_restored(r->session))
-		session_tell_kept(r->session);
-	bool failed = r->loop.refused || session_restore_failed(r->session);
-	session_free(r->session);
-	if (r->loop.out.error)
-		return 1;
-	return failed && !r->loop.interactive ? 2 : 0;
+	return session_finish(r->session, !r->loop.interactive, prompt_loop_status(&r->loop));
 }
 
 static void continue_script(struct repl *r)

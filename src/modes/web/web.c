@@ -147,7 +147,7 @@ const char *web_run(int all)
 	commands_register();
 	config_init(&o.cfg);
 	buf_clear(&page.answer);
-	rerun(&o, "script", buf_bytes(&page.room), &page.answer, NULL, &err);
+	rerun(&o, "script", buf_bytes(&page.room), &page.answer, NULL, &(int){0}, &err);
 	buf_put_bytes(&page.answer, buf_bytes(&err));
 	buf_free(&err);
 	return buf_str(&page.answer);

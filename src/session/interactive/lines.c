@@ -9,6 +9,7 @@
 #include "session/script/from.h"
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
+#include "session/player/live.h"
 #include "session/script/unknown_lease.h"
 #include "session/script/stage.h"
 #include "session/interactive/host.h"
@@ -188,11 +189,13 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
 	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err)) {
 		struct player_position start = player_at(s->player);
+		size_t printed = out->n;
 
 		if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
 			s->is_reporting = true;
 		s->warned_bytes = err->n;
 		result = session_run_parsed(s, &r->command, out, err);
+		sourced_note_status(s, r, out, printed);
 		names_variables |= needs_note_on_variables(s, start);
 		if (!s->host)
 			unknown_lease_note(r, player_shell(s->player));
@@ -202,6 +205,8 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
 		result = SESSION_OK;
+	if (result == SESSION_ERROR)
+		player_reject_line(s->player, r->status.last = SCRIPT_STATUS_REJECTED);
 	if (has_returned && r->count == 1) /* CLIENT now lists the program */
 		s->bytes_after_steps = 0;
 	line_reader_printed(r, buf_bytes(out));
@@ -358,6 +363,8 @@ static enum session_result take_line(struct session *s, struct bytes line, struc
 		session_annotate(s, line);
 		session_sync(s, err);
 	}
+	if (!opened && kind == LINE_OUTPUT)
+		script_status_recorded(&s->reader.status, line);
 	if (!opened && bytes_is(line, "=") && player_exercise(s->player)) /* the screen's key */
 		line = BYTES("hint");
 	enum gather_result result = gather_line(&s->lines, &s->reader, line);

@@ -136,19 +136,21 @@ bool session_restore_failed(const struct session *s)
 	return s->restore_failed;
 }
 
-static void end(struct session *s, bool keep_journal)
+/* Returns false if the recording, or the file with the typed work, could not be written. */
+static bool end(struct session *s, bool keep_journal)
 {
 	struct buf err = {0};
+	bool is_written = !s->journal_stays;
 
 	buf_clear(&s->warning);
 	if (!session_end_recording(s, &err)) {
-		keep_journal = true;
+		is_written = false;
 		journal_put_recovery(s->journal, &err);
 		message_printf("%s", buf_str(&err));
 	}
 	if (s->warning.n) /* about the recording */
 		message_put(buf_bytes(&s->warning));
-	journal_close(s->journal, keep_journal || s->journal_stays);
+	journal_close(s->journal, keep_journal || !is_written);
 	player_free(s->player);
 	catalog_free(&s->exercises);
 	settings_free(&s->settings);
@@ -167,12 +169,25 @@ static void end(struct session *s, bool keep_journal)
 	report_free(&s->report);
 	buf_free(&err);
 	free(s);
+	return is_written;
 }
 
 void session_free(struct session *s)
 {
 	if (s)
 		end(s, false);
+}
+
+int session_finish(struct session *s, bool is_piped, int status)
+{
+	struct script_status lines = s->reader.status;
+
+	lines.rejections = is_piped ? lines.rejections + s->restore_failed : 0;
+	if (lines.exit || !status)
+		status = script_status_of(&lines);
+	if (!is_piped || s->restored)
+		session_tell_kept(s);
+	return end(s, false) || status ? status : EXIT_FAILURE;
 }
 
 void session_abandon(struct session *s)

@@ -35,6 +35,10 @@ void session_free(struct session *s);
 /* The same, but the journal stays for --restore: the terminal has vanished, or somebody killed the
  * program. */
 void session_abandon(struct session *s);
+/* Like session_free, after session_tell_kept unless the commands were only piped.  Returns the program's
+ * exit status: that of `exit`, or else `status`, 2 for a pipe's rejected command or failed restore, or 1 for
+ * work that could not be written. */
+int session_finish(struct session *s, bool is_piped, int status);
 struct player *session_player(struct session *s);
 /* Restarts free play with this etcd version and saves the choice; err gets any failure to save it.
  * Returns false, and does nothing, once something has been typed or loaded. */

@@ -107,6 +107,15 @@ static enum session_result run_command(struct session *s, const struct command_l
 	return result;
 }
 
+void sourced_note_status(const struct session *s, struct line_reader *r, const struct buf *out,
+			 size_t printed)
+{
+	size_t from = r->command.row == &cmd_source ? out->n : printed;
+
+	script_status_ran(r, player_line_status(s->player),
+			  output_slice(session_output(s, out), from, SIZE_MAX));
+}
+
 /* Runs the commands that remain of the current line. */
 static enum session_result run_line(struct session *s, struct buf *out, struct buf *err)
 {
@@ -117,7 +126,10 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 	while ((result == SESSION_OK || result == SESSION_SCREEN) &&
 	       (script->is_pending ||
 		line_reader_next(&script->reader, !script->declined && session_succeeded(s)))) {
+		size_t printed = out->n;
+
 		result = run_command(s, &script->reader.command, out, err);
+		sourced_note_status(s, &script->reader, out, printed);
 		if (!s->host)
 			unknown_lease_note(&script->reader, player_shell(s->player));
 		script->is_pending = result == SESSION_MORE;
@@ -140,6 +152,7 @@ static enum session_result run_item(struct session *s, const struct scope_item *
 	bool is_read = line_reader_read(r, it->text, following,
 					attempt_takes_program(player_attempt(s->player)), err);
 	enum session_result result = is_read ? run_line(s, out, err) : SESSION_ERROR;
+	script_status_recorded(&r->status, it->output);
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, it->text, following, err))
 		result = SESSION_OK;
@@ -200,6 +213,7 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 	player_batch_progress(s->player, false);
 	if (result != SESSION_MORE) {
 		transcript_note_put(&s->warning, &script->reader.note, script->path);
+		s->reader.status.rejections += script_status_of(&script->reader.status) != 0;
 		sourced_drop(s);
 	}
 	buf_free(&why);

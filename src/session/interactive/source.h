@@ -4,6 +4,7 @@
 #define SESSION_INTERACTIVE_SOURCE_H
 
 #include "session/interactive/session.h"
+#include "session/script/line_reader.h"
 
 /* Returns the prompt of a paused script, owned by the session, or NULL if none is paused. */
 const char *sourced_question(const struct session *s);
@@ -13,5 +14,9 @@ enum session_result sourced_answer(struct session *s, struct bytes answer, struc
 				   struct buf *err);
 /* Drops the rest of the script, if there is one. */
 void sourced_drop(struct session *s);
+/* Calls script_status_ran for the reader's command, whose output begins at offset `printed` of `out`.
+ * The output of `source` is left out, because the file has its own reader. */
+void sourced_note_status(const struct session *s, struct line_reader *r, const struct buf *out,
+			 size_t printed);
 
 #endif

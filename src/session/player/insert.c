@@ -119,6 +119,11 @@ static void swap_error(struct shell *sh, struct kept_error *other)
 	*other = own;
 }
 
+void player_reject_line(struct player *p, int status)
+{
+	p->rejected_status = status;
+}
+
 void player_explain_line(struct player *p, struct buf *out)
 {
 	if (p->line_error.text.n)
@@ -152,11 +157,17 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 	accounting_explain(sh); /* an error of this instant has no explanation yet */
 	if (had_error)
 		swap_error(sh, &p->line_error);
+	if (p->rejected_status) {
+		sh->status_before = p->rejected_status;
+		sh->looked = true;
+	}
 	bool changes = shell_try(sh, l) && !looks;
 
 	if (had_error || sh->exit_status)
 		copy_error(&p->line_error, sh);
 	p->line_status = sh->exit_status;
+	if (!changes && sh->exit_status)
+		p->rejected_status = sh->exit_status;
 	if (!changes)
 		output_append(out, &p->line_parts, shell_output(sh));
 	shell_free(sh);
@@ -194,6 +205,7 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	    source == FROM_PERSON ? stage_try(&p->stage, l, err) : stage_begin(&p->stage, l, err);
 	struct shell *sh = p->stage.sh;
 	p->line_status = sh->exit_status;
+	p->rejected_status = result == STAGE_REJECTED ? sh->exit_status : 0;
 	if (result == STAGE_REJECTED)
 		swap_error(sh, &p->line_error);
 	else

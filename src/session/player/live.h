@@ -35,5 +35,7 @@ void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg
 
 /* Sets what player_line_status returns, for a command that the player does not run itself. */
 void player_set_line_status(struct player *p, int status);
+/* Sets the status that `show exit` reports until the next command, for a line that could not run. */
+void player_reject_line(struct player *p, int status);
 
 #endif

@@ -141,6 +141,7 @@ static void restore(struct player *p, const struct checkpoint *c, bool continue_
 	shell_free(old);
 	p->replica_inputs = 0;
 	buf_clear(&p->line_error.text);
+	p->rejected_status = 0;
 	restore_trace(p, c, continue_ring);
 	recent_free(&p->recent);
 	recent_copy(&p->recent, &c->recent);
@@ -301,6 +302,7 @@ static void begin_input(struct player *p)
 	}
 	p->work++;
 	buf_clear(&p->line_error.text);
+	p->rejected_status = 0;
 	if (in->kind == ITEM_QUESTION || in->free_play)
 		stage_question(&p->stage);
 	bool ok = in->kind == ITEM_COMMAND && read_command(p, in);

@@ -44,6 +44,7 @@ struct hints {
 struct player {
 	/* Of the last typed line, if that is no input.  The shell knows only what the history holds. */
 	struct kept_error line_error;
+	int rejected_status; /* of a line that was rejected at this position, for `show exit`; or 0 */
 	struct output_parts line_parts; /* see player_line_parts */
 	int line_status; /* exit status of the last typed command, even if it was rejected */
 	struct config cfg;

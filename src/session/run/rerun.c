@@ -405,7 +405,7 @@ static bool check_has_command(const struct rerun *x, struct buf *err)
 }
 
 enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
-			struct buf *out, struct sink *flow, struct buf *err)
+			struct buf *out, struct sink *flow, int *status, struct buf *err)
 {
 	struct rerun x = {.o = o, .out = out};
 	bool parsed = scope_parse(&x.scope, name, text, err) && check_has_command(&x, err);
@@ -424,6 +424,7 @@ enum rerun_result rerun(const struct run_options *o, const char *name, struct by
 		}
 		buf_free(&earlier);
 	}
+	*status = script_status_of(&x.runner.reader.status);
 	scope_free(&x.scope);
 	return result;
 }

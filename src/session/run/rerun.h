@@ -15,8 +15,9 @@ enum rerun_result {
 };
 
 /* The text of a file is given; its new text (RUN_TRANSCRIPT, RUN_UPDATE) or the diff and notes (RUN_VERIFY)
- * goes to out.  If flow is not NULL, out is handed to it and emptied after each command. */
+ * goes to out.  If flow is not NULL, out is handed to it and emptied after each command.
+ * *status gets the script's own exit status (script_status.h). */
 enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
-			struct buf *out, struct sink *flow, struct buf *err);
+			struct buf *out, struct sink *flow, int *status, struct buf *err);
 
 #endif

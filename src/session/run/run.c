@@ -100,19 +100,6 @@ static void print_command(struct run *r, struct runner *x)
 		sink_put(&r->out, buf_bytes(&x->trace_text));
 }
 
-/* For a mistake that does not stop the script.  A recorded error is expected. */
-static void put_warning(struct runner *x, const struct scope_item *it, struct buf *out)
-{
-	size_t at;
-
-	pasted_warn_of_host(it->text, &x->noted_host, out);
-	if (!out->n &&
-	    output_first_kind(output_find_error(runner_output(x), &at)) == OUTPUT_USAGE_ERROR &&
-	    !it->output.n)
-		buf_puts(out, "warning: this command was rejected, and the script continues");
-	buf_put_on_new_line(out, buf_bytes(&x->warnings));
-}
-
 static void print_warnings(struct run *r, const char *name, size_t line, struct bytes warnings)
 {
 	for (struct bytes warning; bytes_split(&warnings, '\n', &warning);) {
@@ -125,11 +112,22 @@ static void print_warnings(struct run *r, const char *name, size_t line, struct 
 	}
 }
 
+/* Call it when the last line's recorded output has been read, since that may expect the error. */
+static void warn_of_rejection(struct run *r, struct runner *x, const char *name)
+{
+	if (x->reader.status.in_line)
+		print_warnings(
+		    r, name, x->reader.line,
+		    BYTES("warning: this command was rejected, and the script continues"));
+	x->reader.status.in_line = 0;
+}
+
 static bool print_item(struct run *r, struct runner *x, const char *name,
 		       const struct scope_item *it, struct bytes following)
 {
 	struct buf what = {0}, where = {0};
 
+	warn_of_rejection(r, x, name);
 	if (it->kind == ITEM_QUESTION) {
 		runner_question(x);
 		return true;
@@ -137,7 +135,8 @@ static bool print_item(struct run *r, struct runner *x, const char *name,
 	bool ok = runner_command(x, it, following, &what);
 	if (ok) {
 		print_command(r, x);
-		put_warning(x, it, &what);
+		pasted_warn_of_host(it->text, &x->noted_host, &what);
+		buf_put_on_new_line(&what, buf_bytes(&x->warnings));
 		print_warnings(r, name, it->line, buf_bytes(&what));
 	} else {
 		scope_error(&where, name, it->line, buf_str(&what));
@@ -170,6 +169,7 @@ static void print_script(struct run *r, const char *name, int fd)
 
 	runner_init(&x, r->o, name, got == 0, r->o->trace != TRACE_NONE);
 	in.note = &x.reader.note;
+	in.status = &x.reader.status;
 	for (bool continues = got >= 0; continues;) {
 		if (r->out.terminal || !reader_has_line(&in))
 			sink_flush(&r->out);
@@ -177,6 +177,7 @@ static void print_script(struct run *r, const char *name, int fd)
 		continues = got > 0 && print_item(r, &x, name, &it, reader_following(&in)) &&
 			    !x.reader.has_quit && !x.violated && !r->out.error;
 	}
+	warn_of_rejection(r, &x, name);
 	if (got == 0 && has_shrunk(fd)) {
 		buf_printf(&err, "%s:%zu: the file became shorter while it ran: run it again", name,
 			   in.line);
@@ -189,6 +190,7 @@ static void print_script(struct run *r, const char *name, int fd)
 	sink_flush(&r->out); /* before the transcript's note */
 	if (!runner_end(&x, &err))
 		complain(r, buf_bytes(&err), PROGRAM_FAILED);
+	worse(r, script_status_of(&x.reader.status));
 	buf_free(&err);
 	runner_free(&x);
 	reader_free(&in);
@@ -208,6 +210,8 @@ static void print_scope(struct run *r, const struct scope *scope)
 			ok = print_item(r, &x, scope->name, it, scope_following(scope, it->text));
 		sink_flush(&r->out);
 	}
+	warn_of_rejection(r, &x, scope->name);
+	worse(r, script_status_of(&x.reader.status));
 	runner_free(&x);
 }
 
@@ -290,11 +294,14 @@ static void rerun_text(struct run *r, const char *name, struct buf *text)
 	}
 	if (r->o->target && !begin_on_target(r, name, buf_bytes(text)))
 		return;
+	int status = PROGRAM_FINE;
 	enum rerun_result result =
-	    rerun(r->o, name, buf_bytes(text), &out, flow ? &r->out : NULL, &err);
+	    rerun(r->o, name, buf_bytes(text), &out, flow ? &r->out : NULL, &status, &err);
 
-	if (flow)
+	if (flow) {
 		sink_put(&r->out, buf_bytes(&out));
+		worse(r, status);
+	}
 	if (is_migrated && result == RERUN_SAME && r->o->mode == RUN_UPDATE)
 		result = RERUN_DIFFERS;
 	count(r, name, result, &out, &form);

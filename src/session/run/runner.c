@@ -342,6 +342,8 @@ static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 		repeat_for_screen(r);
 	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
 
+	script_status_ran(&r->reader, stage_of(r)->sh->exit_status,
+			  output_slice(runner_output(r), printed, SIZE_MAX));
 	mark_explanation(r, printed);
 	keep_warning(r);
 	if (ok && l->row)
@@ -384,6 +386,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 				   attempt_takes_program(runner_attempt(r)), err);
 	while (ok && line_reader_next(reader, stage_of(r)->sh->exit_status == 0))
 		ok = run_one(r, it->output, err);
+	script_status_recorded(&reader->status, it->output);
 	ok = ok || (!r->target && line_reader_excuse(reader, it->text, following, err));
 	if (reader->has_fronted)
 		line_reader_printed(reader, runner_output(r).text);

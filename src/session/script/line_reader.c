@@ -232,7 +232,8 @@ bool line_reader_needs_output(const struct line_reader *r, struct bytes line)
 static bool parse(struct line_reader *r, struct bytes text, struct buf *err)
 {
 	r->command.text = text;
-	return r->has_own_commands || command_line_read(&r->command, text, err);
+	return r->has_own_commands ||
+	       (command_line_read(&r->command, text, err) && script_status_check_exit(r, err));
 }
 
 static bool count_expansion(struct line_reader *r, struct bytes command, struct buf *err)
@@ -444,7 +445,7 @@ static void explain_rejection(struct bytes line, struct buf *err)
 bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes following,
 		      bool is_program, struct buf *err)
 {
-	r->count = r->next = r->commands.v.n = 0;
+	r->count = r->next = r->commands.v.n = r->status.in_line = 0;
 	r->is_plain = r->is_misread = r->has_quit = r->commands.with_files = false;
 	if (r->is_typed)
 		r->repeated = r->commands.expanded = 0;

@@ -15,6 +15,7 @@
 #define SESSION_SCRIPT_LINE_READER_H
 
 #include "session/script/echo.h"
+#include "session/script/script_status.h"
 #include "session/script/transcript_note.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
@@ -35,6 +36,7 @@ struct line_reader {
 	bool is_misread; /* it was rejected, and the lines after it must not run either */
 	bool has_quit;	 /* it has returned `quit`: the script ends */
 	struct transcript_note note;
+	struct script_status status;
 
 	struct pasted pasted;
 	struct echo echo;

@@ -304,6 +304,8 @@ static int take_line(struct reader *r, struct bytes line, struct scope_item *it,
 			     err);
 	if (kind == LINE_NARRATION && r->note)
 		transcript_note_comment(r->note, r->line, (struct bytes){line.p + 1, line.n - 1});
+	if (kind == LINE_OUTPUT && r->status)
+		script_status_recorded(r->status, line);
 	if (kind != LINE_COMMAND)
 		return 0;
 	it->kind = ITEM_COMMAND;

@@ -4,6 +4,7 @@
 #define SCRIPT_READER_H
 
 #include "session/script/scope.h"
+#include "session/script/script_status.h"
 #include "session/script/transcript_note.h"
 #include "session/script/unclosed.h"
 
@@ -11,6 +12,7 @@ struct reader {
 	const char *name;	      /* for messages */
 	int fd;			      /* not owned */
 	struct transcript_note *note; /* is told of comments; not owned, and may be NULL */
+	struct script_status *status; /* is told of recorded output; likewise */
 	char *buf;
 	size_t start;	/* of the item handed out last */
 	size_t at, end; /* unread bytes */

@@ -150,6 +150,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	run_job(s, j, l);
 	bool is_rejected = j->rejected && !j->acted;
 	s->rejections += is_rejected;
+	s->looked = s->looked && !is_rejected;
 	if (may_reject && is_rejected) {
 		accounting_explain(s);
 		end_rejected(s, j, pending);

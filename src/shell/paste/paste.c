@@ -281,7 +281,7 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 	if (!ok || out->text.n == from)
 		return ok;
 	if (out->v.n == n) /* else sh -c has added its own */
-		vec_push(&out->v, (struct pasted_span){when, from, 0});
+		vec_push(&out->v, (struct pasted_span){.when = when, .at = from});
 	if (when != PASTED_ALWAYS && out->v.n > n + 1)
 		return pasted_refuse(r, "&& and || are not supported before several shell "
 					"commands: type them one by one");
@@ -345,6 +345,8 @@ static bool read_list(struct reading *r, struct pasted_commands *out)
 			next = PASTED_ALWAYS; /* NAME=VALUE always goes well */
 		else if (next != PASTED_ALWAYS)
 			return pasted_refuse(r, "expected an etcdctl command before && or ||");
+		else if (when == PASTED_IF_FAILED && n)
+			out->v.v[n - 1].precedes_or_true = true;
 		buf_putc(&out->text, '\n');
 	}
 }

@@ -35,7 +35,8 @@ void pasted_free(struct pasted *p);
 enum pasted_when { PASTED_ALWAYS, PASTED_IF_OK, PASTED_IF_FAILED };
 struct pasted_span {
 	enum pasted_when when;
-	size_t at, n; /* the command's offset and length in pasted_commands.text */
+	size_t at, n;	       /* the command's offset and length in pasted_commands.text */
+	bool precedes_or_true; /* `|| true` follows, which is not among the commands */
 };
 struct pasted_commands {
 	VEC(struct pasted_span) v;

@@ -33,7 +33,9 @@ class Case(unittest.TestCase):
         program = ['env', f'LD_PRELOAD={preload}'] if preload else []
         done = subprocess.run([sys.executable, HERE / 'on-terminal', *program, os.environ['ETCDSCOPE'], *arguments],
                               input='\n'.join([*lines, 'quit\n']), cwd=self.directory, env=self.environment,
-                              stdout=subprocess.PIPE, encoding='utf-8', check=True)
+                              stdout=subprocess.PIPE, encoding='utf-8', check=False)
+        is_unwritten = re.search(r'not written: |etcdscope: \S+ cannot be written', done.stdout.rpartition('quit')[2])
+        self.assertEqual(done.returncode, 1 if is_unwritten else 0, done.stdout)
         return done.stdout
 
     def assert_kept(self, printed, directory, *commands):

@@ -9,7 +9,15 @@ feed() # mode, lines...
 	printf '%s\n' "$@" >"$work/s.scope"
 	# shellcheck disable=SC2086
 	"$ETCDSCOPE" $mode <"$work/s.scope" >"$work/out" 2>"$work/err"
-	is "status of $*" $? 0
+	is "status of $*" $? "$expected_status"
+}
+expected_status=0
+
+rejected() # like feed, for lines of which one is an error
+{
+	expected_status=2
+	feed "$@"
+	expected_status=0
 }
 
 for mode in repl 'run -'; do
@@ -27,7 +35,7 @@ feed repl etcdctl
 has "$work/err" 'etcdctl needs a command'
 feed repl 'put a 1' 'put a 2' back next 'get a --print-value-only'
 is 'next without the screen' "$(tail -n 1 "$work/out")" 2
-feed 'run -' 'put a 1' 'kill S9'
+rejected 'run -' 'put a 1' 'kill S9'
 has "$work/err" ':2: warning: this command was rejected'
 
 # At a terminal, etcdctl's own usage errors are followed by a hint.
@@ -48,11 +56,11 @@ has "$work/out" 'Did you mean --prefix?'
 echo 'txn then put a 1; put b 2' | "$ETCDSCOPE" repl >"$work/out" 2>&1
 has "$work/out" 'the next write would ignore its condition'
 
-feed repl 'txn else put a 1' 'put b 1'
+rejected repl 'txn else put a 1' 'put b 1'
 has "$work/out" 'unexpected "else"'
 is 'the line after txn else' "$(tail -n 1 "$work/out")" OK
 for flag in --prev-kv --lease=0 '--lease 0'; do
-	feed repl "txn then put a hello $flag world"
+	rejected repl "txn then put a hello $flag world"
 	has "$work/out" 'unexpected "world"'
 done
 feed repl 'txn then put --lease 0 a 1 put b 2' 'get a c --print-value-only'

@@ -1,0 +1,81 @@
+#include "session/script/script_status.h"
+
+#include "base/go/number.h"
+#include "session/script/line_reader.h"
+#include "session/script/rows.h"
+
+enum { EXIT_MAX = 255 };
+
+/* Returns the status that the `exit` asks for, or -1 if it is invalid.  Without an operand it passes on
+ * the status of a command before it in the same line, as in `get a || exit`. */
+static int exit_operand(const struct line_reader *r)
+{
+	const struct command_line *l = &r->command;
+	uint64_t status;
+
+	if (!l->nargs)
+		return r->next > 1 && bytes_is(l->cut.words.v[0], "exit") ? r->status.last : 0;
+	if (l->nargs > 1)
+		return -1;
+	if (bytes_is(l->args[0], "$?"))
+		return r->status.last;
+	return go_parse_uint(l->args[0], 10, &status, NULL) && status <= EXIT_MAX ? (int)status
+										  : -1;
+}
+
+bool script_status_check_exit(struct line_reader *r, struct buf *err)
+{
+	if (r->command.row != &cmd_quit || exit_operand(r) >= 0)
+		return true;
+	r->is_misread = true;
+	buf_puts(err, "invalid exit status: expected a number from 0 to 255, or $?");
+	return false;
+}
+
+enum handler { HANDLER_NONE, HANDLER_COMMAND, HANDLER_TRUE };
+
+/* What `||` runs if the command that the reader returned last fails. */
+static enum handler handler_of(const struct line_reader *r)
+{
+	const struct pasted_span *v = r->commands.v.v;
+
+	for (size_t i = r->next; i && i <= r->commands.v.n; i++) {
+		if (v[i - 1].precedes_or_true)
+			return HANDLER_TRUE;
+		if (i == r->commands.v.n || v[i].when == PASTED_ALWAYS)
+			break;
+		if (v[i].when == PASTED_IF_FAILED)
+			return HANDLER_COMMAND;
+	}
+	return HANDLER_NONE;
+}
+
+void script_status_ran(struct line_reader *r, int status, struct output printed)
+{
+	struct script_status *s = &r->status;
+	enum handler handler = status ? handler_of(r) : HANDLER_NONE;
+	size_t at;
+
+	if (r->has_quit)
+		s->exit = exit_operand(r);
+	s->last = handler == HANDLER_TRUE ? 0 : status;
+	if (status && handler == HANDLER_NONE &&
+	    output_first_kind(output_find_error(printed, &at)) == OUTPUT_USAGE_ERROR) {
+		s->rejections++;
+		s->in_line++;
+	}
+}
+
+/* A recording keeps only the text of its lines. */
+void script_status_recorded(struct script_status *s, struct bytes recorded)
+{
+	if (!s->in_line || !bytes_find(recorded, BYTES("Error: ")))
+		return;
+	s->rejections -= s->in_line;
+	s->in_line = 0;
+}
+
+int script_status_of(const struct script_status *s)
+{
+	return s->exit || !s->rejections ? s->exit : SCRIPT_STATUS_REJECTED;
+}

@@ -1,0 +1,34 @@
+/* The exit status of a script, or of piped lines.
+ *
+ * It is the operand of `exit`, if that is not 0.  Otherwise it is 2 if etcdscope has rejected a command,
+ * unless `||` handles the error or the recording expects it.  An error in the words of etcd, etcdctl or
+ * kubectl is ordinary output.
+ */
+#ifndef SESSION_SCRIPT_SCRIPT_STATUS_H
+#define SESSION_SCRIPT_SCRIPT_STATUS_H
+
+#include "shell/output/output_parts.h"
+
+enum { SCRIPT_STATUS_REJECTED = 2 };
+
+struct line_reader;
+
+/* Part of a line reader; starts zeroed. */
+struct script_status {
+	int last;	   /* $? */
+	int exit;	   /* as `exit` has set it */
+	size_t rejections; /* all that count, including those of the last line */
+	size_t in_line;
+};
+
+/* Returns false, with the reason in `err`, if the reader's command is `exit` with an invalid operand.
+ * The line then counts as misread. */
+bool script_status_check_exit(struct line_reader *r, struct buf *err);
+/* Call it after each command that line_reader_next has returned, with its exit status and its output. */
+void script_status_ran(struct line_reader *r, int status, struct output printed);
+/* Call it with the recorded output of the last line, or with each line of that. */
+void script_status_recorded(struct script_status *s, struct bytes recorded);
+/* Returns the exit status so far. */
+int script_status_of(const struct script_status *s);
+
+#endif
