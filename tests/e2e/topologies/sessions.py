@@ -32,7 +32,8 @@ MARK = "wait 0ms"
 def run(program, lines):
     script = "\n".join(lines) + "\n"
     done = subprocess.run([*program, "run", "--check=step", "--transcript", "-"], input=script, capture_output=True, text=True)
-    assert done.returncode == 0 and " is broken" not in done.stdout, f"{script}\nexit {done.returncode}\n{done.stderr}"
+    has_ended = done.returncode == 0 or (done.returncode == 2 and not done.stderr)  # random commands are often rejected
+    assert has_ended and " is broken" not in done.stdout, f"{script}\nexit {done.returncode}\n{done.stderr}"
     return done.stdout
 
 

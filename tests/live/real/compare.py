@@ -75,7 +75,7 @@ def ours(program, text):
     """What etcdscope prints, in the form of a recording."""
     done = subprocess.run([program, "run", "--transcript", "-"], input=in_slices(text), stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           encoding="utf-8", errors="surrogateescape", timeout=300)
-    if done.returncode:
+    if not scope.ran_to_end(done.returncode, done.stdout):
         raise OursFailed("etcdscope ends with %d: %s" % (done.returncode, done.stdout[-300:]))
     said, ids = scope.read(scope.without_version_hints(done.stdout)), dict(IDS)
     for c in said:

@@ -51,7 +51,7 @@ class Pair:
         done = subprocess.run([self.etcdscope, "run", "--members=1", "--transcript", path],
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=60)
         text = done.stdout.decode("utf-8", "surrogateescape")
-        said = [c.output for c in scope.read(scope.without_version_hints(text))[1:]] if done.returncode == 0 else [["(exit %d) " % done.returncode + text]]
+        said = [c.output for c in scope.read(scope.without_version_hints(text))[1:]] if scope.ran_to_end(done.returncode, text) else [["(exit %d) " % done.returncode + text]]
         return said + [["(missing)"]] * (len(commands) - len(said))
 
     def first_difference(self, commands):

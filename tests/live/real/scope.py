@@ -131,3 +131,8 @@ def c_line(line):
 def without_version_hints(transcript):
     """They are etcdscope's own advice, which a real etcdctl does not print."""
     return re.sub(r"(?m)^\| note: .* needs etcd .*\n", "", transcript)
+
+
+def ran_to_end(status, transcript):
+    """Whether `run --transcript` ran every line.  Status 2 without `FILE:LINE: message` means that it rejected a command."""
+    return status == 0 or (status == 2 and not re.search(r"^\S+:\d+: ", transcript, re.MULTILINE))
