@@ -22,12 +22,26 @@ static bool has_left_lesson(const struct app *a)
 	       player_replays_whatif_run(a->p) || player_submission(a->p).is_counterexample;
 }
 
+static bool has_failed_prediction(const struct app *a)
+{
+	const struct attempt *attempt = player_attempt(a->p);
+
+	return attempt->exercise && attempt->exercise->kind == EXERCISE_PREDICT &&
+	       attempt->state != ATTEMPT_OPEN && attempt->state != ATTEMPT_SOLVED;
+}
+
+/* An overlay or a change of branch closes the prompt, which must not hold an answer. */
+static bool can_leave_prompt(const struct app *a)
+{
+	return !player_exercise(a->p) || !a->v.typing || !line_page_text(a->loop.line)[0];
+}
+
 static bool has_next_lesson(const struct app *a)
 {
 	const struct exercise *e = player_exercise(a->p);
 
 	if (e)
-		return player_has_solved(a->p) &&
+		return (player_has_solved(a->p) || has_failed_prediction(a)) &&
 		       (session_next_demo(a->session) || menu_next_exercise(a->session, e));
 	return a->v.overlay == OVERLAY_NONE && player_end_text(a->p)[0] &&
 	       session_next_demo(a->session);
@@ -50,6 +64,11 @@ static bool needs_submit(const struct app *a)
 	const struct exercise *e = player_exercise(a->p);
 
 	return e && (e->kind == EXERCISE_SAFE || e->kind == EXERCISE_PREDICT);
+}
+
+static bool can_submit(const struct app *a)
+{
+	return needs_submit(a) && !has_failed_prediction(a);
 }
 
 /* ---- commands for the cluster ---- */
@@ -102,12 +121,17 @@ static const struct button {
     {.name = "event", .label = "Event", .command = "next event", .scroll_key = K_DOWN},
     {.name = "play", .label = "Play", .command = "play toggle"},
     {.name = "type", .label = "Type", .command = "type"},
-    {.name = "menu", .label = "Demos", .label_in_exercise = "Exercises", .command = "demos"},
+    {.name = "menu",
+     .label = "Demos",
+     .label_in_exercise = "Exercises",
+     .command = "demos",
+     .is_enabled = can_leave_prompt},
     {.name = "to-lesson",
      .label = "To demo",
      .label_in_exercise = "To program",
      .command = "lesson",
-     .is_shown = has_left_lesson},
+     .is_shown = has_left_lesson,
+     .is_enabled = can_leave_prompt},
     {.name = "next-lesson",
      .label = "Next lesson",
      .command = "demos next",
@@ -118,9 +142,13 @@ static const struct button {
      .command = "reveal",
      .is_shown = has_answer,
      .is_enabled = can_show_answer},
-    {.name = "help", .label = "Help", .command = "keys"},
+    {.name = "help", .label = "Help", .command = "keys", .is_enabled = can_leave_prompt},
     {.name = "close", .label = "Close", .command = "stage", .is_enabled = can_close},
-    {.name = "submit", .label = "Submit", .command = "submit", .is_shown = needs_submit},
+    {.name = "submit", .label = "Submit", .command = "submit", .is_shown = can_submit},
+    {.name = "rewind",
+     .label = "Start again",
+     .command = "rewind",
+     .is_shown = has_failed_prediction},
     {.name = "hand-in", .label = "Hand in", .command = "save --solutions"},
 };
 

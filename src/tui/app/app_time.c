@@ -77,8 +77,11 @@ static bool asks_for_line(struct app *a)
 	if (attempt_lets_time_pass(attempt) || can_redo)
 		return false;
 	if (player_has_solved(a->p))
-		app_notice(a, a->v.typing ? "ESC D opens the next lesson."
-					  : "D opens the next lesson.");
+		app_notice(a, a->v.page	    ? "Solved. Press Next lesson."
+			      : a->v.typing ? "ESC D opens the next lesson."
+					    : "D opens the next lesson.");
+	else if (a->v.page && a->v.typing && line_look(a->loop.line).length)
+		app_notice(a, "Press Submit or Enter to send what you have typed.");
 	else
 		app_run_binding(a, attempt_takes_program(attempt) ? "type" : "type submit");
 	return true;
@@ -92,6 +95,8 @@ static void put_standstill(const struct app *a, struct buf *out)
 	if (!attempt->exercise || attempt->state == ATTEMPT_OPEN ||
 	    attempt->state == ATTEMPT_SOLVED)
 		commentary_put_standstill(a->p, out);
+	else if (attempt->exercise->kind == EXERCISE_PREDICT && a->v.page)
+		buf_puts(out, "Not solved. Press Start again or Next lesson.");
 	else if (attempt->exercise->kind == EXERCISE_PREDICT)
 		buf_printf(out, "Not solved. %sr starts again; %sD opens the next lesson.",
 			   view_key_prefix(&a->v), view_key_prefix(&a->v));

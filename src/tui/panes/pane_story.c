@@ -14,12 +14,17 @@
 
 enum { CAPTION_ROW = 5 }; /* at the lowest */
 
-static void put_welcome(struct buf *b, const struct view *v)
+static void put_welcome(struct buf *b, const struct scene *s)
 {
-	buf_puts(b, "etcdscope simulates an etcd cluster and shows each step of a request.\n"
-		    "SPACE starts the course   d chooses a demo   : types a command\n"
-		    "? lists all keys");
-	buf_puts(b, v->page ? "" : "   q quit");
+	buf_puts(b, "etcdscope simulates an etcd cluster and shows each step of a request.\n");
+	if (scene_is_phone(s))
+		buf_puts(b, "Press Next to start the course, Demos to choose a demo, or Type to "
+			    "type a command.");
+	else
+		buf_printf(b,
+			   "SPACE starts the course   d chooses a demo   : types a command\n"
+			   "? lists all keys%s",
+			   s->v->page ? "" : "   q quit");
 }
 
 /* For a script that begins without narration: what SPACE will do. */
@@ -122,7 +127,7 @@ static struct story story_at_rest(const struct scene *s)
 	if (s->v->asked[0])
 		question = s->v->asked, answer = "";
 	if (s->v->welcome && player_steps(s->p) == 0)
-		put_welcome(&t.told, s->v);
+		put_welcome(&t.told, s);
 	else if (told[0])
 		buf_puts(&t.told, told);
 	else if (awaits_first_step(s))

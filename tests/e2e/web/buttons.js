@@ -139,5 +139,38 @@ async function aWatchStaysOnACutOffMember() {
   await shows("no leader");
 }
 
-check(nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
+async function noButtonErasesAnAnswer() {
+  await openOnPhone(page + "#demo=e1");
+  await click("Next");
+  await key("3");
+  for (const button of ["Next", "Back", "Event", "Play", "Type", "Hint", "Exercises", "Hand in", "Help"]) {
+    await value(`[...document.querySelectorAll("nav button")].find((b) => b.textContent === "${button}")?.click()`);
+    assert.strictEqual(await value("engine.get(calls.web_line_text())"), "submit 3", button);
+  }
+}
+
+async function buttonsLeadOnFromAFailedPrediction() {
+  await openOnPhone(page);
+  await shows("Press Next to start the course");
+  await openOnPhone(page + "#demo=e1");
+  for (const [button, result] of [["Start again", "question 1 of 5"], ["Next lesson", "Exercise 2"]]) {
+    await run(...Array(5).fill("submit 9"));
+    await shows("Press Start again or Next lesson.");
+    await click(button);
+    await shows(result);
+  }
+}
+
+async function anExportOmitsARestoredAttempt() {
+  await openOnPhone(page + "#demo=e14");
+  await run("partition S3");
+  await reload();
+  await run("export hw.html");
+  await shows("omits your attempt");
+  const lesson = JSON.parse(fs.readFileSync(await download("hw.html"), "utf8").match(/ id="lesson">(\{[^<]*)/)[1]);
+  assert.deepStrictEqual(lesson.branches.map((branch) => atob(branch.script)), ["exercise stale-read\n"]);
+}
+
+check(noButtonErasesAnAnswer, buttonsLeadOnFromAFailedPrediction, anExportOmitsARestoredAttempt,
+  nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
   aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aWatchStaysOnACutOffMember);
