@@ -86,6 +86,90 @@ static void a_mistake_is_reported_with_its_line(void **state)
 	}
 }
 
+static struct exercise *load_with_line(const char *line)
+{
+	struct buf text = {0};
+
+	buf_printf(&text, MAKE "put /b «don’t»\n#? Q\n" GOAL "#! %s\n#! %s\n",
+		   bytes_starts(bytes_of(line), BYTES("allow")) ? "par 1" : "never N", line);
+	struct exercise *e = exercise_load("t", buf_bytes(&text));
+
+	buf_free(&text);
+	return e;
+}
+
+static void a_pattern_that_cannot_match_is_rejected(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"response del --prefix /", "arguments before flags"},
+	    {"response del --prefix *", "without an argument"},
+	    {"response as A put -> OK", "without an argument"},
+	    {"response get /a --rev 2", "\"--rev\" can never match"},
+	    {"response get * --prefx *", "\"--prefx\" can never match"},
+	    {"response get * --prefix=true", "\"--prefix=true\" can never match"},
+	    {"response member * --lerner *", "can never match"},
+	    {"response get /a -w json", "\"-w\" can never match"},
+	    {"response get /a --print-value-only", "no output format"},
+	    {"response get /a | head", "no filter"},
+	    {"response watch k --rev 2", "can never match"},
+	    {"response txn if *", "clauses"},
+	    {"response lease grnt *", "unknown command"},
+	    {"response put /a \"x y\"", "without quotes"},
+	    {"response put /a 1->OK", "an arrow is part of a word"},
+	    {"response put * →OK", "an arrow is part of a word"},
+	    {"response del / –prefix", "typographic"},
+	    {"response put /a\xc2\xa0"
+	     "1",
+	     "typographic"},
+	    {"probe get /a -w fields -> * “Version” : 1 *", "typographic"},
+	    {"probe get /a —prefix -> *", "typographic"},
+	    {"trace S1\xc2\xa0"
+	     "apply *",
+	     "typographic"},
+	    {"allow get, del --prefix /", "arguments before flags"},
+	    {"allow get * --rev 2", "can never match"},
+	    {"allow lease", "unknown command"},
+	    {"allow put “/a” *", "typographic"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct exercise *e = load_with_line(cases[i][0]);
+
+		assert_contains(e->error ? e->error : cases[i][0], "t:8: ");
+		assert_contains(e->error, cases[i][1]);
+		exercise_free(e);
+	}
+}
+
+static void an_unusual_pattern_that_can_match_is_accepted(void **state)
+{
+	static const char *const lines[] = {
+	    "response del * --prefix *",
+	    "response get \"\" --prefix --limit=[1-9]* --[d-q]*",
+	    "response member * --learner *",
+	    "response watch --prefix *",
+	    "response lock m put * --lease=*",
+	    "response kubectl get pods -n a --all-namespaces",
+	    "response user add a --interactive=false",
+	    "response put a –>",
+	    "response put a x->y -> *",
+	    "response put a \\--x",
+	    "response put a \\“x” -> OK",
+	    "response put a {\"x\":1}",
+	    "probe get /b -> /b «don’t»",
+	    "allow put, compact, lease *, as A get",
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(lines); i++) {
+		struct exercise *e = load_with_line(lines[i]);
+
+		assert_string_equal(e->error ? e->error : "", "");
+		exercise_free(e);
+	}
+}
+
 struct grading {
 	const char *submission;
 	enum verdict verdict;
@@ -226,13 +310,55 @@ static void work_is_limited(void **state)
 {
 	(void)state;
 	check_repeated("exercise swap\n", "# comment\n", 27000, "256 KiB");
-	check_repeated("exercise swap\n", "get /a\n", 201, "at most 200");
+	check_repeated("exercise two-leaders\n", "step\n", 10001, "10,000 commands");
+	check_repeated("exercise counter\n", "remove all\n", 201, "too many edits");
 	check_repeated("exercise swap\n", "wait 100000000\n", 1, "200,000 events");
 	check_repeated("exercise swap\nget", " @repeat(60000000,x)", 10000, "1 MiB");
 	check_repeated("exercise swap\nN=60000000\nget", " @repeat($N,x)", 10000, "too large");
 	check_repeated("exercise swap\nA=xxxx\n", "A=$A$A\n", 100, "too long");
 	check_repeated("exercise counter\nA=xxxx\n", "A=$A$A$A$A\n", 15, "1 MiB");
 	check_repeated("exercise counter\n", "get /n\n", 21, "at most 20 lines");
+}
+
+static void take_last_message(void *message, const struct grade *g)
+{
+	buf_clear(message);
+	buf_put_bytes(message, buf_bytes(&g->message));
+}
+
+static void the_commands_of_a_file_are_limited(void **state)
+{
+	struct catalog c = {.fill = exercises_add_builtin};
+	struct buf text = {0}, message = {0};
+
+	(void)state;
+	for (int i = 0; i < 21000; i++)
+		buf_puts(&text, i % 7000 ? "step\n" : "exercise two-leaders\n");
+	grade_each_solution(&c, buf_bytes(&text),
+			    (struct grade_visitor){.take = take_last_message, .arg = &message});
+	assert_contains(message.p, "at most 20,000");
+	catalog_free(&c);
+	buf_free(&text);
+	buf_free(&message);
+}
+
+/* A leader drops writes while it hands over, and a probe sees a put before its response. */
+static void a_never_is_judged_at_the_end_of_the_instant(void **state)
+{
+	static const struct grading cases[] = {
+	    {"exercise t\nstepping on\nmove-leader S2\nstep\nstep\nstep\nstep command\nput /a 1",
+	     VERDICT_PASS, ""},
+	    {"exercise t\nstepping on\nkill S1\nstepping off\nwait 5\nput /a 1", VERDICT_FAIL,
+	     "No leader"},
+	    {"exercise t\nstepping on\nput /a 1 --prev-kv\nstep", VERDICT_FAIL, "Not met"},
+	    {"exercise t\nstepping on\nput /a 1 --prev-kv\nstep command", VERDICT_FAIL, "No flag"},
+	};
+
+	(void)state;
+	check_gradings(MAKE "#? Q\n#! allow put, move-leader, kill\n" GOAL "#! never No leader\n"
+			    "#! probe put /p x --command-timeout=500ms -> Error: *\n"
+			    "#! never No flag\n#! response put * --prev-kv\n",
+		       cases, COUNT(cases));
 }
 
 int main(void)
@@ -245,6 +371,10 @@ int main(void)
 	    cmocka_unit_test(some_commands_are_denied_whatever_allow_says),
 	    cmocka_unit_test(then_binds_before_not_and_or),
 	    cmocka_unit_test(work_is_limited),
+	    cmocka_unit_test(the_commands_of_a_file_are_limited),
+	    cmocka_unit_test(a_pattern_that_cannot_match_is_rejected),
+	    cmocka_unit_test(an_unusual_pattern_that_can_match_is_accepted),
+	    cmocka_unit_test(a_never_is_judged_at_the_end_of_the_instant),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

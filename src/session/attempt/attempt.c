@@ -116,16 +116,31 @@ bool attempt_accepts(const struct attempt *a, struct world *w, const struct comm
 
 /* --- after a command */
 
+/* Within an instant, the cluster passes through states that no command without stepping ends in.  A
+ * `never` fails the attempt only if it also holds at the instant's end.  One that holds only then
+ * can still be averted by a fault, so it just delays a pass. */
 static void judge_cluster(struct attempt *a, struct shell *sh)
 {
 	const struct exercise *e = a->exercise;
 
 	a->goals_met = judge_goals(&a->judge, sh);
-	a->message = judge_first(&a->judge, sh, e->nevers.v, e->nevers.n);
+	a->message = NULL;
+	bool passes = !first_unmet_goal(e, a->goals_met);
+
+	for (size_t i = 0; !a->message && i < e->nevers.n; i++) {
+		const struct exercise_check *never = &e->nevers.v[i];
+		bool holds = judge_holds(&a->judge, sh, never);
+		bool holds_at_end = sim_pending(sh->w) && (holds || passes)
+					? judge_will_hold(&a->judge, sh, never)
+					: holds;
+
+		a->message = holds && holds_at_end ? never : NULL;
+		passes = passes && !holds_at_end;
+	}
 	judge_accept_revisions(&a->judge, sh);
 	if (a->message)
 		a->state = ATTEMPT_FAILED;
-	else if (!first_unmet_goal(e, a->goals_met))
+	else if (passes)
 		a->state = ATTEMPT_SOLVED;
 	else
 		a->message = judge_first(&a->judge, sh, e->tips.v, e->tips.n);
@@ -159,7 +174,9 @@ static void end_command(struct attempt *a, struct shell *sh)
 		judge_answer(a, sh);
 	else if (a->state == ATTEMPT_OPEN)
 		judge_cluster(a, sh);
-	if (a->judge.events > RUN_EVENTS_MAX || a->judge.probe_too_long)
+	a->judged++;
+	if (a->judged > ATTEMPT_COMMANDS_MAX || a->judge.events > RUN_EVENTS_MAX ||
+	    a->judge.probe_too_long)
 		a->state = ATTEMPT_OVER_LIMIT;
 }
 

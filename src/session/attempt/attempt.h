@@ -13,7 +13,7 @@ enum attempt_state {
 	ATTEMPT_OPEN,
 	ATTEMPT_SOLVED,	    /* a safe program never is: the search decides */
 	ATTEMPT_FAILED,	    /* a `never` has held, or a prediction is over and has a wrong answer */
-	ATTEMPT_OVER_LIMIT, /* it has exceeded RUN_EVENTS_MAX */
+	ATTEMPT_OVER_LIMIT, /* it has exceeded RUN_EVENTS_MAX or ATTEMPT_COMMANDS_MAX */
 };
 
 struct attempt {
@@ -24,6 +24,7 @@ struct attempt {
 	const struct exercise_check *message; /* the `never` or the tip that holds; NULL: none */
 	/* The commands that count towards par; in a prediction, the answers given. */
 	size_t commands;
+	size_t judged;	 /* all commands after which the checks have run */
 	bool is_running; /* a command has begun, and is yet to be judged */
 
 	/* The state of a prediction. */

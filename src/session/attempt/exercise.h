@@ -27,6 +27,8 @@ enum {
 	CONDITIONS_MAX = 256,
 	PROGRAM_LINES_MAX = 20,
 	PROGRAM_STARTS_MAX = 8,
+	/* A command that is left in its middle counts once for each event that has run. */
+	ATTEMPT_COMMANDS_MAX = 10000,
 	/* The total size of the words of an attempt, or of one schedule. */
 	EXPANDED_BYTES_MAX = 1 << 20,
 	RUN_EVENTS_MAX = 200000 /* the events of one set-up, attempt, schedule or probe */

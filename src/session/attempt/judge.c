@@ -7,6 +7,7 @@
 #include "session/attempt/program.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/results.h"
+#include "shell/interpreter/settle.h"
 
 /* Large responses count as work too. */
 enum { OUTPUT_BYTES_PER_EVENT = 32 };
@@ -332,6 +333,27 @@ bool judge_holds(struct judge *j, struct shell *sh, const struct exercise_check 
 {
 	return holds_from(j, &(struct viewpoint){.sh = sh}, check) ||
 	       (is_judged_at_each_revision(j->exercise, check) && has_become_true(j, sh, check));
+}
+
+bool judge_will_hold(struct judge *j, struct shell *sh, const struct exercise_check *check)
+{
+	struct shell *copy = copy_for_probe(sh);
+	struct trace *trace = trace_new(TRACE_STORY);
+	struct judge later = *j;
+
+	trace->heap = copy->w->heap;
+	copy->trace = copy->w->trace = trace;
+	copy->keeps_results = true;
+	later.next_record = 0;
+	shell_settle_or_flush(copy, true);
+	while (shell_busy(copy))
+		judge_step(&later, copy);
+	bool holds = judge_holds(&later, copy, check);
+
+	j->probe_too_long |= later.probe_too_long || later.events > RUN_EVENTS_MAX;
+	shell_free(copy);
+	trace_free(trace);
+	return holds;
 }
 
 const struct exercise_check *judge_first(struct judge *j, struct shell *sh,

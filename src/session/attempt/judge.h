@@ -48,6 +48,9 @@ void judge_run(struct judge *j, struct shell *sh, struct bytes command);
 /* Returns true if a check holds now.  A `never` whose conditions only read keys also holds if it
  * has become true at any revision after j->revision.  Probes run in copies of the shell. */
 bool judge_holds(struct judge *j, struct shell *sh, const struct exercise_check *check);
+/* Returns true if a check holds once the events that are due at this instant have run.  They run in
+ * a copy of the shell. */
+bool judge_will_hold(struct judge *j, struct shell *sh, const struct exercise_check *check);
 /* Returns the first of n checks that holds, or NULL if none does. */
 const struct exercise_check *judge_first(struct judge *j, struct shell *sh,
 					 const struct exercise_check *checks, size_t n);

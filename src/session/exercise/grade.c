@@ -20,12 +20,15 @@ static const char too_large[] = "the words are too large: expected at most 1 MiB
 /* A solution's further `submit` commands are not graded. */
 enum { SEARCHES_MAX = 8 };
 
+/* Each command runs the probes, and each edit a whole program. */
+enum { FILE_COMMANDS_MAX = 20000, EDITS_MAX = 200 };
+
 typedef VEC(struct grade) grade_list;
 
 /* The solution that is being read. */
 struct solution {
 	struct grade grade;
-	size_t ncommands, searches;
+	size_t edits, searches;
 	bool is_decided;  /* its further lines are not run */
 	bool is_searched; /* the grade is that of the program as it stands */
 	/* The latest command that has rejected its arguments. */
@@ -50,7 +53,8 @@ struct grader {
 	struct grade_request request;
 	struct stage stage;
 	struct line_reader reader;
-	int64_t line; /* that is being run */
+	int64_t line;	  /* that is being run */
+	size_t ncommands; /* that have run, in all solutions */
 	VEC(struct line_origin) origins;
 	struct heap *arena;
 	bool has_solution;  /* an `exercise` command has been read */
@@ -304,12 +308,12 @@ static bool run_command(struct grader *g, const struct command_line *l)
 
 	if (!g->solution.grade.exercise)
 		return !l->row || reject(g, "the first command must be `exercise NAME`");
-	if (l->row)
-		g->solution.ncommands++;
-	if (g->solution.ncommands > SUBMISSION_COMMANDS_MAX)
-		return reject(g, "too many commands: expected at most 200");
 	if (has_no_effect(a, l))
 		return true;
+	if (++g->ncommands > FILE_COMMANDS_MAX)
+		return reject(g, "too many commands in one file: expected at most 20,000");
+	if (command_edits_program(l->row) && ++g->solution.edits > EDITS_MAX)
+		return reject(g, "too many edits: expected at most 200");
 	buf_put_bytes(&g->solution.grade.script, l->text);
 	buf_putc(&g->solution.grade.script, '\n');
 	if (!begin_command(g, l, &err))

@@ -5,7 +5,7 @@
 #include "session/exercise/catalog.h"
 #include "session/exercise/search.h"
 
-enum { SUBMISSION_BYTES_MAX = 256 << 10, SUBMISSION_COMMANDS_MAX = 200, SOLUTIONS_MAX = 64 };
+enum { SUBMISSION_BYTES_MAX = 256 << 10, SOLUTIONS_MAX = 64 };
 
 struct grade {
 	const struct exercise *exercise; /* NULL: the submission names none */

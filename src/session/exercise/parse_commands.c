@@ -7,6 +7,7 @@
 #include "etcd/api/version.h"
 #include "session/attempt/pattern.h"
 #include "session/attempt/program.h"
+#include "session/exercise/pattern_check.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/syntax/parse.h"
 
@@ -191,24 +192,13 @@ void parse_check_variables(struct exercise *e)
 
 /* --- patterns of commands */
 
-/* Appends the first word of a pattern, with an alias such as compact replaced by the full name.
- * False: it can match no command. */
-static bool put_name(struct buf *out, struct bytes word)
+/* Returns the full name for an alias such as compact, and any other word unchanged. */
+static struct bytes full_name(struct bytes word)
 {
-	for (size_t i = 0; i < command_count(); i++) {
-		const struct command_row *row = command_at(i);
-		struct bytes name = bytes_of(row->name), first = pattern_next_word(&name);
-
-		if (row->alias && bytes_is(word, row->alias)) {
-			buf_puts(out, row->name);
-			return true;
-		}
-		if (pattern_matches(word, first, BYTES(""))) {
-			buf_put_bytes(out, word);
-			return true;
-		}
-	}
-	return false;
+	for (size_t i = 0; i < command_count(); i++)
+		if (command_at(i)->alias && bytes_is(word, command_at(i)->alias))
+			return bytes_of(command_at(i)->name);
+	return word;
 }
 
 static bool is_named_flag(struct bytes word)
@@ -246,23 +236,26 @@ static void put_sorted(struct buf *out, struct bytes text)
 }
 
 static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t line,
-				  struct bytes *pattern)
+				  bool name_suffices, struct bytes *pattern)
 {
 	struct bytes rest = text, word = pattern_next_word(&rest);
-	struct buf out = {0};
+	struct buf out = {0}, err = {0};
 
 	if (bytes_is(word, "as")) {
 		struct bytes client = pattern_next_word(&rest);
 		buf_printf(&out, "as %.*s ", (int)client.n, client.p);
 		word = pattern_next_word(&rest);
 	}
-	if (!put_name(&out, word))
-		exercise_fail(e, line,
-			      "unknown command \"%.*s\": expected a full name, such as compaction",
-			      (int)word.n, word.p);
+	size_t name_at = out.n;
+
+	buf_put_bytes(&out, full_name(word));
 	put_sorted(&out, rest);
 	*pattern = keep(e, buf_bytes(&out));
+	if (!pattern_check_command((struct bytes){pattern->p + name_at, pattern->n - name_at},
+				   name_suffices, &err))
+		exercise_fail(e, line, "%s", err.p);
 	buf_free(&out);
+	buf_free(&err);
 	return !e->error;
 }
 
@@ -273,11 +266,12 @@ bool parse_allow(struct exercise *e, struct bytes text, size_t line)
 	if (!text.n)
 		return exercise_fail(e, line,
 				     "missing commands: expected `allow get, put, faults`");
+	pattern_check_typography(e, text, line);
 	while (!e->error && bytes_split(&text, ',', &item)) {
 		if (bytes_is(without_outer_whitespace(item), "faults"))
 			pattern = BYTES("faults");
 		else
-			parse_command_pattern(e, item, line, &pattern);
+			parse_command_pattern(e, item, line, true, &pattern);
 		vec_push(&e->allowed, pattern);
 	}
 	return !e->error;
@@ -322,6 +316,15 @@ static bool is_in_quotes(struct bytes text, const char *at)
 static bool is_typographic_arrow(struct bytes word)
 {
 	return bytes_is(word, "→") || bytes_is(word, "–>") || bytes_is(word, "—>");
+}
+
+static bool has_joined_arrow(struct bytes text)
+{
+	for (struct bytes word; (word = pattern_next_word(&text)).n;)
+		if (!is_typographic_arrow(word) &&
+		    (bytes_find(word, BYTES("->")) || bytes_find(word, BYTES("→"))))
+			return true;
+	return false;
 }
 
 /* Splits a text at the word `->`, or else at the first typographic arrow that an output follows.  Returns
@@ -391,8 +394,12 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 				only_reads(e, c->commands);
 		return !e->error;
 	}
+	if (c->kind == CONDITION_RESPONSE && !has_arrow && has_joined_arrow(text))
+		return exercise_fail(
+		    e, line,
+		    "an arrow is part of a word: expected a space on each side, or a final `-> *`");
 	if (c->kind == CONDITION_RESPONSE)
-		return parse_command_pattern(e, text, line, &c->subject);
+		return parse_command_pattern(e, text, line, false, &c->subject);
 	c->subject = keep(e, text);
 	return e->reads_trace = true;
 }
@@ -422,6 +429,8 @@ bool parse_condition(struct exercise *e, struct exercise_check *check, struct by
 	struct exercise_condition c = {.link = link < 0 ? LINK_OR : (enum condition_link)link,
 				       .source = source};
 
+	if (!pattern_check_typography(e, source.text, line))
+		return false;
 	if ((link >= 0) != (check->conditions.n > 0))
 		return exercise_fail(e, line,
 				     link < 0

@@ -155,13 +155,24 @@ static void write_solution(struct session *s)
 	buf_free(&text);
 }
 
+void session_note_solved(struct session *s)
+{
+	s->is_solved = player_has_solved(s->player);
+	s->lacks_solution = s->is_solved && !exercise_is_solved(player_exercise(s->player));
+}
+
+bool session_lacks_solution(const struct session *s)
+{
+	return s->lacks_solution;
+}
+
 void session_keep_solution(struct session *s)
 {
-	bool was_solved = s->is_solved;
-
-	s->is_solved = player_has_solved(s->player);
-	if (s->is_solved && !was_solved && !player_steps(s->player))
-		write_solution(s);
+	if (s->is_solved != player_has_solved(s->player)) {
+		if (!s->is_solved && !player_steps(s->player))
+			write_solution(s);
+		session_note_solved(s);
+	}
 	session_keep_unfinished(s);
 }
 
@@ -170,12 +181,11 @@ void session_keep_opened_solution(struct session *s, bool replaces_failing)
 	const struct exercise *e = player_exercise(s->player);
 	struct buf old = {0};
 
-	s->is_solved = player_has_solved(s->player);
-	if (!e || !s->is_solved || player_steps(s->player))
-		return;
-	if (!solutions_read(e->name, &old) ||
-	    (replaces_failing && passes_with(e, buf_bytes(&old), GRADE_FULLY) < 0))
+	if (player_has_solved(s->player) && !player_steps(s->player) &&
+	    (!solutions_read(e->name, &old) ||
+	     (replaces_failing && passes_with(e, buf_bytes(&old), GRADE_FULLY) < 0)))
 		write_solution(s);
+	session_note_solved(s);
 	buf_free(&old);
 }
 
@@ -191,6 +201,7 @@ enum restore_result session_restore_solution(struct session *s, const struct exe
 		result = err.n ? RESTORE_FAILS : RESTORE_UNNEEDED;
 	else if (commands >= 0 && solutions_write(e->name, text, &err))
 		result = RESTORE_KEPT;
+	s->lacks_solution &= result != RESTORE_KEPT || e != player_exercise(s->player);
 	s->menu.v.n = 0;
 	buf_free(&old);
 	buf_free(&err);

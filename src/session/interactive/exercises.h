@@ -16,6 +16,10 @@ const struct exercise *session_exercise_named(struct session *s, const char *whi
  * repeated. */
 bool exercise_is_solved(const struct exercise *e);
 
+/* Returns true if the open attempt is solved, but `save --solutions` has no solution of its exercise. */
+bool session_lacks_solution(const struct session *s);
+/* Notes whether the attempt is solved, and writes no solution. */
+void session_note_solved(struct session *s);
 /* Writes the solution if the attempt has just been solved, unless a shorter one is there.  Keeps an
  * unfinished program (unfinished.h).  A failure becomes a warning of the session. */
 void session_keep_solution(struct session *s);

@@ -160,7 +160,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	s->loaded = d;
 	s->noted.exercise = NULL;
 	s->menu.v.n = 0;
-	s->is_solved = player_has_solved(s->player); /* opening a solution is not solving */
+	session_note_solved(s); /* opening a solution is not solving */
 	session_locate_in_course(s);
 	return true;
 }

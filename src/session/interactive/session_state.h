@@ -38,8 +38,9 @@ struct session {
 	struct demo_list menu; /* see session_menu; empty: it is to be made again */
 	struct attempt noted;  /* as the notes so far describe it */
 	const struct search_result
-	    *noted_verdict; /* at the last notes, or NULL; never dereferenced */
-	bool is_solved;	    /* as session_keep_solution last saw it */
+	    *noted_verdict;  /* at the last notes, or NULL; never dereferenced */
+	bool is_solved;	     /* as session_keep_solution last saw it */
+	bool lacks_solution; /* see session_lacks_solution */
 	struct {
 		unsigned loads; /* as session_keep_unfinished last saw them */
 		bool has_failed;

@@ -29,6 +29,7 @@ struct scene {
 	size_t lesson, lessons;		/* the position in that course, from 1, and its length */
 	bool is_at_lesson_end;		/* see session_is_at_lesson_end */
 	bool has_next_lesson;		/* the demo is at its end, and D opens another */
+	bool lacks_solution;		/* see session_lacks_solution */
 	bool lacks_journal;		/* a crash would lose the session */
 	bool kube;			/* a control plane of Kubernetes runs in the world */
 	struct bytes unfinished_lines;	/* of the command that is being typed */

@@ -141,6 +141,7 @@ static enum subject subject_of(const struct scene *s)
 void scene_init(struct scene *s, struct player *p, const struct view *v, struct session *session)
 {
 	*s = (struct scene){.p = p, .w = player_world(p), .mark = player_mark(p), .v = v};
+	s->lacks_solution = session && session_lacks_solution(session);
 	s->lacks_journal = session && session_lacks_journal(session);
 	s->unit = session ? session_course_unit(session) : NULL;
 	if (s->unit) {

@@ -45,6 +45,21 @@ static void goals_follow_commands_and_undo(void **state)
 	stop(s);
 }
 
+/* The grader rejects so large a value. */
+static void goals_says_that_a_solution_is_not_kept(void **state)
+{
+	struct seen *s = start_with("demo", "e15");
+
+	(void)state;
+	press(s, "put a @repeat(1100000,x)\rpartition S1\rwait 1\r");
+	assert_shows(s, "GOALS solved, not kept");
+	press(s, ":back 3\r");
+	press(s, "partition S1\rwait 1\r");
+	assert_shows(s, "GOALS solved");
+	assert_false(shows(s, "not kept"));
+	stop(s);
+}
+
 static void space_names_the_keys_after_a_failure(void **state)
 {
 	struct seen *s = start_with("demo", "e1");
@@ -216,6 +231,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(goals_follow_commands_and_undo),
+	    cmocka_unit_test(goals_says_that_a_solution_is_not_kept),
 	    cmocka_unit_test(space_names_the_keys_after_a_failure),
 	    cmocka_unit_test(the_menu_opens_a_prediction),
 	    cmocka_unit_test(a_counterexample_is_stepped_through),

@@ -220,7 +220,9 @@ static void read_prediction(struct reader *r)
 		struct buf *text = add(r, LOOK_TEXT, RANK_NEEDED, "");
 
 		buf_printf(text, "%d of %zu answers are right.", right, r->e->goals.n);
-		if (a->state != ATTEMPT_SOLVED && r->s->v->live)
+		if (a->state != ATTEMPT_SOLVED && r->s->v->live && r->s->v->page)
+			buf_puts(text, " Press Start again or Next lesson.");
+		else if (a->state != ATTEMPT_SOLVED && r->s->v->live)
 			buf_printf(text, " %sr starts again.", view_key_prefix(r->s->v));
 		buf_puts(&r->g->status, a->state == ATTEMPT_SOLVED ? "solved" : "not solved");
 	}
@@ -301,9 +303,10 @@ static void read_counterexample(struct reader *r)
 		buf_puts(text,
 			 step ? "This is the result." : "This is the smallest failing schedule.");
 	else if (!step)
-		buf_puts(
+		buf_printf(
 		    text,
-		    "SPACE steps through the smallest failing schedule. `edit N` changes a line.");
+		    "%s steps through the smallest failing schedule. `edit N` changes a line.",
+		    scene_is_phone(r->s) ? "Next" : "SPACE");
 	else if (step == player_steps(p))
 		buf_puts(
 		    text,
@@ -334,6 +337,11 @@ void goal_items_read(struct goal_items *g, const struct scene *s)
 		read_program(&r);
 	else
 		read_checklist(&r);
+	if (s->lacks_solution && player_has_solved(s->p)) {
+		buf_puts(&g->status, ", not kept");
+		add(&r, LOOK_ADVICE, RANK_NEEDED,
+		    "This solution will not be handed in. `save FILE` writes it.");
+	}
 }
 
 void goal_items_free(struct goal_items *g)

@@ -1,0 +1,15 @@
+/* Finds the slips that keep a pattern of an exercise from ever matching. */
+#ifndef SESSION_EXERCISE_PATTERN_CHECK_H
+#define SESSION_EXERCISE_PATTERN_CHECK_H
+
+#include "session/attempt/exercise.h"
+
+/* Returns true if the pattern, which has no `as NAME`, can match the spelling of a command
+ * (shell/interpreter/spelling.h).  With `name_suffices`, a command's name alone does.  Otherwise
+ * replaces `err` with what is wrong. */
+bool pattern_check_command(struct bytes pattern, bool name_suffices, struct buf *err);
+/* Returns false, and invalidates the exercise, if a word of the text has a typographic dash, quote
+ * or space.  A word may have one if it is an arrow, occurs in the set-up or begins with `\`. */
+bool pattern_check_typography(struct exercise *e, struct bytes text, size_t line);
+
+#endif

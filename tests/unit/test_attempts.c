@@ -1,0 +1,359 @@
+/* Whatever GOALS calls solved is handed in and passes, however the student has moved through time. */
+#include "../suite/assert_text.h"
+
+#include <glob.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "../suite/seed.h"
+#include "base/prng.h"
+#include "session/exercise/grade.h"
+#include "session/interactive/exercises.h"
+#include "session/interactive/lesson.h"
+#include "session/interactive/session_state.h"
+#include "session/player/lessons.h"
+#include "tui/screen/shell_picture.h"
+#include "tui/screen/stops.h"
+
+static char home[] = "/tmp/attemptsXXXXXX";
+
+struct student {
+	struct session *s;
+	struct buf actions; /* for the message of a failure */
+	size_t hand_ins;
+};
+
+static int make_home(void **state)
+{
+	(void)state;
+	if (!mkdtemp(home))
+		return -1;
+	setenv("HOME", home, 1);
+	unsetenv("XDG_STATE_HOME");
+	unsetenv("XDG_CONFIG_HOME");
+	unsetenv("XDG_DATA_HOME");
+	return 0;
+}
+
+static int remove_home(void **state)
+{
+	char command[100];
+
+	(void)state;
+	snprintf(command, sizeof command, "rm -rf %s", home);
+	return system(command);
+}
+
+static struct session *begin(bool restore)
+{
+	struct session_options o = {.restore = restore,
+				    .journal = true,
+				    .keeps_lessons = true,
+				    .remembers_version = true,
+				    .draw_shell = shell_picture};
+	struct buf ignored = {0};
+
+	config_init(&o.cfg);
+	struct session *s = session_new(&o, &ignored);
+
+	buf_free(&ignored);
+	return s;
+}
+
+static void forget_solution(const struct exercise *e)
+{
+	char path[200];
+
+	snprintf(path, sizeof path, "%s/.local/share/etcdscope/solutions/%s.scope", home, e->name);
+	unlink(path);
+}
+
+static void exec(struct session *s, struct bytes line)
+{
+	struct buf out = {0}, err = {0};
+
+	session_exec(s, line, &out, &err);
+	buf_free(&out);
+	buf_free(&err);
+}
+
+static void check_hand_in(struct student *t)
+{
+	struct buf command = {0}, file = {0};
+
+	buf_printf(&command, "save --solutions --force %s/in.scope", home);
+	const char *path = strrchr(command.p, ' ') + 1;
+
+	unlink(path);
+	exec(t->s, buf_bytes(&command));
+	buf_read_file(&file, path);
+	struct grade g = grade_submission(&t->s->exercises, buf_bytes(&file), GRADE_FULLY);
+
+	if (g.verdict != VERDICT_PASS || session_lacks_solution(t->s))
+		fail_msg("solved, but %s, after:\n%s", buf_str(&g.message), t->actions.p);
+	t->hand_ins++;
+	grade_free(&g);
+	buf_free(&command);
+	buf_free(&file);
+}
+
+/* No earlier solution may stand in for the present one. */
+static void after(struct student *t, struct bytes action)
+{
+	struct buf ignored = {0};
+
+	buf_printf(&t->actions, "%.*s\n", (int)action.n, action.p);
+	session_sync(t->s, &ignored);
+	if (player_has_solved(t->s->player))
+		check_hand_in(t);
+	else if (player_exercise(t->s->player))
+		forget_solution(player_exercise(t->s->player));
+	buf_free(&ignored);
+}
+
+static void type(struct student *t, struct bytes line)
+{
+	exec(t->s, line);
+	after(t, line);
+}
+
+static void open_attempt(struct student *t, const char *name)
+{
+	struct buf command = {0};
+
+	t->s = begin(false);
+	buf_clear(&t->actions);
+	buf_printf(&command, "exercise %s", name);
+	type(t, buf_bytes(&command));
+	buf_free(&command);
+}
+
+static void end_attempt(struct student *t)
+{
+	char path[200];
+
+	snprintf(path, sizeof path, "%s/.local/state/etcdscope/unfinished/%s.scope", home,
+		 player_exercise(t->s->player)->name);
+	unlink(path);
+	forget_solution(player_exercise(t->s->player));
+	session_free(t->s);
+	buf_free(&t->actions);
+}
+
+/* As in the page, but only the attempt survives. */
+static void reload(struct student *t)
+{
+	struct buf lesson = {0}, err = {0};
+
+	lesson_write(t->s->player, LESSON_ALL_BRANCHES, &lesson);
+	forget_solution(player_exercise(t->s->player));
+	session_free(t->s);
+	t->s = begin(false);
+	assert_true(lesson_open(t->s, buf_bytes(&lesson), &err));
+	session_keep_opened_solution(t->s, false);
+	after(t, BYTES("(reload)"));
+	buf_free(&lesson);
+	buf_free(&err);
+}
+
+static void crash_and_restore(struct student *t)
+{
+	forget_solution(player_exercise(t->s->player));
+	session_abandon(t->s);
+	t->s = begin(true);
+	assert_false(session_restore_failed(t->s));
+	after(t, BYTES("(restore)"));
+}
+
+static void press_up(struct student *t, uint64_t times)
+{
+	while (times-- && player_step_number(t->s->player) && stop_previous(t->s->player))
+		after(t, BYTES("(up)"));
+}
+
+/* Most of these leave the solution intact. */
+static void digress(struct student *t, struct prng *g, struct bytes line, bool may_reload)
+{
+	switch (prng_below(g, 9)) {
+	case 0:
+		press_up(t, 1 + prng_below(g, 3));
+		break;
+	case 1:
+		press_up(t, 2);
+		type(t, BYTES("next"));
+		break;
+	case 2:
+		type(t, prng_below(g, 2) ? BYTES("back") : BYTES("undo"));
+		type(t, line);
+		break;
+	case 3:
+		type(t, BYTES("step"));
+		break;
+	case 4:
+		(may_reload ? reload : crash_and_restore)(t);
+		break;
+	case 5:
+		type(t, BYTES("wait 1"));
+		press_up(t, 1);
+		break;
+	}
+}
+
+typedef void script_player(struct student *t, const char *name, struct bytes lines, void *arg);
+
+static void for_each_script(const char *pattern, script_player *play, void *arg)
+{
+	glob_t files;
+
+	assert_int_equal(glob(pattern, 0, NULL, &files), 0);
+	for (size_t i = 0; i < files.gl_pathc; i++) {
+		struct student t = {0};
+		struct buf text = {0};
+		char name[64];
+
+		assert_int_equal(buf_read_file(&text, files.gl_pathv[i]), 0);
+		const char *start = strstr(text.p, "exercise ");
+
+		assert_int_equal(sscanf(start, "exercise %63s", name), 1);
+		play(&t, name, bytes_of(start + strcspn(start, "\n") + 1), arg);
+		buf_free(&text);
+	}
+	globfree(&files);
+}
+
+/* After the digressions, the solution is typed once more from the start, so every attempt ends solved. */
+static void play_randomly(struct student *t, const char *name, struct bytes lines, void *prng)
+{
+	bool may_reload = prng_below(prng, 2);
+	struct bytes line;
+
+	open_attempt(t, name);
+	for (struct bytes rest = lines; scope_next_line(&rest, &line);) {
+		type(t, line);
+		if (!session_asks(t->s)[0])
+			digress(t, prng, line, may_reload);
+	}
+	type(t, BYTES("goto start"));
+	while (scope_next_line(&lines, &line))
+		type(t, line);
+	if (attempt_takes_program(player_attempt(t->s->player)))
+		type(t, BYTES("submit"));
+	digress(t, prng, BYTES(""), may_reload);
+	if (!t->hand_ins)
+		fail_msg("never solved:\n%s", t->actions.p);
+	end_attempt(t);
+}
+
+static void slow_a_solved_attempt_is_handed_in(void **state)
+{
+	struct prng g = {test_seed(1)};
+
+	(void)state;
+	for_each_script("demos/exercises/solutions/*.scope", play_randomly, &g);
+}
+
+static void a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution(void **state)
+{
+	struct student t = {0};
+
+	(void)state;
+	open_attempt(&t, "stale-read");
+	type(&t, BYTES("partition S3; put /color blue; get /color --endpoints=S3"));
+	press_up(&t, 1);
+	type(&t, BYTES("get /color --endpoints=S3 --consistency=s"));
+	assert_true(player_commands(t.s->player) > 200);
+	reload(&t);
+	assert_int_equal(t.hand_ins, 2);
+	end_attempt(&t);
+}
+
+static void step_through(struct session *s, struct bytes line)
+{
+	exec(s, BYTES("stepping on"));
+	exec(s, line);
+	while (player_attempt(s->player)->state == ATTEMPT_OPEN &&
+	       (player_shell(s->player)->held || sim_pending(player_world(s->player))))
+		exec(s, BYTES("step"));
+	exec(s, BYTES("stepping off"));
+}
+
+static bool solves(struct student *t, const char *name, struct bytes lines, bool is_stepped)
+{
+	open_attempt(t, name);
+	is_stepped = is_stepped && attempt_lets_time_pass(player_attempt(t->s->player));
+	for (struct bytes line; scope_next_line(&lines, &line);)
+		(is_stepped ? step_through : exec)(t->s, line);
+	bool is_solved = player_has_solved(t->s->player);
+
+	end_attempt(t);
+	return is_solved;
+}
+
+static void compare_with_stepped(struct student *t, const char *name, struct bytes lines, void *arg)
+{
+	(void)arg;
+	if (bytes_find(lines, BYTES("step")) || bytes_find(lines, BYTES("submit")))
+		return;
+	/* Steps within a long `wait` stop at a goal that holds only for a while, as a short one does. */
+	if (strcmp(name, "two-leaders") == 0 && bytes_find(lines, BYTES("wait 5")))
+		return;
+	bool is_solved = solves(t, name, lines, false);
+
+	if (solves(t, name, lines, true) != is_solved)
+		fail_msg("only with%s stepping, this solves %s:\n%s", is_solved ? "out" : "", name,
+			 lines.p);
+}
+
+static void slow_stepping_changes_no_verdict(void **state)
+{
+	(void)state;
+	for_each_script("demos/exercises/solutions/*.scope", compare_with_stepped, NULL);
+	/* The attempts at exercise 27 wait for minutes, which takes too many steps. */
+	for_each_script("tests/golden/exercises/attempts/[01]*.scope", compare_with_stepped, NULL);
+	for_each_script("tests/golden/exercises/attempts/2[!7]*.scope", compare_with_stepped, NULL);
+}
+
+static struct session *open_exported(struct session *teacher, enum lesson_content content)
+{
+	struct session *s = begin(false);
+	struct buf lesson = {0}, err = {0};
+
+	lesson_write(teacher->player, content, &lesson);
+	assert_true(lesson_open(s, buf_bytes(&lesson), &err));
+	buf_free(&lesson);
+	buf_free(&err);
+	return s;
+}
+
+static void a_page_without_answers_does_not_open_at_the_end(void **state)
+{
+	static const struct {
+		const char *commands;
+		size_t step;
+	} cases[] = {{"demo 2; goto end", 0}, {"demo 2; goto 2", 2}, {"demo 7; goto end", 0}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct session *teacher = begin(false);
+
+		exec(teacher, bytes_of(cases[i].commands));
+		assert_true(player_step_number(teacher->player) > 0);
+		struct session *s = open_exported(teacher, LESSON_WITHOUT_ANSWERS);
+
+		assert_int_equal(player_step_number(s->player), cases[i].step);
+		session_free(s);
+		session_free(teacher);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(slow_a_solved_attempt_is_handed_in),
+	    cmocka_unit_test(a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution),
+	    cmocka_unit_test(slow_stepping_changes_no_verdict),
+	    cmocka_unit_test(a_page_without_answers_does_not_open_at_the_end),
+	};
+
+	return cmocka_run_group_tests(tests, make_home, remove_home);
+}
