@@ -5,7 +5,7 @@
 #include "commands/etcdctl/rows.h"
 #include "session/attempt/pattern.h"
 #include "session/exercise/typography.h"
-#include "shell/interpreter/syntax/parse.h"
+#include "shell/interpreter/syntax/command_line.h"
 
 /* The word up to its first wildcard or variable. */
 static struct bytes literal_start(struct bytes word)
@@ -47,7 +47,7 @@ static bool has_flag(const struct command_row *row, struct bytes word)
 
 	for (size_t i = 0; i < row->nflags; i++)
 		has |= can_match_flag(word, &row->flags[i]);
-	for (size_t i = 0; i < GLOBAL_COUNT; i++)
+	for (size_t i = 0; i < global_flag_count(); i++)
 		has |= (row->group == GROUP_ETCDCTL || row->group == GROUP_WATCHERS) &&
 		       can_match_flag(word, &global_flags[i]);
 	return has;
@@ -82,13 +82,9 @@ static const char *check_word(const struct command_row *row, struct bytes word, 
 /* An abbreviation such as `k` does not count, since patterns have full names. */
 static bool names_command(struct bytes word)
 {
-	for (size_t i = 0; i < command_count(); i++) {
-		struct bytes name = bytes_of(command_at(i)->name);
+	const struct command_row *row = command_row_of(word);
 
-		if (bytes_eq(pattern_next_word(&name), word))
-			return true;
-	}
-	return false;
+	return command_is_group(word) || (row && bytes_is(word, row->name));
 }
 
 /* `words` follow the name, or begin with a `*` that stands for a part of it. */
