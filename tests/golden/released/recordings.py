@@ -45,7 +45,7 @@ def has_recorded_error(lines):
 def script_open_failure(program, path):
     """Why a script does not run to its end, or has a command that is newly rejected.  It rewrites the script."""
     lines = path.read_bytes().split(b"\n")
-    done = run(program, "run", "--update", path)
+    done = run(program, "run", *(["--update"] if any(lines) else []), path)  # --update rejects an empty script
     rejected = re.findall(r":(\d+): warning: this command was rejected", done.stderr)
     new = [number for number in rejected if not has_recorded_error(lines[int(number):])]
     return failure(done) or (f"these lines are now rejected: {', '.join(new)}" if new else "")

@@ -20,7 +20,9 @@ done
 "$ETCDSCOPE" run --verify tests/golden/released/3de5cebe/views.scope
 
 # Release d68e29ba recorded `disk` without its note, which `show screen` now has too.  A result beside them must still agree.
-recording=tests/golden/released/d68e29ba/notes.scope
+# Its slow leader sent entries only after their fsync.
+recording=$TMPDIR/notes.scope
+sed 's/^new$/new --leader-send=after-fsync/' tests/golden/released/d68e29ba/notes.scope >"$recording"
 "$ETCDSCOPE" run --verify "$recording"
 sed 's/^put a 1;/del a;/' "$recording" >"$TMPDIR/changed.scope"
 differs --verify "$TMPDIR/changed.scope"
