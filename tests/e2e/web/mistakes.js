@@ -76,6 +76,16 @@ async function correctedSettingKeepsTheDemo() {
   await shows("step 5 of");
 }
 
+async function undoSurvivesAReload() {
+  await open(page);
+  await run("put a good", "put a oops", "undo");
+  await reload();
+  await shows("(b)");
+  await lacks("oops");
+  await click("Next");
+  await shows("> put a oops");
+}
+
 async function fileInAnotherEncoding() {
   const script = "put /k wärme\r\n", utf16 = Buffer.from("\ufeff" + script, "utf16le");
   const openBytes = (bytes) => value(`openFile(new File([new Uint8Array([${[...bytes]}])], "w.scope"))`);
@@ -93,5 +103,5 @@ async function fileInAnotherEncoding() {
   }
 }
 
-check(fileInAnotherEncoding, correctedSettingKeepsTheDemo, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, hintsAfterAWrongLine, lostAttempt,
+check(fileInAnotherEncoding, correctedSettingKeepsTheDemo, undoSurvivesAReload, commandAfterTheLastGoal, editAfterLeavingTheCounterexample, hintsAfterAWrongLine, lostAttempt,
   startPageStays, steppingStaysOutsideTheDemoAfterAReload);
