@@ -1277,6 +1277,8 @@ static bool left_working_member(const struct claim *c, unsigned number)
 {
 	if (!number || number == watcher(c)->at)
 		return false;
+	if (watcher(c)->informer && has_faulty_link(c->w, number))
+		return false; /* a member without a leader ends its watch */
 	if (world_member(c->w, number)->kill_at == KILL_WHEN_FOLLOWER)
 		return false; /* a leader that hands over closes its streams */
 	return runs(world_member(c->w, number)) && runs(world_member(c->f->before, number)) &&
