@@ -403,7 +403,7 @@ async function releasedStorage() {
   for (const [name, text] of [["/class.html", "> put /other é"], ["/free.html", "> kill S3"], ["/etcdscope.html", "> get /a"]]) {
     await open(origin + name);
     await shows(text);
-    const { exercise, ...was } = JSON.parse(lessonOf(name).work), { exercise: today, ...is } = await value("openWork()");
+    const { exercise, ...was } = JSON.parse(lessonOf(name).work), { exercise: today, format, ...is } = await value("openWork()");
     assert.deepStrictEqual(is, was);
   }
   await run("demo 1", "exercise swap");
