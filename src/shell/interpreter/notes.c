@@ -5,9 +5,9 @@
 #include "base/text.h"
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/pipes.h"
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
-#include "shell/interpreter/watch_start.h"
 #include "kube/components/api.h"
 #include "kube/object/object.h"
 
@@ -103,6 +103,24 @@ static void run_on_event(struct shell *s, const struct watch_note *n)
 			vec_remove(&s->on_event, i);
 		return;
 	}
+}
+
+struct watch_format *watch_format_of(const struct shell *s, uint32_t watcher)
+{
+	struct watch_format *v = s->watch_formats.v;
+	size_t i = ids_place(v, s->watch_formats.n, sizeof *v, watcher);
+
+	return i < s->watch_formats.n && v[i].watcher == watcher ? &v[i] : NULL;
+}
+
+void watch_filter(struct shell *s, uint32_t watcher, struct buf *out, struct output_parts *parts,
+		  size_t from)
+{
+	const struct watch_client *c = world_watch(s->w, watcher);
+	struct watch_format *f = watch_format_of(s, c && c->session ? c->session : watcher);
+
+	if (f)
+		pipes_filter(out, parts, from, f->pipes, f->npipes, false);
 }
 
 /* The events of a response are adjacent notes; the first one prints them all. */

@@ -17,7 +17,6 @@
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/streams.h"
-#include "shell/interpreter/watch_start.h"
 #include "sim/cluster/client/obstacle.h"
 
 enum { STATUS_SIGINT = 130 };

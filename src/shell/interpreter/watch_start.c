@@ -17,24 +17,6 @@ bool watch_prints_as_etcdctl(const struct shell *s, const struct job *j)
 	return (s->w->cfg.etcdctl_watch || is_filtered) && j->row->group == GROUP_ETCDCTL;
 }
 
-struct watch_format *watch_format_of(const struct shell *s, uint32_t watcher)
-{
-	struct watch_format *v = s->watch_formats.v;
-	size_t i = ids_place(v, s->watch_formats.n, sizeof *v, watcher);
-
-	return i < s->watch_formats.n && v[i].watcher == watcher ? &v[i] : NULL;
-}
-
-void watch_filter(struct shell *s, uint32_t watcher, struct buf *out, struct output_parts *parts,
-		  size_t from)
-{
-	const struct watch_client *c = world_watch(s->w, watcher);
-	struct watch_format *f = watch_format_of(s, c && c->session ? c->session : watcher);
-
-	if (f)
-		pipes_filter(out, parts, from, f->pipes, f->npipes, false);
-}
-
 static void keep_format(struct shell *s, const struct job *j)
 {
 	struct watch_format f = {.watcher = j->watcher,

@@ -38,11 +38,6 @@ void watch_start(struct shell *s, struct job *j, struct watch_options *o,
 /* Returns true if the job's watchers print as etcdctl does: after `set watch-output etcdctl`, or into a
  * filter. */
 bool watch_prints_as_etcdctl(const struct shell *s, const struct job *j);
-/* Returns NULL for a watcher in the default format without filters.  Valid until the next one starts. */
-struct watch_format *watch_format_of(const struct shell *s, uint32_t watcher);
-/* Passes the text of `out` from offset `from` on through the watcher's filters, if it has any. */
-void watch_filter(struct shell *s, uint32_t watcher, struct buf *out, struct output_parts *parts,
-		  size_t from);
 /* Says that the watcher is there; false: it was refused. */
 bool watch_created(struct shell *s, struct job *j);
 

@@ -6,7 +6,7 @@
 #include "modes/connect/commands/mask.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/settle.h"
-#include "shell/interpreter/watch_start.h"
+#include "shell/interpreter/command.h"
 
 /* ---- the endpoint ---- */
 
