@@ -232,8 +232,15 @@ bool line_reader_needs_output(const struct line_reader *r, struct bytes line)
 static bool parse(struct line_reader *r, struct bytes text, struct buf *err)
 {
 	r->command.text = text;
-	return r->has_own_commands ||
-	       (command_line_read(&r->command, text, err) && script_status_check_exit(r, err));
+	if (r->has_own_commands)
+		return true;
+	if (!command_line_read(&r->command, text, err))
+		return false;
+	if (!script_status_is_invalid_exit(&r->command))
+		return true;
+	r->is_misread = true;
+	buf_puts(err, "invalid exit status: expected a number from 0 to 255, or $?");
+	return false;
 }
 
 static bool count_expansion(struct line_reader *r, struct bytes command, struct buf *err)

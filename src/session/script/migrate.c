@@ -130,7 +130,10 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 			m->is_program = l.row != &cmd_new;
 		if (i && take_out(m, name))
 			buf_put_bytes(&m->out, name);
-		quote_words(m, command);
+		if (script_status_is_invalid_exit(&l))
+			take_out(m, (struct bytes){name.p + name.n, command.n - name.n});
+		else
+			quote_words(m, command);
 		if (l.row == &cmd_wait && l.nargs == 2)
 			join_numbers(m, l.args[0], l.args[1]);
 		if (filters.n)

@@ -6,30 +6,27 @@
 
 enum { EXIT_MAX = 255 };
 
-/* Returns the status that the `exit` asks for, or -1 if it is invalid.  Without an operand it passes on
- * the status of a command before it in the same line, as in `get a || exit`. */
-static int exit_operand(const struct line_reader *r)
+/* Returns the status that `exit` or `quit` names, or -1 if its operands are invalid. */
+static int exit_operand(const struct command_line *l, int last)
 {
-	const struct command_line *l = &r->command;
-	uint64_t status;
+	uint64_t status = 0;
 
-	if (!l->nargs)
-		return r->next > 1 && bytes_is(l->cut.words.v[0], "exit") ? r->status.last : 0;
-	if (l->nargs > 1)
+	if (l->nargs == 1 && bytes_is(l->args[0], "$?"))
+		return last;
+	if (l->nargs > 1 || (l->nargs && !go_parse_uint(l->args[0], 10, &status, NULL)))
 		return -1;
-	if (bytes_is(l->args[0], "$?"))
-		return r->status.last;
-	return go_parse_uint(l->args[0], 10, &status, NULL) && status <= EXIT_MAX ? (int)status
-										  : -1;
+	return status <= EXIT_MAX ? (int)status : -1;
 }
 
-bool script_status_check_exit(struct line_reader *r, struct buf *err)
+bool script_status_is_invalid_exit(const struct command_line *l)
 {
-	if (r->command.row != &cmd_quit || exit_operand(r) >= 0)
-		return true;
-	r->is_misread = true;
-	buf_puts(err, "invalid exit status: expected a number from 0 to 255, or $?");
-	return false;
+	return l->row == &cmd_quit && exit_operand(l, 0) < 0;
+}
+
+/* As in `get a || exit`. */
+static bool passes_status_on(const struct line_reader *r)
+{
+	return r->next > 1 && !r->command.nargs && bytes_is(r->command.cut.words.v[0], "exit");
 }
 
 enum handler { HANDLER_NONE, HANDLER_COMMAND, HANDLER_TRUE };
@@ -57,7 +54,7 @@ void script_status_ran(struct line_reader *r, int status, struct output printed)
 	size_t at;
 
 	if (r->has_quit)
-		s->exit = exit_operand(r);
+		s->exit = passes_status_on(r) ? s->last : exit_operand(&r->command, s->last);
 	s->last = handler == HANDLER_TRUE ? 0 : status;
 	if (status && handler == HANDLER_NONE &&
 	    output_first_kind(output_find_error(printed, &at)) == OUTPUT_USAGE_ERROR) {

@@ -7,6 +7,7 @@
 #ifndef SESSION_SCRIPT_SCRIPT_STATUS_H
 #define SESSION_SCRIPT_SCRIPT_STATUS_H
 
+#include "shell/interpreter/syntax/command_line.h"
 #include "shell/output/output_parts.h"
 
 enum { SCRIPT_STATUS_REJECTED = 2 };
@@ -21,9 +22,8 @@ struct script_status {
 	size_t in_line;
 };
 
-/* Returns false, with the reason in `err`, if the reader's command is `exit` with an invalid operand.
- * The line then counts as misread. */
-bool script_status_check_exit(struct line_reader *r, struct buf *err);
+/* Returns true if the command is `exit` or `quit` with operands other than one status or $?. */
+bool script_status_is_invalid_exit(const struct command_line *l);
 /* Call it after each command that line_reader_next has returned, with its exit status and its output. */
 void script_status_ran(struct line_reader *r, int status, struct output printed);
 /* Call it with the recorded output of the last line, or with each line of that. */
