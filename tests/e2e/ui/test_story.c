@@ -739,7 +739,8 @@ static void a_command_is_explained_by_the_state_in_which_it_was_served(void **st
 	    {STOPPED("lease grant 9; step 2"), "lease timetolive 2", "The leader has no lease 2"},
 	    {STOPPED("lease grant 9; step 2"), "lease keep-alive 1 --once", granted},
 	    {STOPPED("lease grant 9 --endpoints=S2"), "put k a --lease=1", granted},
-	    {"disk S1 --delay=60ms; net S1 --delay=5ms; put k a &; wait 0.02; put j b &; wait 0.07",
+	    {"set leader-send after-fsync; disk S1 --delay=60ms; net S1 --delay=5ms; "
+	     "put k a &; wait 0.02; put j b &; wait 0.07",
 	     "get k --consistency=s", "is committed, but no member has applied it yet"},
 	    {"lease grant 50; lease grant 5; wait 6",
 	     "txn then put a 1 --lease=1 put b 1 --lease=2", "Lease 2 expired"},

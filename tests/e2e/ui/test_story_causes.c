@@ -1073,7 +1073,8 @@ static void only_bugs_of_leases_and_watches_leave_reads_linearizable(void **stat
 	}
 }
 
-#define QUEUED_LOCK "disk S1 S2 S3 --delay=100ms; lock m &; put m/x v; "
+#define QUEUED_LOCK                                                                                \
+	"set leader-send after-fsync; disk S1 S2 S3 --delay=100ms; lock m &; put m/x v; "
 #define BLOCKED "is blocked by the key m/x"
 
 static void a_deleted_key_blocks_no_lock(void **state)
