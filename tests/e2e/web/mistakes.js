@@ -80,7 +80,7 @@ async function undoSurvivesAReload() {
   await open(page);
   await run("put a good", "put a oops", "undo");
   await reload();
-  await shows("(b)");
+  await shows("(branch b)");
   await lacks("oops");
   await click("Next");
   await shows("> put a oops");
