@@ -8,7 +8,6 @@
 #include "kube/components/api.h"
 #include "kube/components/view.h"
 #include "commands/kubectl/filter.h"
-#include "commands/kubectl/verbs.h"
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "kube/strategy/names.h"
@@ -69,7 +68,7 @@ static bool names_default_role(struct kubectl *k, const struct kube_request *r)
 {
 	const char *name = r->name ? r->name : tree_text(r->body, "metadata.name");
 	const char *folder = r->resource->folder;
-	bool creates = r->verb == KUBE_CREATE || k->verb == &verb_apply;
+	bool creates = r->verb == KUBE_CREATE || strcmp(k->verb->name, "apply") == 0;
 
 	if (k->offline || !bytes_is(resource_group(r->resource), "rbac.authorization.k8s.io") ||
 	    kube_has_keys(

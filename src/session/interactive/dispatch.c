@@ -5,6 +5,7 @@
 #include "shell/interpreter/screen_setting.h"
 #include "session/exercise/edit.h"
 #include "session/exercise/notes.h"
+#include "session/player/lessons.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
 #include "session/script/rows.h"
@@ -303,7 +304,8 @@ static enum session_result run_explicit(struct session *s, const struct command_
 {
 	output_cut(player_line_parts(s->player), out->n);
 	player_set_line_status(s->player, 0); /* && and || must not test an earlier command */
-	session_choose_stepping(s, l, out, err);
+	if (session_choose_stepping(s, l))
+		session_run(s, BYTES(STEPPING_OFF), out, err);
 	session_choose_unplayed(s, l);
 	if (session_takes_version(s, l, err))
 		return SESSION_OK;

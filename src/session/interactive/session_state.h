@@ -190,9 +190,8 @@ bool session_has_default_cluster(const struct session *s);
 /* Runs the lines with which free play starts, on a player without history. */
 void session_set_up(struct session *s);
 /* Decides whether the command inherits a `stepping on` that the user did not type, and whether
- * `stepping` leaves a lesson. */
-void session_choose_stepping(struct session *s, const struct command_line *l, struct buf *out,
-			     struct buf *err);
+ * `stepping` leaves a lesson.  Returns true if the caller must run STEPPING_OFF first. */
+bool session_choose_stepping(struct session *s, const struct command_line *l);
 /* True if the line is a user's first `set etcd X`, which has then restarted free play. */
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err);
 /* True if the line is the `set etcd X` with which free play has begun, and no typed command precedes it. */

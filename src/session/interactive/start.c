@@ -129,19 +129,16 @@ static bool is_typed(const struct session *s)
 	return (s->screen || s->remembers_version) && !s->sourcing;
 }
 
-/* Piped and sourced lines inherit `stepping on`: they may go on with `step`.  At a lesson's end it is
- * turned off by a command, so the journal needs no rule for that. */
-void session_choose_stepping(struct session *s, const struct command_line *l, struct buf *out,
-			     struct buf *err)
+/* Piped and sourced lines inherit `stepping on`: they may go on with `step`. */
+bool session_choose_stepping(struct session *s, const struct command_line *l)
 {
 	bool matters = l->row == &cmd_stepping || player_world(s->player)->cfg.stepping ||
 		       player_at(s->player).event;
 
 	if (s->restoring || !l->row || l->row->layer != LAYER_SHELL || !matters)
-		return;
+		return false;
 	session_reset_stepping(s, is_typed(s));
-	if (!s->sourcing && player_has_leftover_stepping(s->player, l))
-		session_run(s, BYTES(STEPPING_OFF), out, err);
+	return !s->sourcing && player_has_leftover_stepping(s->player, l);
 }
 
 void session_keep_unplayed(struct session *s, bool on)

@@ -148,17 +148,3 @@ bool player_is_in_empty_branch(const struct player *p)
 {
 	return p->b->began_empty && player_shared_inputs(p, p->b) == p->b->inputs.n;
 }
-
-void player_leave_empty_branch(struct player *p)
-{
-	if (!player_is_in_empty_branch(p))
-		return;
-	player_parent_of(p, p->b)->left_at = p->at;
-	player_switch(p, p->b->parent);
-}
-
-void player_prepare_forward(struct player *p)
-{
-	if (p->at.input == p->b->inputs.n)
-		player_leave_empty_branch(p);
-}

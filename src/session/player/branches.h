@@ -7,8 +7,6 @@
 /* Creates a branch with the current one's inputs up to `at`, which must be between two inputs, and
  * makes it current.  An empty branch is reused, so it never has children. */
 void player_fork(struct player *p, struct player_position at);
-/* In an empty branch, switches to the same position in its parent. */
-void player_leave_empty_branch(struct player *p);
 /* Moves the undone additions to a new branch.  The current branch keeps its position and the script's
  * unplayed inputs.  Requires player_has_undone_additions, and a position between two inputs. */
 void player_branch_off_undone(struct player *p);

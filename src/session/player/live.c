@@ -3,11 +3,6 @@
 
 #include "session/player/state.h"
 
-bool player_is_at_end(const struct player *p)
-{
-	return p->at.input == p->b->inputs.n;
-}
-
 void player_expect_questions(struct player *p)
 {
 	struct stage *start = &p->b->points.v[0]->stage;

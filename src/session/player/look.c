@@ -1,4 +1,5 @@
 /* What a player shows: the story of the present step, the command that ran last, branches. */
+#include "session/player/live.h"
 #include "session/player/branches.h"
 #include "base/text.h"
 #include "session/exercise/notes.h"
@@ -75,6 +76,11 @@ struct player_mark player_mark(const struct player *p)
 	    player_has_finished_stepping(p) ? continued_input(p) : player_marked(p, begun_at(p));
 
 	return first ? first->mark : player_look(p);
+}
+
+bool player_is_at_end(const struct player *p)
+{
+	return p->at.input == p->b->inputs.n;
 }
 
 size_t player_step_number(const struct player *p)

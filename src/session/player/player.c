@@ -462,6 +462,20 @@ bool player_switch(struct player *p, const char *branch)
 	return false;
 }
 
+void player_leave_empty_branch(struct player *p)
+{
+	if (!player_is_in_empty_branch(p))
+		return;
+	player_parent_of(p, p->b)->left_at = p->at;
+	player_switch(p, p->b->parent);
+}
+
+void player_prepare_forward(struct player *p)
+{
+	if (p->at.input == p->b->inputs.n)
+		player_leave_empty_branch(p);
+}
+
 void player_keep_lessons(struct player *p, bool on)
 {
 	p->keeps_lessons = on;

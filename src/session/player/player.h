@@ -163,6 +163,8 @@ bool player_is_in_empty_branch(const struct player *p);
 /* After a move back, leaves the later commands to another branch, as a typed command would.  Does
  * nothing inside a command. */
 void player_drop_later_commands(struct player *p);
+/* In an empty branch, switches to the same position in its parent. */
+void player_leave_empty_branch(struct player *p);
 /* Call it before a move forward.  At the end of an empty branch, it returns to the parent's commands. */
 void player_prepare_forward(struct player *p);
 

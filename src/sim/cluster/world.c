@@ -253,6 +253,31 @@ unsigned world_default_endpoint(const struct world *w)
 	return leader ? leader : 1;
 }
 
+/* Whether a new connection would become ready.  gRPC's balancer uses no other, if it has a choice. */
+static bool responds(const struct world *w, unsigned address)
+{
+	return address_is_endpoint(address) ||
+	       (world_member(w, address)->was_ready && net_connected(w, LINK_CLIENT, address) &&
+		!link_loses_all(w, LINK_CLIENT, address));
+}
+
+unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, unsigned n,
+			       unsigned first)
+{
+	unsigned silent = 0;
+
+	for (unsigned i = 0; i < n; i++) {
+		unsigned at = endpoints[(i + first) % n];
+
+		if (!client_can_connect(w, at))
+			continue;
+		if (responds(w, at))
+			return at;
+		silent = silent ? silent : at;
+	}
+	return silent;
+}
+
 uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
 {
 	unsigned running = client_choose_running(w, c->asked, c->nasked, 0);

@@ -58,31 +58,6 @@ static void set_limit(struct world *w, struct call *c, int64_t *limit, int64_t m
 		agenda_set(&w->index.limits, c->id, limit_of(c));
 }
 
-/* Whether a new connection would become ready.  gRPC's balancer uses no other, if it has a choice. */
-static bool responds(const struct world *w, unsigned address)
-{
-	return address_is_endpoint(address) ||
-	       (world_member(w, address)->was_ready && net_connected(w, LINK_CLIENT, address) &&
-		!link_loses_all(w, LINK_CLIENT, address));
-}
-
-unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, unsigned n,
-			       unsigned first)
-{
-	unsigned silent = 0;
-
-	for (unsigned i = 0; i < n; i++) {
-		unsigned at = endpoints[(i + first) % n];
-
-		if (!client_can_connect(w, at))
-			continue;
-		if (responds(w, at))
-			return at;
-		silent = silent ? silent : at;
-	}
-	return silent;
-}
-
 unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first)
 {
 	unsigned at = client_choose_running(w, endpoints, n, first);

@@ -89,11 +89,7 @@ static inline int64_t lease_streams_next_ms(const struct world *w)
 void lease_streams_run_timer(struct world *w);
 
 /* client.c */
-/* Returns the first of n endpoints, counted from `first`, that responds; else the first that is up;
- * else 0. */
-unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, unsigned n,
-			       unsigned first);
-/* The same, but a paused member is the last resort. */
+/* As client_choose_running, but a paused member is the last resort. */
 unsigned client_choose(const struct world *w, const uint8_t *endpoints, unsigned n, unsigned first);
 /* Returns true if the address accepts a connection.  A paused member does. */
 bool client_is_accepted(const struct world *w, unsigned address);
@@ -163,6 +159,10 @@ void watch_client_set_stream(struct world *w, struct watch_client *c, uint64_t s
 /* Queues a notification for the watcher's owner: an actor, the shell, or the reader of a relay's
  * inbox. */
 void watch_client_tell(struct world *w, struct watch_note n);
+/* Returns the first of n endpoints, counted from `first`, that responds; else the first that is up;
+ * else 0. */
+unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, unsigned n,
+			       unsigned first);
 /* Returns the address to connect to: the result of client_choose_running, or else the client's current
  * or first endpoint.  A client without endpoints gets `confined_to` or the default
  * address. */
