@@ -170,7 +170,7 @@ static void read_each(struct shell *s, struct job *j)
 static void endpoint_health_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	if (!flag_bool(p, HEALTH_CLUSTER))
-		endpoints_prefer_first(s->w, j);
+		endpoints_prefer_first(s, j);
 	if (!command_client(s, j, p))
 		return;
 	if (j->login == LOGIN_REFUSED) {

@@ -82,7 +82,7 @@ static void ask_next(struct shell *s, struct job *j)
 static void endpoint_status_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	if (j->row == &cmd_endpoint_hashkv && !flag_bool(p, EP_CLUSTER))
-		endpoints_prefer_first(s->w, j);
+		endpoints_prefer_first(s, j);
 	if (!command_client(s, j, p))
 		return;
 	if (j->row == &cmd_endpoint_hashkv)

@@ -22,14 +22,16 @@ static void listed(struct shell *s, struct job *j)
 	listing->then(s, j);
 }
 
-void endpoints_prefer_first(const struct world *w, struct job *j)
+void endpoints_prefer_first(const struct shell *s, struct job *j)
 {
+	const struct world *w = s->w;
+
 	if (j->nshown || w->sole_endpoint)
 		return;
 	const struct member *s1 = world_member(w, 1);
 	bool asks_s1 = !w->cfg.endpoint && s1->condition == MEMBER_UP && raft_lead(s1->raft);
 
-	command_use_endpoint(w, j, asks_s1 ? 1 : world_default_endpoint(w));
+	command_use_endpoint(s, j, asks_s1 ? 1 : world_default_endpoint(w));
 }
 
 void endpoints_resolve(struct shell *s, struct job *j, bool cluster,

@@ -314,8 +314,7 @@ const struct option_row option_table[] = {
      .help = "listen on these HOST:PORT addresses, one per member; port 0 selects a free port "
 	     "(default 127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379)",
      .details = "An address has the form 127.0.0.1:2379, [::1]:2379 or 2379. A member without an "
-		"address gets a free port. The member list that real clients receive contains the "
-		"actual addresses, but etcdscope's built-in commands show the default addresses."},
+		"address gets a free port. Built-in commands print these addresses, but their --endpoints takes names such as S1."},
     {.name = "record", .modes = SERVE, .value = "FILE", TEXT(serve.record),
      .help = "record the session as a script for `etcdscope run`",
      .details = "The file must not exist, unless you are continuing a recording."},
@@ -346,9 +345,8 @@ const struct option_row option_table[] = {
      .help = "reject requests while the process uses more than this many MiB of memory"},
     {.name = "lease-ids", .modes = SERVE, .value = "KIND", TEXT(serve.lease_ids), .choices = "counter|member",
      .help = "choose the lease IDs",
-     .choices_help = "counter (1, 2, 3; the default) or member (63 bits, as in etcd)",
-     .details = "To test a client, use member: "
-		"a client that stores an ID as a floating-point number then fails here too."},
+     .choices_help = "member (63 bits, as in etcd; the default) or counter (1, 2, 3)",
+     .details = "It applies after the script, which may also choose with `set lease-ids`."},
     {.name = "kube-nodes", .modes = SERVE, .value = "N", NUMBER(serve.kube_nodes, KUBE_NODES_MAX),
      .help = "simulate 1 to 100 Kubernetes nodes that run the Pods of a real control plane"},
     {.name = "plain", .shortest = 1, .modes = SERVE, FLAG(common.plain),

@@ -234,8 +234,11 @@ int start_serve(struct arguments *a, struct buf *err)
 	struct shell_hooks hooks = {.picture =
 					o->ascii ? screen_ascii_picture_hook : screen_picture_hook,
 				    .arg = session_player(s)};
-	struct ui_options uo = {
-	    .theme = o->theme, .color = o->color, .ascii = o->ascii, .said = ""};
+	struct ui_options uo = {.theme = o->theme,
+				.color = o->color,
+				.ascii = o->ascii,
+				.said = "",
+				.no_history_file = true};
 	int status = PROGRAM_USAGE;
 
 	if (err->n)

@@ -38,10 +38,18 @@ void anew_end_leftovers(struct serving *sv)
 	vec_free(&open);
 }
 
+void anew_set_lease_ids(struct serving *sv)
+{
+	feed_printf(&sv->feed, "set lease-ids %s",
+		    sv->options.lease_ids ? sv->options.lease_ids : "member");
+}
+
 void anew_begin(struct serving *sv)
 {
 	anew_drop_clients(sv);
 	anew_end_leftovers(sv);
+	if (!sv->chose_lease_ids)
+		anew_set_lease_ids(sv);
 	narrate_restart(sv);
 	vec_free(&sv->cuts);
 	sv->raising = (struct raising){.phase = sv->told_revision ? RAISE_PUT : RAISE_NOT};

@@ -138,7 +138,7 @@ static void begin_grpc(struct feed *f, const struct sender *from)
 	buf_puts(&f->line, " -- ");
 }
 
-/* Our lease IDs count from 1, so unlike etcd's they collide with IDs that clients choose.  The skip
+/* Counted lease IDs begin at 1, so unlike etcd's they collide with IDs that clients choose.  The skip
  * is a line of its own: a recording without it replays the error that its client received. */
 static void skip_chosen_lease_ids(struct feed *f)
 {

@@ -7,6 +7,7 @@
 #include <errno.h>
 
 #include "modes/serve/serving.h"
+#include "sim/cluster/client/obstacle.h"
 
 enum { LEADERLESS_TIMEOUTS = 3 }; /* etcd: maxNoLeaderCnt */
 
@@ -88,6 +89,17 @@ static void end_streams_that_need_leader(const struct serving *sv, unsigned memb
 	}
 }
 
+/* Would a linearizable read succeed?  The member must reach its leader, and the leader a quorum. */
+static bool can_read(const struct world *w, const struct member *m)
+{
+	unsigned leader = world_member_in_cluster(w, m->cluster, raft_lead(m->raft));
+	struct obstacle own = quorum_obstacle(w, m->number);
+
+	return leader && !((own.down | own.paused | own.cut_off) >> leader & 1) &&
+	       raft_lead(world_member(w, leader)->raft) == raft_lead(m->raft) &&
+	       !quorum_obstacle(w, leader).kind;
+}
+
 static void follow_leader(struct serving *sv, const struct member *m)
 {
 	const struct world *w = serving_world(sv);
@@ -98,7 +110,7 @@ static void follow_leader(struct serving *sv, const struct member *m)
 	    w->now_ms - m->leaderless_since_ms >= LEADERLESS_TIMEOUTS * (int64_t)w->cfg.election_ms;
 
 	seen->health =
-	    (struct health){led, alarms_have(&m->alarms, ALARM_NO_SPACE),
+	    (struct health){led, led && can_read(w, m), alarms_have(&m->alarms, ALARM_NO_SPACE),
 			    alarms_have(&m->alarms, ALARM_CORRUPT), up && server_is_learner(m)};
 	if (leaderless && !seen->leaderless)
 		end_streams_that_need_leader(sv, m->number);

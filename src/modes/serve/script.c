@@ -13,6 +13,10 @@
 /* `new` begins with the program's options, which a replay does not have. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out)
 {
+	if (l->row == &cmd_new)
+		sv->chose_lease_ids = command_line_has_argument(l, "--lease-ids");
+	else if (l->row->sets && l->nargs > 1 && bytes_is(l->args[0], "lease-ids"))
+		sv->chose_lease_ids = true;
 	if (l->row != &cmd_new || !sv->settings.n)
 		return passwords_hide(&sv->passwords, l, out);
 	buf_add(out, sv->settings.p, strcspn(sv->settings.p, "\n"));

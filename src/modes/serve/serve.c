@@ -115,9 +115,8 @@ static bool run_script(struct serving *sv, struct buf *err)
 		return false;
 	if (serving_world(sv)->cfg.stepping)
 		feed_printf(&sv->feed, "stepping off");
-	if (sv->options.lease_ids && serving_world(sv)->cfg.member_lease_ids !=
-					 (strcmp(sv->options.lease_ids, "member") == 0))
-		feed_printf(&sv->feed, "set lease-ids %s", sv->options.lease_ids);
+	if (sv->options.lease_ids || !sv->chose_lease_ids)
+		anew_set_lease_ids(sv);
 	anew_end_leftovers(sv);
 	if (sv->options.kube_nodes && !start_kubelets(sv, err))
 		return false;
@@ -167,6 +166,9 @@ struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 	umask(S_IRWXG | S_IRWXO);
 	signal(SIGPIPE, SIG_IGN); /* writes report it */
 	begin_sockets(sv);
+	for (size_t i = 0; i < MEMBERS_MAX; i++)
+		sv->urls[i] = sv->net.ports[i].url;
+	hooks.served_urls = sv->urls;
 	feed_begin(&sv->feed, session_player(s), hooks);
 	if (!ports_choose(sv, err) || !begin_tls(sv, err) || !begin_recording(sv, err) ||
 	    !run_script(sv, err) || !ports_follow(sv, err) || !begin_control(sv, err) ||

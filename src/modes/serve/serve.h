@@ -7,7 +7,8 @@
 struct serve_options {
 	const char *listen, *cert, *key, *ca, *record, *script; /* NULL: not given */
 	const char *allow_host, *control;
-	const char *lease_ids; /* the value of that setting; NULL: as the script leaves it */
+	const char
+	    *lease_ids; /* the value of that setting; NULL: the script's choice, or else member */
 	bool insecure;
 	unsigned kube_nodes; /* simulated nodes for a real control plane */
 	int64_t token_ttl_ms;

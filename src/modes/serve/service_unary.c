@@ -4,6 +4,7 @@
 #include "etcd/api/version.h"
 #include "datadir/member/snapshot.h"
 #include "modes/serve/exchange.h"
+#include "shell/interpreter/command.h"
 
 enum { BLOB_SIZE = 32 * KIB }; /* etcd: snapshotSendBufferSize */
 
@@ -88,29 +89,12 @@ static void pass_on(struct exchange *x, struct bytes message, exchange_step *the
 
 /* ---- one answer ---- */
 
-/* Clients go where a member list sends them, so it must name the ports that we listen on. */
-static const struct member_info *with_our_urls(const struct serving *sv,
-					       const struct member_info *members, size_t n)
-{
-	struct member_info *ours = heap_alloc(sv->scratch, n * sizeof *ours);
-
-	for (size_t i = 0; i < n; i++) {
-		unsigned number = world_member_with_id(serving_world(sv), members[i].id);
-		ours[i] = members[i];
-		if (number && members[i].client_url[0])
-			ours[i].client_url = sv->net.ports[number - 1].url;
-	}
-	return ours;
-}
-
 static void send_response(struct exchange *x, const struct response *r)
 {
 	struct serving *sv = x->sv;
-	struct response told = *r;
+	struct response told =
+	    shell_with_served_urls(player_shell(sv->feed.player), r, sv->scratch);
 
-	if (r->kind >= REQ_MEMBER_LIST && r->kind <= REQ_MEMBER_PROMOTE)
-		told.member_list.members =
-		    with_our_urls(sv, r->member_list.members, r->member_list.n);
 	buf_clear(&sv->message);
 	rpc_encode_response(&sv->message, &told);
 	stream_send(x->stream, buf_bytes(&sv->message));

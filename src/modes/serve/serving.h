@@ -64,7 +64,7 @@ struct seen_member {
 	uint32_t life;
 	bool leaderless, unbound;
 	struct health {
-		bool has_leader, no_space, corrupt, learner;
+		bool has_leader, can_read, no_space, corrupt, learner;
 	} health;
 };
 
@@ -79,6 +79,7 @@ struct serving {
 	struct session_host host;
 	struct serve_options options;
 	struct sockets net;
+	const char *urls[MEMBERS_MAX]; /* of its ports, for shell_hooks.served_urls */
 	struct feed feed;
 	struct pace pace;
 	struct raising raising;
@@ -110,6 +111,7 @@ struct serving {
 	struct buf settings;	 /* `new --members=5`, of the program's options; may be empty */
 	struct buf asked;	 /* the command that does what it warned of if it comes again */
 	struct file_stamp saved; /* of the file that `save` wrote last; zeroed: none */
+	bool chose_lease_ids;	 /* a command has set lease-ids since the last `new` */
 	bool violated;
 	struct buf told;		    /* lines for the person */
 	struct buf story, notice, followed; /* of host_status */
@@ -175,6 +177,8 @@ void admit_deliver(struct serving *sv);
 void anew_drop_clients(struct serving *sv);
 /* Ends the requests and watchers that real clients of an earlier time have left in the cluster. */
 void anew_end_leftovers(struct serving *sv);
+/* Records and runs `set lease-ids`, with the value of --lease-ids or else `member`. */
+void anew_set_lease_ids(struct serving *sv);
 /* The cluster is not the one that clients know: they must come back and list again. */
 void anew_begin(struct serving *sv);
 void anew_answered(struct serving *sv, const struct answer *a);
@@ -200,7 +204,7 @@ bool status_show(const struct serving *sv, const struct command_line *l, struct 
 void status_report_cluster(const struct serving *sv, struct buf *out);
 
 /* script.c */
-/* Appends a command as a recording needs it; false: it is good as it is. */
+/* Appends a command as a recording needs it; false: it is good as it is.  Updates chose_lease_ids. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out);
 /* Runs and records a script.  False: err has "NAME:LINE: what is wrong". */
 bool script_feed(struct serving *sv, const char *path, struct buf *err);

@@ -28,10 +28,6 @@ static void put_warning(const struct serving *sv, struct buf *out)
 	    out,
 	    "Values, even Secrets, are stored in %s (mode 0600); passwords and tokens are not.",
 	    path ? path : "saved files");
-	if (!sv->options.lease_ids && !serving_world(sv)->cfg.member_lease_ids)
-		buf_puts(
-		    out,
-		    " To test a client with etcd's 63-bit lease IDs, give --lease-ids=member.");
 }
 
 void status_put_start(const struct serving *sv, struct buf *out)

@@ -388,6 +388,31 @@ static void print_objects(struct shell *s, struct job *j, const struct range_res
 		command_fail_message(s, j, STATUS_ERROR);
 }
 
+static const char *client_url_of(const struct shell *s, unsigned member, const char *simulated)
+{
+	const char *const *served = s->hooks.served_urls;
+
+	return served && member && *simulated && *served[member - 1] ? served[member - 1]
+								     : simulated;
+}
+
+struct response shell_with_served_urls(const struct shell *s, const struct response *r,
+				       struct heap *h)
+{
+	struct response copy = *r;
+
+	if (!s->hooks.served_urls || r->kind < REQ_MEMBER_LIST || r->kind > REQ_MEMBER_PROMOTE)
+		return copy;
+	struct member_info *members = heap_alloc(h, r->member_list.n * sizeof *members);
+	for (size_t i = 0; i < r->member_list.n; i++) {
+		members[i] = r->member_list.members[i];
+		members[i].client_url = client_url_of(s, world_member_with_id(s->w, members[i].id),
+						      members[i].client_url);
+	}
+	copy.member_list.members = members;
+	return copy;
+}
+
 void command_print(struct shell *s, struct job *j, const struct response *r,
 		   const struct request *req)
 {
@@ -396,6 +421,7 @@ void command_print(struct shell *s, struct job *j, const struct response *r,
 				  .marker = j->npipes ? NULL : &marker,
 				  .version = s->w->cfg.etcd_version,
 				  .id = j->id};
+	struct response shown = shell_with_served_urls(s, r, s->w->heap);
 
 	command_end(j);
 	/* `lock` and `elect` print reads that the user did not ask for. */
@@ -403,7 +429,7 @@ void command_print(struct shell *s, struct job *j, const struct response *r,
 		s->unexplained_read = j->calls[j->ncalls - 1];
 	if (j->npipes && pipe_decodes(j->pipes))
 		print_objects(s, j, &r->range, &req->range);
-	else if (!print_response(command_out(s), r, req, &o))
+	else if (!print_response(command_out(s), &shown, req, &o))
 		command_no_form(s, j);
 }
 
@@ -445,13 +471,14 @@ static void each_real_endpoint(const struct world *w, struct job *j, bool all_me
 	}
 }
 
-void command_use_endpoint(const struct world *w, struct job *j, unsigned address)
+void command_use_endpoint(const struct shell *s, struct job *j, unsigned address)
 {
-	const char *url =
-	    address_is_endpoint(address) ? address_url(address) : w->peers[address - 1].client_url;
+	const char *url = address_is_endpoint(address)
+			      ? address_url(address)
+			      : client_url_of(s, address, s->w->peers[address - 1].client_url);
 
 	j->endpoints[0] = (uint8_t)address;
-	j->shown[0] = bytes_of(url + strlen("http://"));
+	j->shown[0] = bytes_of(strrchr(url, '/') + 1);
 	j->nshown = 1;
 }
 
@@ -471,10 +498,11 @@ void command_each_endpoint(struct shell *s, struct job *j, bool all_members)
 			if (!is_listed(s->w, m))
 				continue;
 			j->endpoints[j->nshown] = (uint8_t)m;
-			j->shown[j->nshown++] = bytes_of(s->w->peers[m - 1].client_url);
+			j->shown[j->nshown++] =
+			    bytes_of(client_url_of(s, m, s->w->peers[m - 1].client_url));
 		}
 	} else if (j->nshown == 0) {
-		command_use_endpoint(s->w, j, world_default_address(s->w));
+		command_use_endpoint(s, j, world_default_address(s->w));
 	}
 }
 

@@ -96,8 +96,12 @@ bool command_failed(struct shell *s, struct job *j, const struct response *r,
 /* The usual end: the error, or the answer. */
 void command_finish(struct shell *s, struct job *j);
 
+/* Returns a copy of the response in which a member list has the URLs at which `serve` listens.  The
+ * new list is allocated in `h`. */
+struct response shell_with_served_urls(const struct shell *s, const struct response *r,
+				       struct heap *h);
 /* Makes a simulated member, or kine, the job's only endpoint.  Output names it as host:port. */
-void command_use_endpoint(const struct world *w, struct job *j, unsigned address);
+void command_use_endpoint(const struct shell *s, struct job *j, unsigned address);
 /* Endpoints for commands that ask each of them: without --endpoints the default one.  With cluster:
  * every member. */
 void command_each_endpoint(struct shell *s, struct job *j, bool all_members);

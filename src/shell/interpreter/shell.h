@@ -32,6 +32,8 @@ struct shell_hooks {
 	/* A real client's request rN (`grpc`) has its answer; with notes_arg. */
 	void (*answered)(void *arg, uint64_t number, const struct response *r);
 	void *notes_arg;
+	/* The URLs at which `serve` listens, from S1 on; "" until a port is open.  May be NULL. */
+	const char *const *served_urls;
 	const struct whatif_host *whatif; /* commands/whatif/command.h */
 };
 

@@ -6,7 +6,7 @@ import re
 import signal
 import string
 
-from harness import Case, Session, endpoints, free_ports, freeze_process, until
+from harness import Case, Session, Session, endpoints, free_ports, freeze_process, until
 from served import main
 
 SECRET = "/registry/secrets/default/db"
@@ -244,6 +244,15 @@ class Secrets(Case):
         self.assertEqual(text.count("hunter2"), 1, text)
         self.assertIn("diff --script needs", text)
         self.assertIn("hunter2", self.pipe(member, "show store\n", "--show-secrets"))
+
+    def test_serve_stores_no_typed_password(self):
+        session = Session(self, ["serve", "--listen=0", "--record=session.scope"], terminal=True)
+        session.expect("Secrets")
+        session.send(":user add root:hunter2\r:quit\r")
+        self.assertEqual(session.exit_status(), 0)
+        self.assertIn("user add root:", (self.home / "session.scope").read_text())
+        for path in filter(pathlib.Path.is_file, self.home.rglob("*")):
+            self.assertNotIn(b"hunter2", path.read_bytes(), path)
 
     def test_no_file_gets_a_secret_or_password(self):
         member, script = self.member(), self.home / "a.scope"

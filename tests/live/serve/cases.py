@@ -48,7 +48,7 @@ def send(server, run, command):
 
 
 def differences(path, commands, folder):
-    server = Server(folder, "--members=1")
+    server = Server(folder, "--members=1", "--lease-ids=counter")
     run, differ = member.Run(Served(server)), 0
     try:
         server.type("play 1/64")

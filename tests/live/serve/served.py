@@ -101,10 +101,11 @@ class Server:
         """`etcdscope run` must end with the hashes, terms and indexes of the cluster that clients had; returns them."""
         self.type("continue", "pause")
         live = self.type("endpoint status --cluster " + user, "endpoint hashkv --cluster " + user, may_fail=True)
-        assert re.search(r"2379, \d+(, \d+)?$", live, re.M), live
+        live = re.sub(r"https?://\S+:\d+", "URL", live)  # a replay has the default addresses
+        assert re.search(r"URL, \d+(, \d+)?$", live, re.M), live
         self.stop()
         status, again = run(ETCDSCOPE, "run", self.path, cwd=self.folder, timeout=600)
-        assert status == 0 and again.endswith(live), "live:\n%s\nreplayed:\n%s" % (live, again[-2000:])
+        assert status == 0 and re.sub(r"http://\S+:\d+", "URL", again).endswith(live), "live:\n%s\nreplayed:\n%s" % (live, again[-2000:])
         return live
 
 

@@ -37,6 +37,28 @@ class Control(Case):
         self.assertEqual((result["status"], result["output"], result["revision"]), (1, "", 2))
         self.assertIn("future revision", result["error"])
 
+    def test_several_commands_are_rejected(self):
+        self.ctl("put", "b", "1")
+        for line in "del a; heal", "put k v; kill S2", "put k v && heal", "put k v || heal", "put k v;heal", "put k v\ndel b":
+            self.assertEqual(self.ctl(line)[0], 2, line)
+        self.assertEqual(self.ctl("get", "", "--prefix"), (0, "b\n1\n"))
+        for words, value in (["put", "k", "a; b"], "a; b"), (["put k 'c && d'"], "c && d"), (["put", "k", ";"], ";"), (["put k e;"], "e"), \
+                (["put", "k", "$(a) `b`"], "$(a) `b`"), (["etcdctl", "put", "k", "$a\nb"], "$a\nb"):
+            self.assertEqual((self.ctl(*words), self.ctl("get k --print-value-only")), ((0, "OK\n"), (0, value + "\n")))
+        self.assertEqual(self.ctl("txn\n\nput t 1\n\nend"), (0, "SUCCESS\n\nOK\n"))
+        self.assertEqual(self.ctl("whatif del k; put k 1")[0], 0)
+
+    def test_shell_syntax_in_a_value_of_a_client_replays(self):
+        self.connect().call("KV/Put", {1: "$(a)", 2: "`b` ${c} > d; e"})
+        self.server.stop_and_replay()
+
+    def test_built_in_commands_name_the_served_addresses(self):
+        real = run(ETCD + "/etcdctl", "--endpoints=" + self.server.urls[0], "--command-timeout=60s", "member", "list")
+        self.assertEqual(self.ctl("member list"), real)
+        for line in "member list -w json", "endpoint status --cluster", "endpoint health --cluster", "defrag --cluster":
+            self.assertEqual([url for url in self.server.urls if url not in self.ctl(line)[1]], [], line)
+        self.assertEqual("http://" + self.ctl("endpoint status")[1].split(",")[0], self.server.urls[0])
+
     def test_a_fault_has_taken_effect_on_return(self):
         self.assertEqual(self.ctl("move-leader follower")[0], 0)
         self.assertEqual(self.json("show counters -w json")["leader"], "S2")
@@ -123,6 +145,7 @@ class Control(Case):
         self.assertEqual(s.process.returncode, 0)
 
     def test_a_cut_follows_the_lease_to_other_connections(self):
+        self.ctl("set lease-ids counter")
         holder, waiter = self.connect(), self.connect()
         lease = holder.call("Lease/LeaseGrant", {1: 30})[2]
         holder.call("Lock/Lock", {1: "job", 2: lease})
@@ -151,7 +174,7 @@ class Control(Case):
 
 class Activity(Case):
     def test_everything_that_a_client_is_told(self):
-        s, c = self.serve("--plain"), self.connect()
+        s, c = self.serve("--plain", "--lease-ids=counter"), self.connect()
         c.watch({1: "a"})
         c.call("KV/Put", {1: "a", 3: c.call("Lease/LeaseGrant", {1: 30})[2]})
         for _ in range(3):

@@ -152,6 +152,24 @@ class Metrics(Case):
         c.call("KV/Compact", {1: 14})
         self.check("compact")
 
+    def test_health_just_after_a_fault(self):
+        """The failures are those of etcd 3.4.23 and 3.5.16, at a leader and at a follower whose two peers were just killed."""
+        for version, body in ("3.4", '{"health":"false"}'), ("3.5", '{"health":"false","reason":"RANGE ERROR:etcdserver: request timed out"}'):
+            s = self.serve(self.file("start", "set etcd %s\n" % version), name=version)
+            s.type("pause")
+            for fault, repair, failing, healthy in (("partition S1", "heal", [1, 2, 3], []), ("partition S3", "heal", [3], [1, 2]),
+                                                    ("kill S2 S3", "restart S2 S3", [1], []), ("kill S1 S3", "restart S1 S3", [2], [])):
+                s.type(fault)
+                for member in failing:
+                    status, text = gateway.request(s.ports[member - 1], "GET", "/health")
+                    self.assertEqual((status, text.strip()), (503, body), fault)
+                    if version == "3.5":
+                        self.assertEqual(gateway.request(s.ports[member - 1], "GET", "/readyz")[0], 503)
+                for member in healthy:
+                    self.assertEqual(gateway.request(s.ports[member - 1], "GET", "/health")[0], 200, fault)
+                s.type(repair, "wait 5")
+                self.assertEqual([gateway.request(port, "GET", "/health")[0] for port in s.ports], [200] * 3)
+
     def test_without_quorum(self):
         s = self.serve(self.file("start", "set etcd 3.6\n"))
         s.type("kill S2", "kill S3", "wait 5")

@@ -9,6 +9,7 @@ from served import ETCD, ETCDSCOPE, Case, main, read, run
 from wire import PATIENCE
 
 STORED = os.path.abspath("tests/golden/released/4b10b4f")
+TITLE = "# Recorded by etcdscope serve. It holds every value that clients wrote.\n"
 
 
 class Released(Case):
@@ -48,9 +49,32 @@ class Released(Case):
                 c.sendall(b"GET /health HTTP/1.1\r\nHost: localhost\r\n" + header + b"\r\n\r\n")
                 self.assertEqual(c.recv(12), b"HTTP/1.1 400", header)
 
-    def test_lease_ids_of_a_member_do_not_fit_a_double(self):
-        self.assertNotIn("--lease-ids", self.serve("--lease-ids=member").greeting)
-        self.assertGreater(self.connect().call("Lease/LeaseGrant", {1: 600})[2], 2 ** 53)
+    def grant(self):
+        return self.connect().call("Lease/LeaseGrant", {1: 600})[2]
+
+    def test_lease_ids_do_not_fit_a_double(self):
+        server = self.serve()
+        self.assertGreater(self.grant(), 2 ** 53)
+        for lines in ["new", "new"], ["back 100", "put a 1", "put a 1"]:
+            server.type(*lines, "continue", may_fail=True)
+            self.assertGreater(self.grant(), 2 ** 53)
+
+    def test_counted_lease_ids_on_request(self):
+        for options in ["--lease-ids=counter"], [self.file("a.scope", "set lease-ids counter\n")], [self.file("b.scope", "new --lease-ids=counter\n")]:
+            server = self.serve(*options)
+            self.assertEqual(self.grant(), 1)
+            server.stop()
+            self.serve(server.path)
+            self.assertEqual(self.grant(), 2)
+            self.server.stop()
+            os.remove(server.path)
+        self.serve("--lease-ids=counter").type("new")
+        self.assertEqual(self.grant(), 1)
+
+    def test_a_recording_with_counted_lease_ids_continues(self):
+        self.serve(self.file("session.scope", TITLE + "as c1 grpc S1 -- lease grant 600\nas c1 grpc S1 -- put k v --lease=1\n"))
+        self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 6], 1)
+        self.assertGreater(self.grant(), 2 ** 53)
 
     def test_a_recorded_lease_id_collision_stays_an_error(self):
         self.serve(self.file("old.scope", "as c1 grpc S1 -- lease grant 600 --id=1\nas c1 grpc S1 -- lease grant 600\n"))
@@ -79,7 +103,7 @@ class Released(Case):
         self.assertIn("OK", server.type("disk S1 --delay=2s", "put k v", "disk S1 --reset", "wait 5"))
 
     def test_new_grants_skip_chosen_lease_ids(self):
-        self.serve()
+        self.serve("--lease-ids=counter")
         c = self.connect()
         for chosen in range(1, 17):
             c.call("Lease/LeaseGrant", {1: 600, 2: chosen})

@@ -1,6 +1,7 @@
 /* Runs one command of the control socket (control.h). */
 #include "session/run/run.h"
 #include "modes/serve/control/control.h"
+#include "session/script/line_reader.h"
 #include "shell/output/report.h"
 
 enum { STATUS_PENDING = 75 }; /* EX_TEMPFAIL of sysexits(3) */
@@ -62,15 +63,20 @@ static void run_line(struct serving *sv, const struct command_line *l, struct re
 		report_pending(r);
 }
 
+/* The text means what it does at the prompt and in a replay, but a result has only one status. */
 static void run_text(struct serving *sv, struct bytes text, struct result *r)
 {
-	struct command_line l = {0};
+	struct line_reader reader = {.is_typed = true};
+	bool is_valid = line_reader_read(&reader, text, BYTES(""), false, &r->err);
 
-	if (command_line_read(&l, text, &r->err) && l.row)
-		run_line(sv, &l, r);
+	if (is_valid && reader.count > 1)
+		buf_puts(&r->err, "expected one command, but found several: run ctl once for each, "
+				  "or quote a value that has ; && or ||");
+	else if (is_valid && line_reader_next(&reader, true) && reader.command.row)
+		run_line(sv, &reader.command, r);
 	else if (!r->err.n)
 		buf_puts(&r->err, "expected a command, such as: kill leader");
-	command_line_free(&l);
+	line_reader_free(&reader);
 }
 
 static void convert_to_json(const struct serving *sv, struct result *r)

@@ -51,7 +51,9 @@ static const char *why_unhealthy(const struct page *p)
 		return "ALARM NOSPACE";
 	if (h->corrupt && !has_parameter(p->query, "exclude", "CORRUPT"))
 		return "ALARM CORRUPT";
-	return h->has_leader || local ? "" : "RAFT NO LEADER";
+	if (h->can_read || local)
+		return "";
+	return h->has_leader ? "RANGE ERROR:etcdserver: request timed out" : "RAFT NO LEADER";
 }
 
 static void health(struct page *p)
@@ -93,7 +95,7 @@ static void readyz(struct page *p)
 	const struct health *h = &p->sv->seen[p->member - 1].health;
 
 	put_check(p, "data_corruption", h->corrupt ? "alarm activated: CORRUPT" : NULL);
-	put_check(p, "linearizable_read", h->has_leader ? NULL : error_text(ERR_TIMEOUT));
+	put_check(p, "linearizable_read", h->can_read ? NULL : error_text(ERR_TIMEOUT));
 	if (etcd_has(p->version, ETCD_READYZ_CHECKS_LEARNER))
 		put_check(p, "non_learner", h->learner ? "not supported for learner" : NULL);
 	livez(p);
