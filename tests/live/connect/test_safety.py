@@ -6,7 +6,7 @@ import re
 import signal
 import string
 
-from harness import Case, Session, Session, endpoints, free_ports, freeze_process, until
+from harness import Case, Session, endpoints, free_ports, freeze_process, until
 from served import main
 
 SECRET = "/registry/secrets/default/db"

@@ -23,7 +23,7 @@ class Etcdctl(Case):
         return p
 
     def test_lock_and_elect(self):
-        s = self.serve()
+        s = self.serve("--lease-ids=counter")
         for first, second, keys in ("lock l", "lock l", ["l/1\n", "l/2\n"]), ("elect e a", "elect e b", ["e/3\n", "e/4\n"]):
             holder = self.start(first)
             self.assertEqual(holder.stdout.readline(), keys[0])
