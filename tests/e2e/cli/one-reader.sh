@@ -62,7 +62,8 @@ leaves 'b=2' 'kill S2' 'export ETCDCTL_ENDPOINTS=127.0.0.1:22379' 'put a 1' 'uns
 # Separators.
 leaves 'a=1 b=2' 'put a 1; put b 2'
 leaves 'a=1 b=2' 'why; put a 1' 'why;put b 2' 'why;'
-leaves 'a=1' 'put a 1' 'why etcdserver: no leader; put b 2' # the rest of the line is an error's text
+leaves 'a=1' 'put a 1' 'why etcdserver: no leader; try again later' # the rest of the line is an error's text
+is_rejected 'a line of its own' 'why etcdserver: no leader; put b 2'
 leaves 'a=1 b=2' 'put a 1 && put b 2 || put c 3'
 leaves 'c=3 d=4' 'put a 1 --lease=7 && put b 2 || put c 3; put d 4'
 leaves 'b=2' 'put a || put b 2'
@@ -80,7 +81,7 @@ leaves 'a=YQ== b=2' 'put a YQ== | cat' 'get a | head -2 | tail -1 | base64 -d | 
 # Pasted output, also where it could be read as a command, or comes from another cluster.
 leaves 'b=2 k=v' '$ etcdctl put k v' 'OK' '$ etcdctl get k' 'k' 'v' 'put b 2'
 leaves 'a=del a' 'etcdctl put a "del a"' 'OK' 'etcdctl get a' 'a' 'del a'
-leaves '' 'etcdctl put a 1' 'OK' 'etcdctl get a' 'a' 'del a'
+leaves 'a=1' 'etcdctl put a 1' 'OK' 'etcdctl get a' 'a' 'del a'
 leaves 'a=1' '$ etcdctl lease grant 60' 'lease 694d77aa9e38260f granted with TTL(60s)' '$ etcdctl version' 'etcdctl version: 3.5.0' \
 	'API version: 3.5' '$ etcdctl put a 1'
 leaves 'a=1 b=2' '```' '$ etcdctl put a 1' 'OK' '```' 'Then write another key:' '```' '$ etcdctl put b 2' '```'
