@@ -120,12 +120,7 @@ int start_screen(struct arguments *a, struct buf *err)
 		session_abandon(s);
 		return status;
 	}
-	if (isatty(STDIN_FILENO) || session_was_restored(s))
-		session_tell_kept(s);
-	if (!status && !isatty(STDIN_FILENO) && session_restore_failed(s))
-		status = PROGRAM_USAGE;
-	session_free(s);
-	return status;
+	return session_finish(s, !isatty(STDIN_FILENO), status);
 }
 
 /* Returns true if the operand asks for the list.  Its session has no journal, and restores none. */

@@ -182,7 +182,7 @@ int session_finish(struct session *s, bool is_piped, int status)
 {
 	struct script_status lines = s->reader.status;
 
-	lines.rejections = is_piped ? lines.rejections + s->restore_failed : 0;
+	lines.rejections = is_piped ? lines.rejections + session_restore_failed(s) : 0;
 	if (lines.exit || !status)
 		status = script_status_of(&lines);
 	if (!is_piped || s->restored)
