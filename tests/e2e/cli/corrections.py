@@ -174,6 +174,15 @@ class UndoAndSave(Case):
         self.pipe(*self.PUTS, 'undo', 'save piped.scope')
         self.assertEqual(commands(self.read('piped.scope')), ['put a 1', 'put a 2'])
 
+    def test_several_undos_make_one_copy_of_a_recording(self):
+        self.pipe('record r.scope', *self.PUTS, 'undo', 'undo', 'back', 'put b 1')
+        self.assertEqual({path.name: commands(path.read_text()) for path in self.home.glob('r*.scope')},
+                         {'r.scope': ['put b 1'], 'r-1.scope': [*self.PUTS]})
+
+    def test_an_abandoned_empty_branch_gets_no_file(self):
+        self.pipe('put a 1', 'undo', 'next', 'save --all all.scope')
+        self.assertEqual([path.name for path in self.home.glob('all*')], ['all.scope'])
+
     def test_the_work_file_lacks_it_too(self):
         self.printed_at_terminal(*self.PUTS, 'undo')
         self.assertEqual(commands(self.read('etcdscope/work-1.scope'))[-1], 'put a 2')

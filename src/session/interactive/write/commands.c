@@ -152,6 +152,8 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 		buf_clear(&other);
 		branch_path(&other, w->path, name);
 		player_switch(s->player, name);
+		if (player_is_in_empty_branch(s->player)) /* its parent has all of it */
+			continue;
 		ok =
 		    may_write(s, t, w, buf_str(&other)) && write_branch(s, buf_str(&other), t->err);
 		if (ok && named && s->notice.n >= NOTICE_BYTES)

@@ -147,13 +147,26 @@ static enum backup_result back_up_part(struct session *s, struct bytes text, con
 	return result;
 }
 
+/* After several `undo` in a row, the copy that the first one made has the whole file. */
+static bool is_in_backup(const struct session *s, struct bytes file)
+{
+	const struct buf *path = &s->recording.backup.path;
+	struct buf copy = {0};
+	bool has_all = path->n && !has_new_branch(s) &&
+		       strcmp(s->recording.branch, player_branch_name(s->player)) == 0 &&
+		       backup_read(&copy, path->p) && script_includes(buf_bytes(&copy), file);
+
+	buf_free(&copy);
+	return has_all;
+}
+
 static bool back_up_typed(struct session *s, struct buf *err)
 {
 	const char *reason = "now follows this branch";
 	enum backup_result result = BACKUP_SKIPPED;
 	struct buf file = {0};
 
-	if (file_has_more(s, &file))
+	if (file_has_more(s, &file) && !is_in_backup(s, buf_bytes(&file)))
 		result = has_new_branch(s) ? back_up(s, buf_bytes(&file), reason, err)
 					   : back_up_part(s, buf_bytes(&file), reason, err);
 	buf_free(&file);
