@@ -479,7 +479,8 @@ class StartUp(Case):
     def test_a_setting_cannot_remove_a_fault(self):
         faults = 'kill S1', 'pause S2', 'disk S1 --delay=10ms', 'kill S1 --at=send'
         for fault, arguments in itertools.product(faults, [['repl'], ['run', '-']]):
-            done = self.pipe('set etcd 3.6', fault, 'set pre-vote off', 'set pre-vote', arguments=arguments)
+            done = self.run_program([PROGRAM, *arguments], ['set etcd 3.6', fault, 'set pre-vote off', 'set pre-vote'])
+            self.assertEqual(done.returncode, 2)
             self.assertIn('`new --pre-vote=off`', done.stdout + done.stderr)
             self.assertEqual(done.stdout.splitlines()[-1], 'on')
 
