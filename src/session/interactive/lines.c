@@ -170,6 +170,17 @@ static bool needs_note_on_variables(const struct session *s, struct player_posit
 	return row && row->group == GROUP_ETCDCTL && !session_succeeded(s) && !is_shown;
 }
 
+/* The terminal's decoder writes U+FFFD for a byte that it does not know, which must not be stored. */
+static bool is_misencoded(const struct session *s, const struct command_line *l, struct buf *err)
+{
+	if (!session_is_typed_at_terminal(s) || !l->row || l->row->group != GROUP_ETCDCTL ||
+	    !bytes_find(l->text, BYTES("\xef\xbf\xbd")))
+		return false;
+	buf_puts(err, "Error: the line has U+FFFD, which replaces a byte in an unknown encoding: "
+		      "expected UTF-8, or the character set that LANG names");
+	return true;
+}
+
 /* The stages of a typed line, once its block is complete. */
 static enum session_result run_block(struct session *s, struct buf *out, struct buf *err)
 {
@@ -194,7 +205,9 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
 			s->is_reporting = true;
 		s->warned_bytes = err->n;
-		result = session_run_parsed(s, &r->command, out, err);
+		result = is_misencoded(s, &r->command, err)
+			     ? SESSION_ERROR
+			     : session_run_parsed(s, &r->command, out, err);
 		sourced_note_status(s, r, out, printed);
 		names_variables |= needs_note_on_variables(s, start);
 		if (!s->host)

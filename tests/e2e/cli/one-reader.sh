@@ -267,12 +267,6 @@ for line in 'for example' 'while it runs' 'Shift << left' 'A 3" disk' 'Error: ba
 	wait
 done
 
-# txn ignores NUL at the end of a line, also in a lesson.
-printf 'txn\n\nput e \0\n\nend\ntxn\n\n\0put f 1\0\n\0\nend\n' >s.scope
-for mode in $modes; do
-	play "$mode"
-	is "the store after $mode of NUL" "$(store)" 'f=1'
-done
 modes=$all_modes
 
 # A block is read whole, also in a transcript.

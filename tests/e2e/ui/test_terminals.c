@@ -34,20 +34,21 @@ static void pasting_is_asked_for_everywhere(void **state)
 /* Bytes that are no UTF-8 are letters all the same, and cost nothing of what follows. */
 static void a_paste_with_latin_1(void **state)
 {
-	struct seen *s = start(80, 24, NULL);
+	struct seen *s = start(100, 30, NULL);
 	struct buf text = {0};
 
 	(void)state;
 	sync_screen(s);
-	buf_puts(&text, "\033[200~put /caf\351 one\r");
+	buf_puts(&text, "\033[200~# caf\351\r");
 	for (int i = 1; i <= 12; i++)
 		buf_printf(&text, "put /k%d a value that makes the text longer\r", i);
 	buf_puts(&text, "get / --prefix --keys-only\r\033[201~");
 	press(s, buf_str(&text));
-	assert_shows(s, "header.revision 14");
-	press(s, ":get /caf --prefix\r");
-	assert_shows(s, "/caf\xef\xbf\xbd");
-	assert_shows(s, "  one\n");
+	assert_shows(s, "header.revision 13");
+	press(s, ":put /caf\351 one\r");
+	assert_shows(s, "a byte in an unknown encoding");
+	press(s, "\025get / --prefix\r");
+	assert_shows(s, "header.revision 13");
 	buf_free(&text);
 	stop(s);
 }
