@@ -20,7 +20,7 @@ const struct command_row cmd_help = {
     .name = "help",
     .modes = IN_ANY_MODE,
     .group = GROUP_SESSION,
-    .usage = "help [all | flags | script | words | <command> | <term>]",
+    .usage = "help [all | flags | script | shell | words | <command> | <term>]",
     .summary = "Explains a command or a term",
     .description = "`help all` lists the commands, `help flags` the flags that all etcdctl "
 		   "commands share, and `help words` the terms. Any other word is searched for in "

@@ -266,6 +266,19 @@ static const char about_scripts[] =
     "For the full format, see: man 5 etcdscope-script\n"
     "Or, from the source tree: man ./man/etcdscope-script.5\n";
 
+static const char about_shell[] =
+    "A line may use these parts of a shell's syntax:\n\n"
+    "  A; B   A && B   A || B   run commands in turn, or on a condition\n"
+    "  A &                      run a command in the background\n"
+    "  sleep 3                  advance the virtual clock, as `wait 3` does\n"
+    "  NAME=VALUE   $NAME       set and use a variable\n"
+    "  echo TEXT | put KEY      give a command its input\n"
+    "  A | grep PATTERN         select lines, with -E -F -v -i -c -o -A -B -C\n"
+    "  A | head   tail   wc -l  keep the first or last lines, or count them\n"
+    "  A >/dev/null   A 2>&1    discard the output, or filter the errors too\n\n"
+    "Quote a value that looks like such syntax: put k '>=1.2'\n"
+    "For all rules and filters, see: man 5 etcdscope-script\n";
+
 static const char about_serve[] =
     "`etcdscope serve` lets real clients connect, and adds these commands:\n\n"
     "  show clients | endpoints | activity   list connections, ports or events\n"
@@ -275,10 +288,22 @@ static const char about_serve[] =
     "  etcdscope ctl --control=PATH kill leader\n\n"
     "More: etcdscope ctl --help, man etcdscope-serve\n";
 
-static bool asks_for_scripts(struct bytes name)
+/* Returns the page for a topic that is no command or term, or NULL. */
+static const char *page_about(struct bytes topic)
 {
-	return bytes_is(name, "script") || bytes_is(name, "scripts") || bytes_is(name, "format") ||
-	       bytes_is(name, "scope");
+	static const struct {
+		const char *page, *topics[12];
+	} pages[] = {
+	    {about_scripts, {"script", "scripts", "format", "scope"}},
+	    {about_shell,
+	     {"shell", "sleep", "echo", "pipe", "filter", "grep", "head", "tail", "wc", "hexdump"}},
+	    {about_serve, {"serve", "ctl"}}};
+
+	for (size_t i = 0; i < sizeof pages / sizeof *pages; i++)
+		for (const char *const *name = pages[i].topics; *name; name++)
+			if (bytes_is(topic, *name))
+				return pages[i].page;
+	return NULL;
 }
 
 /* For NAME, unless that also selects a command, and for `set NAME`.  NULL: there is none. */
@@ -359,10 +384,8 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 		legend_put(out);
 	} else if (bytes_is(name, "flags")) {
 		put_global_flags(out, version);
-	} else if (asks_for_scripts(name)) {
-		buf_puts(out, about_scripts);
-	} else if (bytes_is(name, "serve") || bytes_is(name, "ctl")) {
-		buf_puts(out, about_serve);
+	} else if (page_about(name)) {
+		buf_puts(out, page_about(name));
 	} else if (w && (asked.n || !names_command(table, name))) {
 		put_term(out, w);
 		if (!asked.n && is_command(table, name)) {

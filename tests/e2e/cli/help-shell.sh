@@ -1,0 +1,10 @@
+# `help` finds the words of a shell that a line may use.
+# shellcheck source=tests/e2e/cli/expect.inc
+. tests/e2e/cli/expect.inc
+
+for word in sleep grep head tail wc echo; do
+	echo "help $word" | "$ETCDSCOPE" run - >"$work/out"
+	has "$work/out" "these parts of a shell's syntax"
+	has "$work/out" " $word "
+done
+finish
