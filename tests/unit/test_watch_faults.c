@@ -205,11 +205,65 @@ static void no_watch_hangs_after_a_repair(void **state)
 	check_sessions(catches_up_or_is_canceled);
 }
 
+/* Returns what `why` prints after the commands, which end with NULL.  The shell owns the text. */
+static const char *why_after(struct shell *shell, const char *const *commands)
+{
+	while (*commands)
+		say(shell, *commands++);
+	return say(shell, "why");
+}
+
+static const char *const watches_of_k[] = {"watch k/1", "informer k/", "watch k/1 --endpoints=P1",
+					   "elect k --listen &"};
+
+/* Checks that `why` prints the text for each kind of watch, and never the excluded one. */
+static void check_why(const char *const *faults, const char *text, const char *excluded)
+{
+	for (size_t i = 0; i < sizeof watches_of_k / sizeof *watches_of_k; i++) {
+		struct shell *shell = shell_with(3);
+
+		say(shell, "grpc-proxy start");
+		say(shell, "put k/1 a");
+		say(shell, watches_of_k[i]);
+		const char *output = why_after(shell, faults);
+
+		if (!strstr(output, text) || strstr(output, excluded))
+			fail_msg("%s:\n%s", watches_of_k[i], output);
+		shell_free(shell);
+	}
+}
+
+static void why_names_a_wait_for_a_compacted_delete(void **state)
+{
+	(void)state;
+	check_why((const char *[]){"partition S1", "wait 1.3", "del k/1", "compact 3", NULL},
+		  "S1, which lags at revision 2", "nothing is held up");
+}
+
+static void why_names_a_delayed_event(void **state)
+{
+	(void)state;
+	check_why(
+	    (const char *[]){"net client S1 --delay=9s", "del k/1 --endpoints=S2", "wait 1", NULL},
+	    "the link from S1 delays", "nothing is held up");
+}
+
+static void why_promises_no_timeout_on_a_lossy_link(void **state)
+{
+	(void)state;
+	check_why(
+	    (const char *[]){"net client S1 --loss=100%", "del k/1 --endpoints=S2", "wait 1", NULL},
+	    "is losing packets", "times out in");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_watch_stays_on_its_running_member),
 	    cmocka_unit_test(no_watch_hangs_after_a_repair),
+	    cmocka_unit_test(why_names_a_wait_for_a_compacted_delete),
+	    cmocka_unit_test(why_names_a_delayed_event),
+	    cmocka_unit_test(why_promises_no_timeout_on_a_lossy_link),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

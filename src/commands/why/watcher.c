@@ -229,11 +229,14 @@ static void put_next_attempt(struct buf *out, const struct world *w, const struc
 
 	if (k->stalled)
 		return;
-	bool has_obstacle = why_put_obstacle(out, w, watch_obstacle(w, k), PRESENT);
+	struct obstacle o = watch_obstacle(w, k);
+	bool has_obstacle = why_put_obstacle(out, w, o, PRESENT);
+	bool is_silent = o.kind == OBSTACLE_PAUSED || o.kind == OBSTACLE_POWERED_OFF ||
+			 o.kind == OBSTACLE_LINK_CUT;
 
-	if (dial_ms <= w->now_ms || has_obstacle != k->connection.open)
+	if (dial_ms <= w->now_ms || (k->connection.open ? !is_silent : has_obstacle))
 		return;
-	buf_puts(out, has_obstacle
+	buf_puts(out, is_silent
 			  ? "The connection times out in "
 			  : "Its client waits between attempts to connect, and tries again in ");
 	time_put_clock(out, dial_ms - w->now_ms);
@@ -263,6 +266,19 @@ static bool put_lagging(struct buf *out, const struct world *w, const struct wat
 		   "%s is synced with S%u, which lags at revision %" PRId64
 		   ": it has neither the new events nor an error. ",
 		   name->subject, member, world_member(w, member)->store.current_rev);
+	return true;
+}
+
+static bool put_delayed(struct buf *out, const struct world *w, const struct watch_client *k,
+			const struct watcher_name *name)
+{
+	const struct watch_client *source = watch_source(w, k);
+
+	if (!source->at || !w->link[source->at][LINK_CLIENT].delay_max_ms ||
+	    !watch_backlog(w, source).events)
+		return false;
+	buf_printf(out, "%s waits for an event that the link from S%u delays. ", name->subject,
+		   source->at);
 	return true;
 }
 
@@ -298,7 +314,8 @@ bool why_watcher_is_silent(struct buf *out, const struct shell *s, const struct 
 	case PHASE_VICTIM:
 		return put_stalled(out, k, &name);
 	case PHASE_SYNCED:
-		return put_lagging(out, s->w, k, &name) || put_early(out, s->w, k, &name);
+		return put_lagging(out, s->w, k, &name) || put_delayed(out, s->w, k, &name) ||
+		       put_early(out, s->w, k, &name);
 	case PHASE_UNSYNCED:
 		break;
 	}

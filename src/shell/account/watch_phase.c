@@ -85,6 +85,14 @@ struct backlog watch_backlog(const struct world *w, const struct watch_client *k
 	return (struct backlog){events, i < end};
 }
 
+/* For a watch on a member.  The store cannot tell which deletes a compaction has removed. */
+static bool may_lack_event(const struct world *w, const struct watch_client *k)
+{
+	int64_t compacted = world_member(w, world_counters_member(w))->store.compact_rev;
+
+	return world_member(w, k->at)->store.current_rev < compacted || watch_backlog(w, k).events;
+}
+
 unsigned watch_lagging_member(const struct world *w, const struct watch_client *k)
 {
 	const struct watch_client *source = watch_source(w, k);
@@ -92,7 +100,7 @@ unsigned watch_lagging_member(const struct world *w, const struct watch_client *
 
 	if (!source->at || world_member(w, source->at)->store.current_rev >= newest)
 		return 0;
-	return watch_backlog(w, source).events ? source->at : 0;
+	return may_lack_event(w, source) ? source->at : 0;
 }
 
 bool watch_is_held(const struct world *w, const struct watch_client *k)
@@ -101,7 +109,7 @@ bool watch_is_held(const struct world *w, const struct watch_client *k)
 	enum obstacle_kind kind = source->at ? watch_obstacle(w, source).kind : OBSTACLE_NONE;
 
 	/* In any write, a member is behind between the commit and its apply. */
-	return kind && kind != OBSTACLE_BEHIND && watch_backlog(w, source).events;
+	return kind && kind != OBSTACLE_BEHIND && may_lack_event(w, source);
 }
 
 /* Returns false, and appends nothing, if the watcher lacks no event. */

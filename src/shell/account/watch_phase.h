@@ -30,9 +30,10 @@ struct backlog {
 };
 /* Counts the events that the watcher has not received and whose rows are still stored. */
 struct backlog watch_backlog(const struct world *w, const struct watch_client *k);
-/* Returns the watcher's member, or its proxy's, if that has yet to apply one of its events; else 0. */
+/* Returns the watcher's member, or its proxy's, if that has yet to apply one of its events or a
+ * revision that is now compacted; else 0. */
 unsigned watch_lagging_member(const struct world *w, const struct watch_client *k);
-/* Returns true if the watcher lacks an event, and a fault affects its member or its proxy's. */
+/* Returns true if the watcher may lack an event, and a fault affects its member or its proxy's. */
 bool watch_is_held(const struct world *w, const struct watch_client *k);
 /* Appends the phase and its cause or extent: "synced, seen 3", "CUT, 3 behind". */
 void watch_put_status(struct buf *out, const struct world *w, const struct watch_client *k);

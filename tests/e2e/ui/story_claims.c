@@ -1159,6 +1159,15 @@ static bool watcher_lags(const struct claim *c)
 	       c->n[3] < newest(c->w)->store.current_rev;
 }
 
+static bool event_is_delayed(const struct claim *c)
+{
+	const struct watch_client *upstream = proxy_upstream(c->w, watcher(c));
+	const struct watch_client *k = upstream ? upstream : watcher(c);
+
+	return k->at == c->n[2] && c->w->link[k->at][LINK_CLIENT].delay_max_ms &&
+	       k->seen < member(c, 2)->store.current_rev;
+}
+
 static bool watcher_is_early(const struct claim *c)
 {
 	const struct watch_client *k = watcher(c);
@@ -1555,6 +1564,7 @@ static const struct claim_row claims[] = {
     {"w" N " (has no|hears nothing on its) connection", watcher_is_waiting},
     {"w" N " resumed on S", resumed_by_itself},
     {"w" N " is synced with S" N ", which lags at revision " N, watcher_lags},
+    {"w" N " waits for an event that the link from S" N " delays", event_is_delayed},
     {"Lease " ID " (expired|was revoked)", lease_ended},
     {"Lease " ID " has " N " s left", lease_remains},
     {"Lease " ID " exists, but the response came from the former leader of term " N,
