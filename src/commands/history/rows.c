@@ -42,7 +42,7 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 			     "unsupported output format: %s has -w simple and -w json",
 			     p->row->name);
 	} else if (!list(&call)) {
-		command_fail(s, j, STATUS_ERROR, "%s", buf_str(&message));
+		command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&message));
 	} else {
 		if (message.n && !call.json)
 			put_hint(&call);

@@ -48,7 +48,7 @@ for operand in x 256 -1 '1 2'; do
 	has err 'invalid exit status'
 done
 
-for rejected in 'partition S9' 'net --delay=x' 'get a --endpoints=S9' 'partition S9 && put a 1' 'get a --rev=99 || kill S9' \
+for rejected in 'partition S9' 'net --delay=x' 'history --since=1.5' 'diff 99' 'get a --endpoints=S9' 'partition S9 && put a 1' 'get a --rev=99 || kill S9' \
 	'kill S9; get a || true' 'kill S9 | head -1'; do
 	gives 2 "$rejected" 'put b 1'
 	has out OK

@@ -20,7 +20,7 @@ done
 "$ETCDSCOPE" run --verify serve.scope
 
 # The errors for invalid numbers.
-[ "$("$ETCDSCOPE" run numbers.scope | grep -c '^Error: ')" = "$(grep -c '^| Error: ' numbers.scope)" ]
+"$ETCDSCOPE" run --verify numbers.scope
 
 # That release read commands as passwords.  --update runs them.
 "$ETCDSCOPE" run --update passwords.scope
