@@ -176,7 +176,8 @@ const struct command_row cmd_back = {
 	"forward. "
 	"If you type a command instead, they are kept in another branch; the `branch` command "
 	"returns to them. "
-	"Typed as `undo`, it begins the new branch at once, so `save` omits them. "
+	"Typed as `undo`, it begins the new branch at once, so `save` omits them; "
+	"in a sourced file, `serve` and `connect`, it only goes back. "
 	"At a terminal, the default unit is the command once you have added one to a script. "
 	"If you then undo only commands that you added, the script keeps its later steps, unless "
 	"you have already played any of them.",
