@@ -96,20 +96,21 @@ static size_t run_filter(struct buf *out, struct buf *errors, struct pipe *p, st
 	return in.n;
 }
 
-/* Replaces `text` by the filter's output for it. */
-static void feed(struct buf *text, struct buf *errors, struct pipe *p, bool ends)
+/* Returns the filter's output for the next piece of its input.  The caller frees it. */
+static struct buf feed(struct bytes in, struct buf *errors, struct pipe *p, bool ends)
 {
-	struct buf in = p->unread.n ? p->unread : *text;
+	struct buf out = {0}, joined = p->unread;
 
-	if (p->unread.n) {
-		buf_put_bytes(&in, buf_bytes(text));
-		buf_free(text);
+	if (joined.n || !in.n) {
+		buf_put_bytes(&joined, in);
+		in = (struct bytes){buf_str(&joined), joined.n};
 	}
-	*text = p->unread = (struct buf){0};
-	size_t used = run_filter(text, errors, p, (struct bytes){buf_str(&in), in.n}, ends);
+	p->unread = (struct buf){0};
+	size_t used = run_filter(&out, errors, p, in, ends);
 	if (used < in.n)
 		buf_add(&p->unread, in.p + used, in.n - used);
-	buf_free(&in);
+	buf_free(&joined);
+	return out;
 }
 
 /* Appends the result, whose lines get the kinds of the input's equal lines. */
@@ -136,9 +137,12 @@ static void put_filtered(struct buf *b, struct output_parts *parts, struct outpu
 {
 	struct buf text = {0}, errors = {0};
 
-	buf_put_bytes(&text, in.text);
-	for (size_t i = 0; i < n; i++)
-		feed(&text, &errors, &pipes[i], ends);
+	for (size_t i = 0; i < n; i++) {
+		struct buf next = feed(i ? buf_bytes(&text) : in.text, &errors, &pipes[i], ends);
+
+		buf_free(&text);
+		text = next;
+	}
 	output_mark(parts, (struct output_part){
 			       .begin = b->n, .end = b->n + errors.n, .kind = OUTPUT_DIAGNOSTIC});
 	buf_put_bytes(b, buf_bytes(&errors));
