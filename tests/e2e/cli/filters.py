@@ -25,7 +25,7 @@ def expression(operator, depth=0):
         if depth == 0 and rng.random() < 0.15:
             piece = operator("(") + expression(operator, 1) + operator(")")
         else:
-            piece = rng.choice(LETTERS + CLASSES)
+            piece = rng.choice(LETTERS + CLASSES + ["."] * 3)
         if rng.random() < 0.3:
             piece += rng.choice(["*", operator("+"), operator("?"), operator("{") + rng.choice(["2", "1,2"]) + operator("}")])
         pieces.append(piece)

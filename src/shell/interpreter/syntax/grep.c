@@ -27,7 +27,8 @@ struct matcher {
 	struct bytes literal; /* p NULL: the pattern is in `regex` */
 	regex_t regex;
 	regex_t continuation; /* ".(PATTERN)", for the later matches of -o without REG_STARTEND */
-	bool has_continuation;
+	regex_t anchored;     /* "^.*(PATTERN)", for a pattern that needs_anchor */
+	bool has_continuation, has_anchored;
 	struct buf line; /* for regexec */
 };
 
@@ -102,6 +103,29 @@ static bool is_literal(const struct grep *g, struct bytes pattern)
 	return !g->ignore_case || !pattern.n;
 }
 
+/* glibc searches from each position of a line in turn, which takes quadratic time for `a.*b`.
+ * An unmatched ) would close the group that compile_after adds. */
+static bool needs_anchor(const char *pattern)
+{
+	int depth = 0;
+
+	for (const char *c = pattern; *c && depth >= 0; c += token_length(c))
+		depth += (*c == '(') - (*c == ')');
+	return depth >= 0 &&
+	       (strstr(pattern, ".*") || strstr(pattern, ".+") || strstr(pattern, ".\\+"));
+}
+
+/* Compiles "PREFIX(EXPRESSION)". */
+static bool compile_after(regex_t *regex, const char *prefix, const char *expression, int flags)
+{
+	struct buf text = {0};
+
+	buf_printf(&text, flags & REG_EXTENDED ? "%s(%s)" : "%s\\(%s\\)", prefix, expression);
+	bool is_compiled = regcomp(regex, text.p, flags) == 0;
+	buf_free(&text);
+	return is_compiled;
+}
+
 static bool compile(struct matcher *m, const struct grep *g, const char *expression)
 {
 	int flags = (g->extended ? REG_EXTENDED : 0) | (g->only_matching ? 0 : REG_NOSUB) |
@@ -109,16 +133,16 @@ static bool compile(struct matcher *m, const struct grep *g, const char *express
 
 	if (regcomp(&m->regex, expression, flags) != 0)
 		return false;
-	if (!g->only_matching || REG_STARTEND)
-		return true;
-	struct buf text = {0};
-
-	buf_printf(&text, g->extended ? ".(%s)" : ".\\(%s\\)", expression);
-	m->has_continuation = regcomp(&m->continuation, text.p, flags) == 0;
-	if (!m->has_continuation)
-		regfree(&m->regex);
-	buf_free(&text);
-	return m->has_continuation;
+	if (g->only_matching && !REG_STARTEND) {
+		m->has_continuation = compile_after(&m->continuation, ".", expression, flags);
+		if (!m->has_continuation) {
+			regfree(&m->regex);
+			return false;
+		}
+	}
+	m->has_anchored = needs_anchor(expression) &&
+			  compile_after(&m->anchored, "^.*", expression, flags | REG_NOSUB);
+	return true;
 }
 
 /* If it returns true, free *m with matcher_free. */
@@ -150,6 +174,8 @@ static void matcher_free(struct matcher *m)
 		regfree(&m->regex);
 	if (m->has_continuation)
 		regfree(&m->continuation);
+	if (m->has_anchored)
+		regfree(&m->anchored);
 	buf_free(&m->line);
 }
 
@@ -267,6 +293,13 @@ static struct bytes find(struct matcher *m, struct bytes line, size_t from)
 	return (struct bytes){line.p + begin, base + (size_t)match.rm_eo - begin};
 }
 
+static bool matches(struct matcher *m, struct bytes line)
+{
+	if (m->has_anchored)
+		return regexec(&m->anchored, for_regexec(&m->line, line), 0, NULL, 0) == 0;
+	return find(m, line, 0).p != NULL;
+}
+
 /* For -o. */
 static void put_matches(struct buf *out, struct matcher *m, struct bytes line)
 {
@@ -305,7 +338,7 @@ static struct bytes select_lines(struct buf *out, struct grep *g, struct matcher
 	int64_t nkept = 0;
 
 	for (size_t left = text.n; bytes_split(&text, '\n', &line); left = text.n) {
-		bool is_selected = (find(m, line, 0).p != NULL) != g->invert;
+		bool is_selected = matches(m, line) != g->invert;
 
 		kept.n += left - text.n;
 		if (is_selected && g->selected++ && g->has_gap && !g->count &&
