@@ -174,8 +174,8 @@ void watch_client_review(struct world *w)
 
 void watch_client_endpoint_died(struct world *w, unsigned address)
 {
-	for (size_t i = 0; i < w->watches.n; i++) {
-		struct watch_client *c = &w->watches.v[i];
+	for (size_t i = 0; i < watch_client_count(w); i++) {
+		struct watch_client *c = watch_client_at(w, i);
 		if (watch_client_is_connected(c) && c->endpoint == address)
 			watch_client_reconnect(w, c);
 	}
@@ -184,8 +184,8 @@ void watch_client_endpoint_died(struct world *w, unsigned address)
 /* As for calls, only a user's client with its own --endpoints waits for gRPC's next attempt. */
 void watch_client_endpoint_started(struct world *w, unsigned address)
 {
-	for (size_t i = 0; i < w->watches.n; i++) {
-		struct watch_client *c = &w->watches.v[i];
+	for (size_t i = 0; i < watch_client_count(w); i++) {
+		struct watch_client *c = watch_client_at(w, i);
 		if (!watch_client_is_connected(c) || c->alone_ms < 0 ||
 		    watch_client_choose(w, c) != address)
 			continue;
