@@ -95,11 +95,8 @@ static bool is_same_verdict(struct bytes recorded, struct bytes actual)
 	return bytes_eq(recorded, actual) || (is_all_clear(recorded) && is_all_clear(actual));
 }
 
-bool differs_in_all_clear(const struct command_line *command, struct bytes recorded,
-			  struct bytes actual)
+bool differs_in_all_clear(struct bytes recorded, struct bytes actual)
 {
-	if (command && command->row != &cmd_check)
-		return false;
 	for (struct bytes now; (now = next_line(&actual)).n;)
 		if (!is_same_verdict(next_line(&recorded), now))
 			return false;

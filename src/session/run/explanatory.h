@@ -25,10 +25,8 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
  * so the first and last line of each range must agree: otherwise a lost result would pass as explanation. */
 bool differs_within_explanations(const explanation_ranges *ranges, struct bytes recorded,
 				 struct bytes actual, struct output output);
-/* Returns true if the outputs differ at most in how `check` words its all-clear, which depends on the mode.
- * command may be NULL. */
-bool differs_in_all_clear(const struct command_line *command, struct bytes recorded,
-			  struct bytes actual);
+/* Returns true if the outputs differ at most in how `check` words its all-clear, which depends on the mode. */
+bool differs_in_all_clear(struct bytes recorded, struct bytes actual);
 /* Returns true if the command's output may depend on the mode (see replica_agrees), so that no
  * recording is held to it.  command may be NULL. */
 bool output_depends_on_mode(const struct command_line *command);

@@ -174,7 +174,7 @@ static bool is_tolerated(const struct rerun *x, struct bytes region, struct byte
 
 	if (x->o->mode != RUN_VERIFY || x->o->verify_all || !x->scope.has_output)
 		return false;
-	if (differs_in_all_clear(command, region, output))
+	if (r->has_checked && differs_in_all_clear(region, output))
 		return true;
 	if (x->scope.of_this_release && !output_depends_on_mode(command))
 		return false;

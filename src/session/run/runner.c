@@ -345,6 +345,7 @@ static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 	script_status_ran(&r->reader, stage_of(r)->sh->exit_status,
 			  output_slice(runner_output(r), printed, SIZE_MAX));
 	mark_explanation(r, printed);
+	r->has_checked |= l->row == &cmd_check;
 	keep_warning(r);
 	if (ok && l->row)
 		keep_for_screen(r, l->text);
@@ -380,7 +381,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	buf_clear(&r->output);
 	buf_clear(&r->warnings);
 	r->parts.n = r->explanations.n = 0;
-	r->was_rejected = false;
+	r->was_rejected = r->has_checked = false;
 	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);

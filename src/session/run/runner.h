@@ -42,6 +42,7 @@ struct runner {
 	explanation_ranges explanations; /* in `output`; empty for a single command */
 	struct buf warnings;		 /* about the commands of the last line, one per line */
 	bool was_rejected;		 /* a command of the last line has rejected its arguments */
+	bool has_checked;		 /* the last line has run `check` */
 	bool violated;			 /* a rule was broken: the script ends here */
 	bool noted_host;		 /* see pasted_warn_of_host */
 };

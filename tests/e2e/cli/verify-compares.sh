@@ -46,5 +46,7 @@ for line in check 'put b 1; check' 'check && put b 1'; do
 	try run --verify broken.scope
 	is "--verify of a violation that has gone, in $line" "$status" 1
 done
-gives 1 0 'put a "all rules hold (1)"' '| OK' 'get a' '| a' '| all rules hold (2)' "# recorded by $("$ETCDSCOPE" --version | cut -d ' ' -f 1,2)"
+for line in 'get a' 'get a; get b'; do
+	gives 1 0 'put a "all rules hold (1)"' '| OK' "$line" '| a' '| all rules hold (2)' "# recorded by $("$ETCDSCOPE" --version | cut -d ' ' -f 1,2)"
+done
 finish
