@@ -15,6 +15,7 @@
 #include "session/player/whatif.h"
 #include "session/run/progress.h"
 #include "session/run/run.h"
+#include "shell/interpreter/pipes.h"
 #include "modes/repl/prompt_loop.h"
 #include "modes/repl/plain_advice.h"
 #include "modes/repl/undone.h"
@@ -154,29 +155,45 @@ static void speak(struct conversation *c)
 }
 
 /* A pipe gets the error on standard error, as in `repl`. */
-static void tell_rejection(struct conversation *c, const struct buf *err)
+static void tell_error(struct conversation *c, const char *error)
 {
-	struct plain *t = &c->t;
-	const char *error = session_error(t->session, err);
-	struct buf warnings = {0};
-
-	buf_add(&warnings, buf_str(err), (size_t)(error - buf_str(err)));
-	plain_prose(t, "", buf_str(&warnings));
-	buf_free(&warnings);
 	c->loop.refused = true;
-	if (t->prompts) {
-		plain_prose(t, "Error: ", error);
+	if (c->t.prompts) {
+		plain_prose(&c->t, "Error: ", error);
 		return;
 	}
 	speak(c);
 	prompt_loop_say(&c->loop, bytes_of(error));
 }
 
+static void tell_rejection(struct conversation *c, const struct buf *err)
+{
+	const char *error = session_error(c->t.session, err);
+	struct buf warnings = {0};
+
+	buf_add(&warnings, buf_str(err), (size_t)(error - buf_str(err)));
+	plain_prose(&c->t, "", buf_str(&warnings));
+	buf_free(&warnings);
+	tell_error(c, error);
+}
+
+/* Passes the text from offset `from` on through filters that the session has accepted. */
+static void filter_narration(struct plain *t, size_t from, struct bytes filters)
+{
+	struct words line = {0};
+	struct buf ignored = {0};
+
+	if (words_cut(&line, filters, &ignored))
+		pipes_filter_all(&t->out, NULL, from, &line);
+	words_free(&line);
+	buf_free(&ignored);
+}
+
 /* A line that is NULL ends those that a command reads. */
 static enum session_result run_line(struct conversation *c, struct bytes line)
 {
 	struct plain *t = &c->t;
-	struct buf out = {0}, err = {0}, undone = {0};
+	struct buf out = {0}, err = {0}, undone = {0}, filters = {0};
 	struct player_position before = player_at(t->p);
 	bool was_between_steps = is_between_steps(t->p);
 	size_t branches = player_branches(t->p); /* a new one may cut a step short */
@@ -185,9 +202,11 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 
 	if (t->prompts)
 		undone_log_begin(&log, t->session);
+	session_defer_filters(t->session, &filters);
 	enum session_result r = line.p ? session_exec(t->session, line, &out, &err)
 				       : session_end_block(t->session, &out, &err);
 
+	session_defer_filters(t->session, NULL);
 	undone_log_end(&log, &undone);
 	t->p = session_player(t->session);
 	bool has_moved = !same_position(before, player_at(t->p));
@@ -201,6 +220,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	    (is_between_steps(t->p) && !was_between_steps) || has_reached_narration(t->p, before);
 	if (r != SESSION_ERROR)
 		plain_prose(t, "", buf_str(&err));
+	size_t narration = t->out.n;
 	if (has_loaded)
 		advice_introduce_lesson(&c->advice, t);
 	plain_put(t, buf_bytes(&out));
@@ -210,12 +230,15 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 		tell_step(t);
 	else if (has_moved || undone.n)
 		tell_changes(t, buf_str(&undone), log.ends_back);
+	if (filters.n)
+		filter_narration(t, narration, buf_bytes(&filters));
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
 		tell_rejection(c, &err);
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
+	buf_free(&filters);
 	buf_free(&undone);
 	buf_free(&out);
 	buf_free(&err);
@@ -237,8 +260,10 @@ static bool make_prompt(void *arg, struct buf *text)
 }
 
 /* Returns false if the line is not a `select` or `entry`. */
-static bool tell_selection(struct plain *t, struct bytes line)
+static bool tell_selection(struct conversation *c, struct bytes line)
 {
+	struct plain *t = &c->t;
+	size_t from = t->out.n;
 	struct command_line l = {0};
 	struct buf words = {0};
 	bool selects = command_line_peek(&l, line) && (l.row == &cmd_select || l.row == &cmd_entry);
@@ -248,8 +273,11 @@ static bool tell_selection(struct plain *t, struct bytes line)
 		buf_puts(&words, words.n ? " " : "");
 		buf_put_bytes(&words, l.args[i]);
 	}
-	if (selects)
-		plain_select(t, buf_bytes(&words));
+	const char *error = selects ? plain_select(t, buf_bytes(&words)) : NULL;
+	if (error)
+		tell_error(c, error);
+	else if (selects)
+		pipes_filter_all(&t->out, NULL, from, &l.cut);
 	buf_free(&words);
 	command_line_free(&l);
 	return selects;
@@ -276,7 +304,7 @@ static enum session_result interpret(struct conversation *c, struct bytes line)
 		next_step(t);
 	else if (bytes_is(line, "=") && !player_exercise(t->p))
 		tell_answer(t);
-	else if (!tell_selection(t, line))
+	else if (!tell_selection(c, line))
 		return run_line(c, bytes_is(line, "?") ? BYTES("help") : line);
 	return SESSION_OK;
 }

@@ -247,12 +247,30 @@ void session_put_notes(struct session *s, struct buf *out)
 	put_verdict(s, is_new, out);
 }
 
+void session_defer_filters(struct session *s, struct buf *filters)
+{
+	s->deferred_filters = filters;
+}
+
+static void filter_output(struct session *s, const struct typed *t, size_t printed, bool has_loaded)
+{
+	const struct command_line *l = t->l;
+	bool is_narrated = has_loaded || l->row->layer == LAYER_PLAYER || l->row->without_screen;
+
+	if (l->cut.npipes && is_narrated && s->deferred_filters && !s->sourcing &&
+	    s->reader.count == 1)
+		buf_put_bytes(s->deferred_filters, l->cut.filters);
+	else
+		pipes_filter_all(t->out, player_line_parts(s->player), printed, &l->cut);
+}
+
 enum session_result session_run_here(struct session *s, const struct command_line *l,
 				     struct buf *out, struct buf *err)
 {
 	const struct typed t = {l, out, err};
 	enum session_result result = SESSION_QUIT;
 	size_t printed = out->n;
+	unsigned loads = session_loads(s);
 
 	output_cut(player_line_parts(s->player), printed);
 	/* Such as a lone &.  In a program, it is an assignment. */
@@ -280,7 +298,7 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 	}
 	end_in_journal(s, l, before, result == SESSION_ERROR);
 	if (result == SESSION_OK && !stage_runs(l))
-		pipes_filter_all(out, player_line_parts(s->player), printed, &l->cut);
+		filter_output(s, &t, printed, session_loads(s) != loads);
 	if (result == SESSION_OK && !s->restoring && !err->n && l->row)
 		put_warning(s, l, err);
 	if (!s->screen && !s->restoring)

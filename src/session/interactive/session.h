@@ -96,6 +96,9 @@ void session_after_command(struct session *s, void (*notify)(void *arg, bool is_
 /* From now on a command typed in a lesson begins a branch of free play: the lesson's text is shown,
  * and would speak of another state. */
 void session_keep_lessons(struct session *s);
+/* For a front end that narrates moves and loads.  If a line is one such command, its filters are not applied,
+ * but appended to *filters as they were typed.  NULL ends this. */
+void session_defer_filters(struct session *s, struct buf *filters);
 /* From now on a screen is there, which shows lessons: `set quiz on` and its like are for it, and no
  * part of a world. */
 void session_set_screen(struct session *s, struct app *screen);

@@ -18,7 +18,7 @@ static void say_commands(struct plain *t, const struct scene *s)
 	buf_free(&line);
 }
 
-void plain_select(struct plain *t, struct bytes arguments)
+const char *plain_select(struct plain *t, struct bytes arguments)
 {
 	struct view v = {0};
 	struct buf story = {0};
@@ -32,9 +32,8 @@ void plain_select(struct plain *t, struct bytes arguments)
 			plain_put_rows(&t->out, &s);
 		selection_put_story(&story, &s);
 		plain_prose(t, "", buf_str(&story));
-	} else {
-		plain_prose(t, "Error: ", selection_missing_text(v.selected.kind));
 	}
 	buf_free(&story);
 	buf_free(&v.selected.key);
+	return s.selection.kind ? NULL : selection_missing_text(v.selected.kind);
 }

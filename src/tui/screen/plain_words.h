@@ -61,8 +61,9 @@ void plain_notes(struct plain *t);
 /* Appends what has changed since its last call.  Inside a command, that is the event's caption. */
 void plain_news(struct plain *t);
 
-/* Appends what the panes would show for the arguments of `select`, or an error. */
-void plain_select(struct plain *t, struct bytes arguments);
+/* Appends what the panes would show for the arguments of `select`.  Returns NULL, or else a static error
+ * message if they name nothing. */
+const char *plain_select(struct plain *t, struct bytes arguments);
 /* Appends what STORY says about a step that has no narration. */
 void plain_narrative(struct plain *t);
 

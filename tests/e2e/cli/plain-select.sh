@@ -1,10 +1,13 @@
 # `select` under --plain prints what the panes would show, and changes nothing.  A pipe starts with an informer, w1.
 . tests/e2e/cli/expect.inc
 printf '%s\n' 'watch a' 'lease grant 5' 'put a 1 --lease=1' 'watch b' 'wait 6' 'select entry 3' 'select key a' 'select lease 1' \
-	'select watcher w3' 'select member S2' 'select key nope' 'select' 'get a -w json' | "$ETCDSCOPE" --plain >"$work/out"
+	'select watcher w3' 'select member S2' 'select key nope' 'select' 'get a -w json' | "$ETCDSCOPE" --plain >"$work/out" 2>"$work/err"
+is 'the status after an invalid selection' $? 2
+has "$work/err" 'The store has no such key.'
+has "$work/err" 'Expected entry 5'
 for text in 'Step 3: put a 1 --lease=1' 'S1 row (2,0) a = 1' 'w2 got the event. The value was deleted at revision 3, when lease 1 expired.' \
 	'Entry 4 deleted "a" at revision 3' 'It was never renewed. It expired at 5 s.' 'It has received 0 events' 'S2 is a follower in term 1' \
-	'Error: The store has no such key.' 'Error: Expected entry 5' '"revision":3'; do
+	'"revision":3'; do
 	has "$work/out" "$text"
 done
 
@@ -12,13 +15,13 @@ answers() # TEXT COMMAND...
 {
 	text=$1
 	shift
-	printf '%s\n' "$@" | "$ETCDSCOPE" --plain >"$work/out"
+	printf '%s\n' "$@" | "$ETCDSCOPE" --plain >"$work/out" 2>&1
 	has "$work/out" "$text"
 }
 
 answers 'There is no such member' 'select member 99'
 for wrong in 'member 18446744073709551615' 'entry 2x' 'lease z' 'key'; do
-	answers 'Error: Expected entry 5' "select $wrong"
+	answers 'Expected entry 5' "select $wrong"
 done
 answers 'S3 was removed' 'member remove S3' 'wait 2' 'select member S3'
 answers 'Entry 3 of term 1 (put) is on S1, and can never be committed' 'put a 1' 'partition S1' 'put lost 1 &' 'wait 3' 'select entry 3'

@@ -106,4 +106,20 @@ for command in 'demo list' history exercise branch 'source two.scope'; do
 	feed repl 'put x 1 >/dev/null' "$command | grep a"
 	cmp -s expected out || complain "$command | grep a: $(diff expected out)"
 done
+
+# With --plain, the narration is the output of a command that moves in time, loads or selects.
+narrate() { printf '%s\n' "$@" | "$ETCDSCOPE" --plain >out 2>&1; }
+narrate 'demo 1' next next
+before=$(wc -l <out)
+for command in next back 'goto 4' 'demo 2' 'select member S1' branch; do
+	narrate 'demo 1' next next "$command"
+	tail -n +$((before + 1)) out >narration
+	[ -s narration ] || complain "$command prints nothing"
+	for filter in 'grep S1' 'wc -l' 'head -1'; do
+		narrate 'demo 1' next next "$command | $filter"
+		is "--plain: $command | $filter" "$(tail -n +$((before + 1)) out)" "$($filter <narration | sed 's/^ *//')"
+	done
+done
+narrate 'demo 1 >/dev/null' 'next >/dev/null'
+is '--plain with >/dev/null' "$? $(cat out)" '0 '
 finish
