@@ -107,7 +107,7 @@ const struct command_row cmd_resume = {
     .group = GROUP_WATCHERS,
     .subject = SUBJECT_WATCH,
     .usage = "resume <wN> | <member>...",
-    .summary = "Reconnects a dropped watcher, or resumes a paused member",
+    .summary = "Reconnects a watcher, or resumes a paused member",
     .description = "The watch continues after the last revision that the watcher received, so the "
 		   "member first replays the missed events. If those revisions have been "
 		   "compacted, the watch is canceled.",

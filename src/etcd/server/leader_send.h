@@ -1,7 +1,7 @@
 /* When a leader sends an entry to its followers (the setting leader-send).
  *
- * etcd always sends in parallel with its own fsync.  If an fsync takes no time, both orders give the
- * same results, and one step after the other is easier to follow.
+ * etcd always sends in parallel with its own fsync.  If an fsync takes no time, the order matters only
+ * to a fault between the two, and one step after the other is easier to follow.
  */
 #ifndef ETCD_SERVER_LEADER_SEND_H
 #define ETCD_SERVER_LEADER_SEND_H

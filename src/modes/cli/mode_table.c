@@ -197,8 +197,8 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	     "  etcdscope open mon.db tue.db diff      list the keys that differ\n"
 	     "  etcdscope open backup.db kubectl get pods -A\n"
 	     "  etcdscope open /var/lib/etcd undelete -n shop --out=undelete.sh\n",
-	 .footer = "Exit status: 0 success, 1 `verify` found corruption or missing files,\n"
-		   "2 unreadable path or rejected command.\n",
+	 .footer = "Exit status: 0 success, 1 an error of etcd, a wrong SHA-256 or a failed\n"
+		   "`verify`, 2 unreadable path or rejected command.\n",
 	 .options_end = OPTIONS_END_AT_COMMAND,
 	 .check = check_open,
 	 .run = start_open},

@@ -71,8 +71,8 @@ static const struct word words[] = {
      .meaning = "A stream is a gRPC call that carries many messages. Watches and keep-alives use "
 		"streams, and several watchers can share one stream. If the client asks for "
 		"fragmentation, etcd splits a large watch response into fragments. If a member "
-		"loses power, a simulated watcher moves to another member by itself. A real one "
-		"waits for gRPC's keep-alive, which Go clients must enable.",
+		"loses power, a watcher moves to another member only when gRPC's keep-alive "
+		"times out: after 16 s in etcdctl. Go clients must enable that keep-alive.",
      .demo = 4},
     {.names = {"protobuf", "JSON", "YAML", "base64", "gateway", "JSON gateway"},
      .brief = "the binary encoding of etcd's API",

@@ -97,7 +97,7 @@ static const struct field fields[] = {
 	   .meaning =
 	       "Whether the leader sends an entry to followers after its own fsync of the "
 	       "entry, or in parallel with that fsync, as etcd does. auto is parallel if the "
-	       "leader's disk has a delay; without one, both orders give the same results.",
+	       "leader's disk has a delay, and after-fsync otherwise.",
 	   .when = SETTING_ANY,
 	   .values = "auto|after-fsync|parallel"},
      .type = CHOICE,
