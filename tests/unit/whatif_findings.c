@@ -194,6 +194,8 @@ enum watcher_finding finding_of_watcher(const struct replay *r, uint64_t watcher
 		const char *mod = strstr(line, "mod ");
 		int64_t revision = mod ? strtol(mod + strlen("mod "), NULL, 10) : 0;
 
+		if (mod && revision <= r->start_seen[watcher])
+			return GOT_MORE;
 		if (revision <= r->versions[r->start_version].revision)
 			continue;
 		for (; next <= r->newest_version && r->versions[next].revision < revision; next++)

@@ -233,6 +233,8 @@ struct replay *replay_set_up(uint32_t members, const char *lines)
 	buf_free(&script);
 	r->start = now(r);
 	r->start_version = r->newest_version;
+	for (size_t i = 0; i < r->sh->w->watches.n; i++)
+		r->start_seen[i + 1] = r->sh->w->watches.v[i].seen;
 	r->set_up_commands = r->sh->commands;
 	return r;
 }

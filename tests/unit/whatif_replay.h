@@ -47,6 +47,7 @@ struct replay {
 	struct buf output;			       /* since the start of the run */
 	struct instant start, fault, repair;
 	size_t start_version;
+	int64_t start_seen[REPLAY_COMMANDS]; /* by watcher: the revision that it had reached */
 	uint32_t set_up_commands;
 	struct shell *before_fault, *after_fault; /* NULL in the run without a fault */
 
