@@ -7,24 +7,13 @@
 
 #include "base/os/message.h"
 #include "base/text.h"
-#include "etcd/grpc/words.h"
 #include "modes/serve/control/control.h"
+#include "shell/interpreter/spelling.h"
 
 enum {
 	CTL_UNREACHABLE = 69, /* EX_UNAVAILABLE; no command has this status */
 	RETRY_MS = 20
 };
-
-/* The caller's shell has expanded the argument, so the line reader must find nothing to expand. */
-static void put_argument(struct buf *out, const char *argument)
-{
-	struct buf word = {0};
-
-	rpc_put_word(&word, bytes_of(argument));
-	for (const char *c = word.p; *c; c++)
-		buf_printf(out, *c == '$' || *c == '`' ? "\\x%02x" : "%c", *c);
-	buf_free(&word);
-}
 
 /* After the word etcdctl, the line reader would expect a shell's quoting. */
 static void put_command(struct buf *out, char **words, int n)
@@ -34,7 +23,7 @@ static void put_command(struct buf *out, char **words, int n)
 		return;
 	}
 	for (int i = strcmp(words[0], "etcdctl") == 0; i < n; i++) {
-		put_argument(out, words[i]);
+		spelling_put_word(out, bytes_of(words[i]));
 		buf_puts(out, i + 1 < n ? " " : "");
 	}
 }
