@@ -17,15 +17,16 @@ static void reached(struct shell *s, struct job *j)
 	command_end(j);
 }
 
-/* "3", "3s", "500ms", "0.5"; with a second word: "3 s". */
+/* "3", "3s", "500ms", "0.5"; with a second word: "3 s", "1m 30s". */
 static bool read_time(const struct parsed *p, int64_t *ms)
 {
 	char text[48];
 	size_t n = 0;
 
-	if (p->args.n == 2 && !(p->args.v[1].n && isalpha((unsigned char)p->args.v[1].p[0])))
-		return false;
 	for (size_t i = 0; i < p->args.n; i++) {
+		if (n && p->args.v[i].n && !isalpha((unsigned char)text[n - 1]) &&
+		    !isalpha((unsigned char)p->args.v[i].p[0]))
+			return false; /* "1 2" is not 12 */
 		if (n + p->args.v[i].n + 2 > sizeof text)
 			return false;
 		memcpy(text + n, p->args.v[i].p, p->args.v[i].n);

@@ -3,6 +3,7 @@
 #include <ctype.h>
 
 #include "base/blanks.h"
+#include "base/minmax.h"
 #include "commands/simulator/rows.h"
 #include "session/script/line_reader.h"
 #include "session/script/release.h"
@@ -49,46 +50,58 @@ static bool take_out(struct migration *m, struct bytes words)
 	return false;
 }
 
-static void put_part(struct buf *out, const char *begin, const char *end)
+/* Returns the length of the quoted part, $NAME or ${NAME} with which s begins, or 0. */
+static size_t special_length(struct bytes s)
 {
-	struct bytes part = {begin, (size_t)(end - begin)};
+	size_t braces = bytes_starts(s, BYTES("${")), at = 1 + braces;
+	size_t name = s.p[0] == '$' ? pasted_name((struct bytes){s.p + at, s.n - at}) : 0;
 
-	if (!scope_is_plain(part))
-		words_put_quoted(out, part);
-	else if (part.n)
-		pasted_put_word(out, part);
+	if (s.p[0] == '"' || s.p[0] == '\'')
+		return words_quoted_length(s);
+	at += name;
+	return name && (!braces || (at < s.n && s.p[at] == '}')) ? at + braces : 0;
 }
 
-/* Appends a word's text in quotes.  A $NAME stays outside them, since the script may set it. */
-static void put_text(struct buf *out, struct bytes text, bool has_variables)
+static void escape_substitutions(struct buf *out, struct bytes quoted)
 {
-	const char *from = text.p, *end = text.p + text.n;
-
-	for (const char *at = from; has_variables && at < end; at++) {
-		size_t name =
-		    *at == '$' ? pasted_name((struct bytes){at + 1, (size_t)(end - at) - 1}) : 0;
-
-		if (!name)
-			continue;
-		put_part(out, from, at);
-		buf_add(out, at, 1 + name);
-		from = at + 1 + name;
+	for (size_t i = 0; i < quoted.n; i++) {
+		if (quoted.p[i] == '`' || (quoted.p[i] == '$' && quoted.p[i + 1] == '('))
+			buf_putc(out, '\\');
+		else if (quoted.p[i] == '\\')
+			buf_putc(out, quoted.p[i++]);
+		buf_putc(out, quoted.p[i]);
 	}
-	put_part(out, from, end);
+}
+
+/* Appends the word with its bare parts in single quotes.  Variables stay outside, since the script may set them. */
+static void put_as_text(struct buf *out, struct bytes word)
+{
+	bool is_open = false;
+
+	for (size_t n; word.n; word = (struct bytes){word.p + n, word.n - n}) {
+		n = special_length(word);
+		if (is_open == (n > 0)) {
+			buf_putc(out, '\'');
+			is_open = !is_open;
+		}
+		n += is_open;
+		if (word.p[0] == '"')
+			escape_substitutions(out, (struct bytes){word.p, n});
+		else
+			buf_add(out, word.p, n);
+	}
+	buf_puts(out, is_open ? "'" : "");
 }
 
 static void quote_words(struct migration *m, struct bytes command)
 {
-	struct buf text = {0};
 	size_t from = 0;
 
 	for (struct bytes word; (word = stray_find(command, from, m->is_program).word).n;) {
 		from = (size_t)(word.p + word.n - command.p);
-		buf_clear(&text);
-		if (words_unquote(&text, word) && take_out(m, word))
-			put_text(&m->out, buf_bytes(&text), !memchr(word.p, '\'', word.n));
+		if (word.p[0] != '|' && take_out(m, word))
+			put_as_text(&m->out, word);
 	}
-	buf_free(&text);
 }
 
 /* Returns the command's filters, with the space before them, if they are now rejected. */
@@ -110,9 +123,23 @@ static struct bytes rejected_filters(struct command_line *l, struct bytes comman
 	return without_trailing_blanks((struct bytes){filters.p - 1, filters.n + 1});
 }
 
+/* After etcdctl, the line's own quotes may differ from those of `filters`. */
+static void drop_filters(struct migration *m, struct bytes filters)
+{
+	if (take_out(m, filters) || !take_out(m, BYTES(" |")))
+		return;
+	while (m->rest.p < m->line_end && !strchr(";&#\n", m->rest.p[0])) {
+		struct bytes rest = {m->rest.p, (size_t)(m->line_end - m->rest.p)};
+
+		copy_to(m, rest.p, max_size(special_length(rest), 1));
+	}
+	buf_puts(&m->out, m->rest.p < m->line_end ? " " : "");
+}
+
 static void join_numbers(struct migration *m, struct bytes first, struct bytes second)
 {
-	if (!second.n || isalpha((unsigned char)second.p[0]) || !take_out(m, first))
+	if (!second.n || !first.n || isalpha((unsigned char)first.p[first.n - 1]) ||
+	    isalpha((unsigned char)second.p[0]) || !take_out(m, first))
 		return;
 	buf_put_bytes(&m->out, first);
 	m->rest = without_leading_blanks(m->rest);
@@ -137,7 +164,7 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 		if (l.row == &cmd_wait && l.nargs == 2)
 			join_numbers(m, l.args[0], l.args[1]);
 		if (filters.n)
-			take_out(m, filters);
+			drop_filters(m, filters);
 		if (line_splits_txn(c, i) && take_out(m, BYTES(";")))
 			buf_puts(&m->out, m->rest.p[0] == ' ' ? " &&" : " && ");
 	}

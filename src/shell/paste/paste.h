@@ -107,8 +107,6 @@ bool pasted_is_shells(struct bytes line);
 bool pasted_calls_etcdctl(struct bytes line);
 /* Returns true if the command's arguments are free text, as those of `say` are. */
 bool pasted_takes_text(struct bytes command);
-/* Appends a word, quoted for the program's own language if necessary. */
-void pasted_put_word(struct buf *out, struct bytes word);
 /* Returns the length of the variable name with which `s` begins, or 0. */
 size_t pasted_name(struct bytes s);
 /* Returns the length of the line's prompt, such as "$ ", "S1> " or "[root@host ~]# ", or 0 if it

@@ -135,6 +135,8 @@ const char *pasted_value(struct reading *r, struct bytes name);
 /* Appends the value of the $ expression with which `s` begins, and sets *used to the expression's
  * length. */
 bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *out);
+/* Appends a word, quoted for the program's own language if necessary. */
+void pasted_put_word(struct buf *out, struct bytes word);
 /* Returns the length of the word's beginning that needs no quotes in the program's own language. */
 size_t pasted_plain_length(struct bytes word);
 

@@ -86,6 +86,14 @@ class Rules(Case):
             self.assertEqual(done.returncode, 2)
             self.assertNotIn('cret', done.stderr)
 
+    def test_old_words_keep_their_variables(self):
+        lines = ['X=1', 'put k1 ${X}a>b', "put k2 '$X'$X>y", 'put k3 "it\'s $X `a` \\\\$(b)"', 'put k4 ${X>', '# recorded by etcdscope 1.0.20']
+        self.assertEqual(self.store(*lines), {'k1': '1a>b', 'k2': '$X1>y', 'k3': "it's 1 `a` \\$(b)", 'k4': '${X>'})
+
+    def test_old_filter_in_shell_quotes(self):
+        lines = ['etcdctl get a | grep -E "\\d;" | head -1; put k1 1', 'etcdctl get a | grep \\\\d', '# recorded by etcdscope 1.0.20']
+        self.assertEqual(self.store(*lines), {'k1': '1'})
+
     def test_ordinary_values(self):
         values = ['a|b', 'admin|user', '?a=1&b=2', '<b>x</b>', '/pods/<name>', 'a;b', 'pa$word', '$ETCD_LOCK_KEY', '${X}', '5$', '10–20',
                   'http://h:1/?a=1&b=2#c', '{a:[1,2]}', 'C:\\x', 'f(x)']
