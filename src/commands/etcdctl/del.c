@@ -117,6 +117,7 @@ const struct command_row cmd_del = {
     .versions = "If you give range_end without --range, etcdctl 3.6 prints a warning and waits 2 s "
 		"before deleting the keys.",
     .arguments = "@key @key",
+    .deletes_range = true,
     .flags = flags,
     .nflags = DEL_FLAGS,
     .run = del_run,

@@ -197,6 +197,7 @@ struct command_row {
 	bool sets;	       /* NAME VALUE of a setting, maybe one that shapes a new world */
 	const char *setting;   /* that its one argument sets, as `set` would; or NULL */
 	bool takes_text;       /* its arguments are free text, in which > and $( mean nothing */
+	bool deletes_range;    /* if it has two arguments */
 	bool takes_line;       /* its arguments end with a line of a program */
 	enum stopped_as stopped_as; /* when it is interrupted */
 	enum rewind_kind rewinds;

@@ -5,6 +5,13 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/private.h"
 
+/* What the rules depend on, besides the word itself. */
+struct context {
+	bool is_program;
+	bool is_range;	   /* the command deletes a range, so no name after an operator is safe */
+	bool is_condition; /* of a txn, which explains its own mistakes with < and > */
+};
+
 static struct bytes after(struct bytes s, size_t n)
 {
 	return (struct bytes){s.p + n, s.n - n};
@@ -40,24 +47,24 @@ static bool has_substitution(struct bytes quoted, bool is_program)
 }
 
 /* Judges the quoted part, or the single character, with which `rest` begins. */
-static const char *judge_part(struct bytes rest, size_t n, bool is_program)
+static const char *judge_part(struct bytes rest, size_t n, struct context in)
 {
 	char c = rest.p[0];
 	bool is_doubled = rest.n > 1 && rest.p[1] == c;
 
-	if (c == '"' ? has_substitution((struct bytes){rest.p, n}, is_program)
-		     : begins_substitution(rest, is_program))
+	if (c == '"' ? has_substitution((struct bytes){rest.p, n}, in.is_program)
+		     : begins_substitution(rest, in.is_program))
 		return "has a command substitution, but no host program is run: type its result";
 	if (bytes_starts(rest, BYTES("$'")))
 		return "uses $'...', which only follows the word etcdctl: write \"...\"";
 	if ((c == '&' || c == '|' || c == ';') &&
-	    ((is_doubled && c != ';') || separates_commands(rest)))
+	    (in.is_range || (is_doubled && c != ';') || separates_commands(rest)))
 		return "contains an operator: put spaces around it";
 	return NULL;
 }
 
-/* Returns the reason why the word is rejected, or NULL.  A < with a later > is markup, as in <b>x</b>. */
-static const char *judge_word(struct bytes word, bool is_program)
+/* Returns the reason why the word is rejected, or NULL.  Markup such as <b>x</b>, and a->b, are text. */
+static const char *judge_word(struct bytes word, struct context in)
 {
 	static const char redirects[] =
 	    "contains a redirection, but no host file is read or written: remove it";
@@ -75,40 +82,66 @@ static const char *judge_word(struct bytes word, bool is_program)
 		return "continues a line only at its end: remove the backslash";
 	for (size_t i = word.p[0] == '|', n; i < word.n && !reason; i += n) {
 		char c = word.p[i];
+		bool is_arrow = i > 1 && (word.p[i - 1] == '-' || word.p[i - 1] == '=');
 
 		n = c == '"' || c == '\'' ? words_quoted_length(after(word, i)) : 1;
-		reason = c == (is_in_tag ? '<' : '>') ? redirects
-						      : judge_part(after(word, i), n, is_program);
-		is_in_tag = c == '<' || (is_in_tag && c != '>');
+		if (in.is_condition || (c != '<' && c != '>'))
+			reason = judge_part(after(word, i), n, in);
+		else if (c == '<' ? is_in_tag : !is_in_tag && !is_arrow)
+			reason = redirects;
+		else
+			is_in_tag = c == '<';
 	}
 	return is_in_tag && !reason ? redirects : reason;
 }
 
-/* As in `partition S1| S2`. */
-static bool ends_group(struct bytes command, struct bytes word)
+static bool deletes_range(const struct command_line *l)
 {
-	const struct command_row *row = word.p[word.n - 1] == '|' ? command_row_of(command) : NULL;
+	size_t operands = 0;
 
-	return row && row->group == GROUP_FAULTS;
+	for (size_t i = 0; i < l->nargs; i++)
+		operands += !bytes_starts(l->args[i], BYTES("-"));
+	return l->row->deletes_range && operands > 1;
 }
 
-struct stray stray_find(struct bytes command, size_t from, bool is_program)
+static struct stray search(struct bytes command, size_t from, const struct command_row *row,
+			   struct context in)
 {
-	for (struct bytes rest = after(command, from); rest.n && rest.p[0] != '\n';) {
+	for (struct bytes rest = command; rest.n && rest.p[0] != '\n';) {
 		size_t joined = pasted_continuation(rest);
 		struct bytes word = {rest.p, joined ? joined : words_raw_length(rest)};
 
 		rest = after(rest, word.n);
-		if (joined || (!rest.n && bytes_is(word, "\\")))
+		if (row && row->has_clauses && (bytes_is(word, "if") || bytes_is(word, "then")))
+			in.is_condition = bytes_is(word, "if");
+		if (word.p < command.p + from || joined || (!rest.n && bytes_is(word, "\\")))
 			continue;
-		const char *reason = judge_word(word, is_program);
+		const char *reason = judge_word(word, in);
+		/* As in `partition S1| S2`. */
+		bool ends_group = row && row->group == GROUP_FAULTS && word.p[word.n - 1] == '|';
 
-		if (reason && pasted_takes_text(command))
-			break;
-		if (reason && !ends_group(command, word))
+		if (reason && !ends_group)
 			return (struct stray){word, reason};
 	}
 	return (struct stray){0};
+}
+
+struct stray stray_find(struct bytes command, size_t from, bool is_program)
+{
+	struct command_line l = {0};
+	struct stray stray = search(command, from, NULL,
+				    (struct context){.is_program = is_program, .is_range = true});
+
+	/* Few commands fail the strictest rules, so few are parsed here. */
+	if (stray.word.n) {
+		const struct command_row *row = command_line_peek(&l, command) ? l.row : NULL;
+		struct context in = {.is_program = is_program,
+				     .is_range = row && deletes_range(&l)};
+
+		stray = row && row->takes_text ? (struct stray){0} : search(command, from, row, in);
+	}
+	command_line_free(&l);
+	return stray;
 }
 
 void stray_put_error(struct buf *err, struct stray stray, bool may_be_password)

@@ -145,5 +145,6 @@ const struct command_row cmd_find = {
 	"Selects the next key that contains the text, or searches CLIENT, the trace or a page",
     .example = "find web-1",
     .arguments = "TEXT",
+    .takes_text = true,
     .on_screen = do_find,
 };

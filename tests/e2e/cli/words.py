@@ -63,6 +63,8 @@ class Rules(Case):
                            ('del k –prefix', '–prefix'), ('del k —-prefix', '—-prefix'), ('etcdctl del k −prefix', '−prefix'),
                            ('put k "$(date)"', '"$(date)"'), ('put k $((1+1))', '$((1+1))'), ('put k `date`', '`date`'),
                            ("put k $'a'", "$'a'"), ('del a \\ --hex', '\\'), ('as me del a >x', '>x'),
+                           ('del /a|egrep x', '/a|egrep'), ('del /a /b|nl', '/b|nl'), ('as me del /a;foo x', '/a;foo'),
+                           ('txn if mod("a") = 0 then put a >x', '>x'), ('txn if value("a") = $(x) then put a 1', '$(x)'),
                            ('get a | grep b>c', 'b>c'), ('whatif put a 1; del a >x', '>x')]:
             with self.subTest(line):
                 done = self.script('put z 1; ' + line)
@@ -96,7 +98,7 @@ class Rules(Case):
 
     def test_ordinary_values(self):
         values = ['a|b', 'admin|user', '?a=1&b=2', '<b>x</b>', '/pods/<name>', 'a;b', 'pa$word', '$ETCD_LOCK_KEY', '${X}', '5$', '10–20',
-                  'http://h:1/?a=1&b=2#c', '{a:[1,2]}', 'C:\\x', 'f(x)']
+                  'http://h:1/?a=1&b=2#c', '{a:[1,2]}', 'C:\\x', 'f(x)', 'a->b', '/x=>y']
         self.assertEqual(self.store(*(f'put k{i} {value}' for i, value in enumerate(values))),
                          {f'k{i}': value for i, value in enumerate(values)})
 
@@ -104,12 +106,20 @@ class Rules(Case):
         self.assertEqual(self.store("put k1 '$(x) >y'", r'put k2 "\$(x) \`y\`"', "etcdctl put k3 '–x'", 'put k4 a b', 'put k5 @repeat(2,>)'),
                          {'k1': '$(x) >y', 'k2': '$(x) `y`', 'k3': '–x', 'k4': 'a', 'k5': '>>'})
 
+    def test_a_key_with_an_operator_is_deleted(self):
+        self.assertEqual(self.store('put k|a 1', 'put k|b 2', 'put k|c 3', 'put k|d 4', 'del k|a --prev-kv', "del 'k|b' 'k|d' | cat"), {'k|d': '4'})
+
+    def test_txn_explains_its_comparisons(self):
+        for condition in ['mod("a")>0', 'mod("a")<5', 'mod("a") >= 1']:
+            done = self.script(f'txn if {condition} then put a 1')
+            self.assertRegex(done.stdout, '(?i)^Error: .*operator', condition)
+
     def test_groups_of_members(self):
         for groups in ['S1|S2,S3', 'S1| S2,S3', 'S1 | S2 S3']:
             self.assertIn('Error', self.script('partition ' + groups, 'put a 1 --endpoints=S1').stdout, groups)
 
     def test_free_text(self):
-        done = self.script('say if rev >3, stop', 'ask Is a > b, or `c`?', 'why x >y; check the $(disk) and more', 'put a 1')
+        done = self.script('say if rev >3, stop', 'ask Is a > b, or `c`?', 'find rev>3', 'why x >y; check the $(disk) and more', 'put a 1')
         self.assertEqual((done.returncode, done.stderr, done.stdout.splitlines()[-1]), (0, '', 'OK'))
         self.assertNotIn('the word', self.call('repl', lines=['exercise revisions', 'submit >=0']).stderr)
 
@@ -130,7 +140,8 @@ class Rules(Case):
         self.assertEqual(self.store('txn if mod("a") > 0 then put k1 1 put k2 2; get a', 'txn then put k3 3 && put k4 4'), {'k3': '3', 'k4': '4'})
 
     def test_sleep_and_wait(self):
-        for line, left in [('sleep 1 2', 97), ('sleep 1m 0.5 1500ms', 38), ('wait 3 s', 97), ('wait 1 2s', 100), ('wait 1 2', 100)]:
+        for line, left in [('sleep 1 2', 97), ('sleep 1m 0.5 1500ms', 38), ('wait 3 s', 97), ('wait 1m 30s', 10),
+                           ('wait 1 2s', 100), ('wait 1 2', 100)]:
             done = self.script('lease grant 100', line, 'lease timetolive 1')
             self.assertRegex(done.stdout, rf'remaining\(({left}|{left - 1})s\)', line)
             self.assertEqual('takes one duration' in done.stdout, left == 100, line)
