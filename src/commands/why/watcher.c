@@ -159,7 +159,7 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 
 /* "w1" and "w1", or for the watcher of a `lock` or `elect`, "r2's watcher" and "r2". */
 struct watcher_name {
-	char subject[48], argument[24];
+	char subject[64], argument[24];
 };
 
 /* NULL: it is not the watcher of a background command. */
