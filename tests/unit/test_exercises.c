@@ -149,6 +149,7 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	    "response get \"\" --prefix --limit=[1-9]* --[d-q]*",
 	    "response member * --learner *",
 	    "response watch --prefix *",
+	    "response partition S1 | S2 S3",
 	    "response lock m put * --lease=*",
 	    "response kubectl get pods -n a --all-namespaces",
 	    "response user add a --interactive=false",

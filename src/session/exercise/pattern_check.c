@@ -68,7 +68,8 @@ static const char *check_word(const struct command_row *row, struct bytes word, 
 {
 	if (is_flag(word) && !row->is_program && !has_flag(row, word))
 		return "a flag of the command, as --name or --name=value, and no output format";
-	if (bytes_is(word, "|") || bytes_is(word, "&"))
+	/* A fault has no output to filter, and `partition` separates its groups with bars. */
+	if ((bytes_is(word, "|") && row->group != GROUP_FAULTS) || bytes_is(word, "&"))
 		return "no filter and no &";
 	if ((word.p[0] == '"' || word.p[0] == '\'') && !bytes_is(word, "\"\""))
 		return "a word without quotes, or \\ before a literal one";
