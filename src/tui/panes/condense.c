@@ -88,21 +88,23 @@ static void put_level(struct buf *out, struct output_parts *parts, struct output
 	}
 }
 
-/* Returns the text up to the first line of another request that follows a value: in one row, that
- * line would read as part of the value. */
+/* Returns a text that has a value only up to the first line of another request: in one row, either
+ * would read as part of the other. */
 static struct output joinable_part(struct output text)
 {
 	struct output rest = output_slice(text, 0, BYTES_READ);
-	bool follows_value = false;
+	bool has_value = false;
+	size_t end = 0;
 
 	for (struct output field; output_next_field(&rest, &field);) {
 		enum output_field kind = output_part_at(field, 0).field;
+		size_t at = field.offset - text.offset;
 
-		if (kind == OUTPUT_ORIGIN && follows_value && field.text.p[-1] == '\n')
-			return output_slice(text, 0, field.offset - text.offset - 1);
-		follows_value |= kind == OUTPUT_VALUE;
+		if (kind == OUTPUT_ORIGIN && !end && at && text.text.p[at - 1] == '\n')
+			end = at - 1;
+		has_value |= kind == OUTPUT_VALUE;
 	}
-	return text;
+	return has_value && end ? output_slice(text, 0, end) : text;
 }
 
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns)

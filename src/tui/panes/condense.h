@@ -15,8 +15,8 @@ enum condense_level {
 };
 
 /* Replaces out, and `parts` unless it is NULL, with the least condensed form of text that takes at most
- * `columns`.  If there is none, returns false and leaves the most condensed one.  The lines of another
- * request never follow a value: they are left out, and the result is false. */
+ * `columns`.  If there is none, returns false and leaves the most condensed one.  A value is never
+ * joined with the lines of another request: the later ones are left out, and the result is false. */
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns);
 /* Does the same for a command line, whose fields it finds itself.  Returns true if it fits. */
 bool condense_command(struct buf *out, struct bytes command, int columns);

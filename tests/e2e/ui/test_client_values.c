@@ -275,7 +275,7 @@ static void the_prompts_of_txn_leave_room_for_its_result(void **state)
 	client_has("#? q\nput a compares:\nget a\n", "getaacompares:");
 }
 
-/* The other request is pending, or responds after the get. */
+/* The other request is pending, or responds before or after the get. */
 static void a_value_shares_no_row_with_another_request(void **state)
 {
 	static const char *const steps[] = {
@@ -283,6 +283,8 @@ static void a_value_shares_no_row_with_another_request(void **state)
 	    "partition S3; put b 1 --endpoints=S3 &; get a | tail -1",
 	    "partition S3; put b 1 --endpoints=S3 &; txn if 'mod(\"a\") > \"0\"' then 'get a'",
 	    "pause-member S3; get a --endpoints=S3 &; put b 1 --endpoints=S3 &; resume-member S3",
+	    "pause-member S3; put b 1 --endpoints=S3 &; get a --endpoints=S3 &; resume-member S3",
+	    "net --delay=50ms; put b 1 &; wait 0.01; get a &; wait 1",
 	};
 	size_t values = 0;
 
@@ -300,6 +302,7 @@ static void a_value_shares_no_row_with_another_request(void **state)
 			for (int y = body.y; y < body.y + body.h; y++)
 				if (strstr(rig_row(&r, y), "VALUE")) {
 					assert_lacks(strstr(rig_row(&r, y), "VALUE"), "put b");
+					assert_lacks(rig_row(&r, y), ": OK");
 					values++;
 				}
 		}
