@@ -11,9 +11,17 @@
 
 /* ---- when they are shown ---- */
 
+/* Closing the prompt erases its text, which must not be an answer.  Next fills in "submit ". */
+static bool can_leave_prompt(const struct app *a)
+{
+	const char *typed = a->v.typing ? line_page_text(a->loop.line) : "";
+
+	return !player_exercise(a->p) || !typed[0] || strcmp(typed, "submit ") == 0;
+}
+
 static bool can_close(const struct app *a)
 {
-	return a->v.typing || web_scrolls();
+	return a->v.typing ? a->v.overlay != OVERLAY_NONE || can_leave_prompt(a) : web_scrolls();
 }
 
 static bool has_left_lesson(const struct app *a)
@@ -28,12 +36,6 @@ static bool has_failed_prediction(const struct app *a)
 
 	return attempt->exercise && attempt->exercise->kind == EXERCISE_PREDICT &&
 	       attempt->state != ATTEMPT_OPEN && attempt->state != ATTEMPT_SOLVED;
-}
-
-/* An overlay or a change of branch closes the prompt, which must not hold an answer. */
-static bool can_leave_prompt(const struct app *a)
-{
-	return !player_exercise(a->p) || !a->v.typing || !line_page_text(a->loop.line)[0];
 }
 
 static bool has_next_lesson(const struct app *a)

@@ -142,8 +142,12 @@ async function aWatchStaysOnACutOffMember() {
 async function noButtonErasesAnAnswer() {
   await openOnPhone(page + "#demo=e1");
   await click("Next");
+  await click("Exercises"); // nothing has been typed yet
+  await shows("e2");
+  await click("Close");
+  await click("Next");
   await key("3");
-  for (const button of ["Next", "Back", "Event", "Play", "Type", "Hint", "Exercises", "Hand in", "Help"]) {
+  for (const button of ["Next", "Back", "Event", "Play", "Type", "Hint", "Exercises", "Hand in", "Help", "Close"]) {
     await value(`[...document.querySelectorAll("nav button")].find((b) => b.textContent === "${button}")?.click()`);
     assert.strictEqual(await value("engine.get(calls.web_line_text())"), "submit 3", button);
   }
