@@ -267,22 +267,29 @@ static void a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution(void
 	end_attempt(&t);
 }
 
-static void step_through(struct session *s, struct bytes line)
+/* Appends the line to `unstepped`; a `wait` only as far as the steps went before the verdict. */
+static void step_through(struct session *s, struct bytes line, struct buf *unstepped)
 {
+	int64_t start = player_world(s->player)->now_ms;
+
 	exec(s, BYTES("stepping on"));
 	exec(s, line);
 	while (player_attempt(s->player)->state == ATTEMPT_OPEN &&
 	       (player_shell(s->player)->held || sim_pending(player_world(s->player))))
 		exec(s, BYTES("step"));
+	if (player_shell(s->player)->held && bytes_starts(line, BYTES("wait ")))
+		buf_printf(unstepped, "wait %lldms\n",
+			   (long long)(player_world(s->player)->now_ms - start));
+	else
+		buf_printf(unstepped, "%.*s\n", (int)line.n, line.p);
 	exec(s, BYTES("stepping off"));
 }
 
-static bool solves(struct student *t, const char *name, struct bytes lines, bool is_stepped)
+static bool solves(struct student *t, const char *name, struct bytes lines)
 {
 	open_attempt(t, name);
-	is_stepped = is_stepped && attempt_lets_time_pass(player_attempt(t->s->player));
 	for (struct bytes line; scope_next_line(&lines, &line);)
-		(is_stepped ? step_through : exec)(t->s, line);
+		exec(t->s, line);
 	bool is_solved = player_has_solved(t->s->player);
 
 	end_attempt(t);
@@ -291,17 +298,28 @@ static bool solves(struct student *t, const char *name, struct bytes lines, bool
 
 static void compare_with_stepped(struct student *t, const char *name, struct bytes lines, void *arg)
 {
+	struct buf unstepped = {0};
+
 	(void)arg;
 	if (bytes_find(lines, BYTES("step")) || bytes_find(lines, BYTES("submit")))
 		return;
-	/* Steps within a long `wait` stop at a goal that holds only for a while, as a short one does. */
-	if (strcmp(name, "two-leaders") == 0 && bytes_find(lines, BYTES("wait 5")))
+	open_attempt(t, name);
+	if (!attempt_lets_time_pass(player_attempt(t->s->player))) {
+		end_attempt(t);
 		return;
-	bool is_solved = solves(t, name, lines, false);
+	}
+	for (struct bytes rest = lines, line; scope_next_line(&rest, &line);)
+		step_through(t->s, line, &unstepped);
+	after(t, lines);
+	bool is_solved = player_has_solved(t->s->player);
 
-	if (solves(t, name, lines, true) != is_solved)
-		fail_msg("only with%s stepping, this solves %s:\n%s", is_solved ? "out" : "", name,
+	end_attempt(t);
+	/* Steps may stop at a goal that holds only for a part of a `wait`, as a shorter one does. */
+	if (solves(t, name, lines) != is_solved &&
+	    !(is_solved && solves(t, name, buf_bytes(&unstepped))))
+		fail_msg("only with%s stepping, this solves %s:\n%s", is_solved ? "" : "out", name,
 			 lines.p);
+	buf_free(&unstepped);
 }
 
 static void slow_stepping_changes_no_verdict(void **state)
