@@ -136,6 +136,27 @@ static void drop_filters(struct migration *m, struct bytes filters)
 	buf_puts(&m->out, m->rest.p < m->line_end ? " " : "");
 }
 
+/* grep used to take its pattern literally.  Returns false if these flags do not make the filters valid. */
+static bool add_grep_flags(struct migration *m, struct bytes filters, const char *flags)
+{
+	const struct bytes grep = BYTES("| grep");
+	const char *at = bytes_find(filters, grep);
+	struct command_line l = {0};
+	struct buf changed = {0};
+
+	if (!at)
+		return false;
+	int n = (int)(at + grep.n - filters.p);
+	buf_printf(&changed, "get%.*s %s%.*s", n, filters.p, flags, (int)filters.n - n,
+		   filters.p + n);
+	bool is_added = command_line_peek(&l, buf_bytes(&changed)) && take_out(m, grep);
+	if (is_added)
+		buf_printf(&m->out, "| grep %s", flags);
+	command_line_free(&l);
+	buf_free(&changed);
+	return is_added;
+}
+
 static void join_numbers(struct migration *m, struct bytes first, struct bytes second)
 {
 	if (!second.n || !first.n || isalpha((unsigned char)first.p[first.n - 1]) ||
@@ -163,7 +184,9 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 			quote_words(m, command);
 		if (l.row == &cmd_wait && l.nargs == 2)
 			join_numbers(m, l.args[0], l.args[1]);
-		if (filters.n)
+		bool is_mended = !l.row->stream && (add_grep_flags(m, filters, "-F") ||
+						    add_grep_flags(m, filters, "-F --"));
+		if (filters.n && !is_mended)
 			drop_filters(m, filters);
 		if (line_splits_txn(c, i) && take_out(m, BYTES(";")))
 			buf_puts(&m->out, m->rest.p[0] == ' ' ? " &&" : " && ");

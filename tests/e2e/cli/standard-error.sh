@@ -71,6 +71,11 @@ prints '0\n0\n1' 'put a @repeat(1000000,x) >/dev/null' "get a | grep -c 'x.*z'" 
 for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{65}'" '"a\nb"'; do
 	rejects 'unsupported pattern' "get a | grep $pattern"
 done
+# Release 1.0.20 took these patterns literally.
+printf '%s\n' "put a 'x[-y\\d'" "get a | grep '['" "etcdctl get a | grep -c '\\d' | head -1" 'get a | grep -y' \
+	'# recorded by etcdscope 1.0.20' >old.scope
+try run old.scope
+is 'patterns of 1.0.20' "$status $(tr '\n' ' ' <out)" '0 OK x[-y\d 1 x[-y\d '
 rejects 'usage of the built-in grep' 'get a | grep -c'
 rejects '-E and -F conflict' 'get a | grep -EF a'
 

@@ -162,7 +162,7 @@ static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes p
 		buf_putc(&expression, pattern.p[i]);
 	}
 	bool valid = pattern.n <= REGEX_BYTES_MAX && utf8_valid(pattern) &&
-		     strlen(expression.p) == expression.n &&
+		     strlen(buf_str(&expression)) == expression.n &&
 		     is_supported(expression.p, g->extended) && compile(m, g, expression.p);
 	buf_free(&expression);
 	return valid;
