@@ -156,9 +156,7 @@ static enum error_route route_of(enum output_kind kind, enum error_route errors)
 {
 	if (kind == OUTPUT_USAGE_ERROR || kind == OUTPUT_NOTICE)
 		return errors == ERRORS_PIPED ? errors : ERRORS_SHOWN;
-	bool is_standard_error =
-	    kind == OUTPUT_ERROR || kind == OUTPUT_DIAGNOSTIC || kind == OUTPUT_NOTE;
-	return is_standard_error ? errors : ERRORS_PIPED;
+	return output_is_message(kind) ? errors : ERRORS_PIPED;
 }
 
 void pipes_filter(struct buf *b, struct output_parts *parts, size_t from, struct pipe *pipes,

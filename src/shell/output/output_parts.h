@@ -102,6 +102,12 @@ static inline bool output_is_error(enum output_kind kind)
 {
 	return kind == OUTPUT_ERROR || kind == OUTPUT_USAGE_ERROR;
 }
+/* Returns true if a shell's command would write such text to standard error. */
+static inline bool output_is_message(enum output_kind kind)
+{
+	return output_is_error(kind) || kind == OUTPUT_DIAGNOSTIC || kind == OUTPUT_NOTICE ||
+	       kind == OUTPUT_NOTE;
+}
 /* Moves the first range of a single kind and field from *rest to *field.  Returns false if *rest
  * was empty. */
 bool output_next_field(struct output *rest, struct output *field);

@@ -37,6 +37,12 @@ class Control(Case):
         self.assertEqual((result["status"], result["output"], result["revision"]), (1, "", 2))
         self.assertIn("future revision", result["error"])
 
+    def test_the_result_of_a_filter_is_output(self):
+        for line, output, has_error in [("get a --rev=99 | wc -l", "0\n", True), ("get a --rev=99 2>&1 | grep -c future", "1\n", False),
+                                        ("kill S3 >/dev/null", "", False), ("start S3 | wc -l", "1\n", False), ("kill S3 | grep -o S.", "S3\n", False)]:
+            result = self.json("-w", "json", line)
+            self.assertEqual((result["output"], "future revision" in result["error"]), (output, has_error), line)
+
     def test_several_commands_are_rejected(self):
         self.ctl("put", "b", "1")
         for line in "del a; heal", "put k v; kill S2", "put k v && heal", "put k v || heal", "put k v;heal", "put k v\ndel b":

@@ -2,6 +2,7 @@
 #include "session/run/run.h"
 #include "modes/serve/control/control.h"
 #include "session/script/line_reader.h"
+#include "shell/interpreter/pipes.h"
 #include "shell/output/report.h"
 
 enum { STATUS_PENDING = 75 }; /* EX_TEMPFAIL of sysexits(3) */
@@ -12,23 +13,35 @@ struct result {
 	bool quits;
 };
 
-/* The shell prints errors among its output; etcdctl sends them to standard error. */
-static void move_error(const struct serving *sv, struct result *r)
+/* The shell prints messages among its output; etcdctl sends them to standard error. */
+static void move_messages(const struct serving *sv, struct result *r)
 {
-	size_t from;
+	struct buf result = {0};
 
-	output_find_error(session_output(sv->session, &r->out), &from);
-	buf_add(&r->err, buf_str(&r->out) + from, r->out.n - from);
-	r->out.n = from;
+	for (struct output rest = session_output(sv->session, &r->out), field;
+	     output_next_field(&rest, &field);)
+		buf_put_bytes(output_is_message(output_first_kind(field)) ? &r->err : &result,
+			      field.text);
+	buf_free(&r->out);
+	r->out = result;
 }
 
 /* Faults print nothing themselves, but after `kill leader` a test needs to know who that was. */
-static void put_effects(const struct activity *a, uint64_t since, struct buf *out)
+static void put_effects(const struct activity *a, uint64_t since, const struct command_line *l,
+			struct buf *out)
 {
+	struct buf effects = {0};
+
 	for (uint64_t i = since; i < a->total; i++)
 		if (a->ring[i % ACTIVITY_KEPT].kind == ACTIVITY_NOTABLE &&
 		    a->total - i <= ACTIVITY_KEPT)
-			buf_printf(out, "%s\n", a->ring[i % ACTIVITY_KEPT].text.p);
+			buf_printf(&effects, "%s\n", a->ring[i % ACTIVITY_KEPT].text.p);
+	if (effects.n && l->cut.npipes) {
+		buf_clear(out); /* the filters' result for no input */
+		pipes_filter_all(&effects, NULL, 0, &l->cut);
+	}
+	buf_put_bytes(out, buf_bytes(&effects));
+	buf_free(&effects);
 }
 
 static void report_pending(struct result *r)
@@ -54,10 +67,12 @@ static void run_line(struct serving *sv, const struct command_line *l, struct re
 	}
 	r->quits = result == SESSION_QUIT;
 	r->status = r->err.n && result != SESSION_OK ? PROGRAM_USAGE : player_line_status(p);
+	if ((r->status || l->cut.npipes) && l->cut.pipes->errors != ERRORS_PIPED)
+		move_messages(sv, r);
 	if (r->status)
-		move_error(sv, r);
-	else if (l->row->group == GROUP_FAULTS)
-		put_effects(&sv->activity, lines, &r->out);
+		return;
+	if (l->row->group == GROUP_FAULTS)
+		put_effects(&sv->activity, lines, l, &r->out);
 	else if (serving_world(sv)->cfg.stepping && l->row->group != GROUP_TIME &&
 		 serving_world(sv)->next_call > next_call)
 		report_pending(r);
