@@ -143,7 +143,7 @@ async function noButtonErasesAnAnswer() {
   await openOnPhone(page + "#demo=e1");
   await click("Next");
   await click("Exercises"); // nothing has been typed yet
-  await shows("e2");
+  await shows("ENTER start");
   await click("Close");
   await click("Next");
   await key("3");
