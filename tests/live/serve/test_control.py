@@ -39,7 +39,7 @@ class Control(Case):
 
     def test_the_result_of_a_filter_is_output(self):
         for line, output, has_error in [("get a --rev=99 | wc -l", "0\n", True), ("get a --rev=99 2>&1 | grep -c future", "1\n", False),
-                                        ("kill S3 >/dev/null", "", False), ("start S3 | wc -l", "1\n", False), ("kill S3 | grep -o S.", "S3\n", False)]:
+                                        ("kill S3 >/dev/null", "", False), ("kill S2 | grep -c killed", "1\n", False)]:
             result = self.json("-w", "json", line)
             self.assertEqual((result["output"], "future revision" in result["error"]), (output, has_error), line)
 
