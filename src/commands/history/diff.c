@@ -129,6 +129,8 @@ static bool fetch_side(const struct merge *m, int side, struct key_value *kv)
 /* etcdctl 3.4 and 3.5 cannot compare leases, so is_applied reads the lease.  Its get also makes the
  * transaction linearizable. */
 static const char script_functions[] =
+    "# A truncated script fails: by this trap, or at the open brace of its last key.\n"
+    "trap '[ $? != 0 ] || { echo \"The script ended early.\" >&2; exit 1; }' EXIT\n"
     "\n"
     "# txn COMPARE REQUEST ARGUMENT...: succeeds if the compare holds. An error ends the script.\n"
     "txn() {\n"
@@ -172,6 +174,7 @@ static const char script_functions[] =
 
 static const char script_end[] =
     "\n"
+    "trap - EXIT\n"
     "echo \"written: $written, already applied: $applied, skipped: $skipped\"\n"
     "[ $skipped = 0 ] && exit\n"
     "echo 'To overwrite the skipped keys, make a new script from a new snapshot.' >&2\n"
@@ -183,12 +186,12 @@ static void put_transaction(struct buf *out, const struct key_value *kv, int64_t
 	buf_putc(out, '\n');
 	if (!keeps_lease)
 		change_put_lease_comment(out, kv);
-	buf_printf(out, "apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", mod_revision,
+	buf_printf(out, "{ apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", mod_revision,
 		   keeps_lease ? kv->lease : 0);
 	text_quote(out, kv->key);
 	buf_putc(out, '\n');
 	change_put_request(out, kv, keeps_lease);
-	buf_puts(out, "END\n");
+	buf_puts(out, "END\n}\n");
 }
 
 /* What the user must be told about a script. */
@@ -204,7 +207,6 @@ static bool put_script(const struct history_call *call, const struct merge *m,
 	struct key_value old, kv;
 
 	if (!fetch_side(m, OLD, &old) || !fetch_side(m, NEW, &kv)) {
-		buf_puts(call->out, "\necho 'This script is incomplete.' >&2; exit 1\n");
 		buf_puts(call->message, error_text(ERR_COMPACTED));
 		return false;
 	}
@@ -313,7 +315,7 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 			put_difference(call, &m);
 	}
 	merge_end(&m);
-	if (script && found && complete)
+	if (script && found && complete && history_proceeds(call))
 		buf_puts(call->out, script_end);
 	if (complete)
 		report_risks(call, &risks);

@@ -109,6 +109,25 @@ class Conflicts(ScriptCase):
             self.assertEqual(self.run_script(member, shell), (1, report(2, 2, "/app/00003")))
             member.ctl("del", PREFIX, "--prefix")
 
+    def test_a_truncated_script_fails_and_writes_no_partial_value(self):
+        member = self.member()
+        self.delete(member, {b"/app/a": b"first", b"/app/b": b"second"})
+        script = (self.home / "diff.sh").read_text()
+        for shell in SHELLS:
+            for end in script.rindex("second") + 3, script.index("\n\n", script.index('"first"')) + 1:
+                (self.home / "diff.sh").write_text(script[:end])
+                self.assertEqual((self.run_script(member, shell)[0] == 0, stored(member)), (False, {b"/app/a": b"first"}))
+                member.ctl("del", PREFIX, "--prefix")
+
+    def test_authentication(self):
+        member = self.member()
+        self.delete(member, numbered(2))
+        for command in ("user add root:r", "user grant-role root root", "user add ann:a", "role add app", "user grant-role ann app",
+                        "role grant-permission app readwrite /app/00000", "auth enable"):
+            member.ctl(*command.split())
+        for user, expected in ([], (1, "")), (["--user=ann:a"], (1, "")), (["--user=root:r"], (0, report(1, 1))):
+            self.assertEqual(self.restore("diff.sh", endpoints([member]), *user)[:2], expected)
+
     def test_an_error_is_no_conflict(self):
         member = self.member("--max-request-bytes=1000")
         self.delete(member, {b"/app/" + b"k" * 600: b"v"})
