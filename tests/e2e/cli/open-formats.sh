@@ -60,10 +60,11 @@ try open "$work/parts.gz" verify
 has "$work/out" 'its SHA-256 is right'
 is 'two snapshots in a piped archive' "$(tar czf - $db tests/fixtures/plain.db README.md | "$ETCDSCOPE" open - verify | grep -c 'no damage')" 2
 has "$work/out" 'yes, after unpacking'
+# A compressed file whose first sector is zeroed
 (head -c 512 /dev/zero && tail -c +513 $db) >"$work/zeroed.db"
 gzip -c "$work/zeroed.db" >"$work/zeroed.gz"
-try open "$work/zeroed.gz" get a --print-value-only
-is 'a compressed file whose first sector is zeroed' "$(cat "$work/out")" again
+try open "$work/zeroed.gz" history a
+has "$work/out" 'put a again'
 : >"$work/empty.db"
 echo text >"$work/text.db"
 for bad in zeroed.db empty.db text.db; do

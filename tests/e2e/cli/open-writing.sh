@@ -108,7 +108,13 @@ has "$work/err" 'their last value is compacted: 1'
 # a corrupt snapshot of over 16 MiB
 (echo 'put k original' && seq 17 | sed 's/.*/put big& @repeat(1000000,x)/') | make_snapshot large.db
 replace_bytes "$work/large.db" original modified
-for line in 'get k' 'history k' 'lease list' 'snapshot status' 'show keys' verify; do
+for line in 'get k' 'watch k --rev=1' 'kubectl get pods'; do
+	# shellcheck disable=SC2086
+	try open "$work/large.db" $line
+	is "status and output of $line" "$status $(cat "$work/out")" '2 '
+	has "$work/err" 'any value of this snapshot may be wrong'
+done
+for line in 'history k' 'lease list' 'snapshot status' 'show keys' verify; do
 	# shellcheck disable=SC2086
 	try open "$work/large.db" $line
 	is "status and warnings of $line" "$status $(cat "$work/out" "$work/err" | grep -c 'SHA-256 mismatch')" '1 1'
@@ -117,6 +123,8 @@ try open "$work/large.db" status
 is 'status of status' "$status $(grep -c '^SHA-256 *wrong' "$work/out")" '0 1'
 try open "$work/large.db" snapshot save "$work/repaired.db"
 is 'status of a rescue' $status 0
+printf 'status\nhelp\nquit\n' | "$ETCDSCOPE" open "$work/large.db" >/dev/null 2>&1
+is 'status of commands that give no data' $? 0
 try open "$work/large.db" undelete k
 has "$work/out" 'Made from a DAMAGED file'
 try open "$work/one.db" "$work/large.db" diff --script

@@ -67,8 +67,14 @@ done
 cp tests/fixtures/kubernetes.db "$work/k.db"
 dd if=/dev/zero of="$work/k.db" bs=4096 seek=9 count=1 conv=notrunc 2>/dev/null
 ask "$work/k.db" 'get a\n'
-is 'status of a damaged file' $status 1
+is 'status of a damaged snapshot' $status 2
 has "$work/err" 'page 9 is corrupt'
+dd if="$work/k.db" of="$work/db" bs=4096 count=15 2>/dev/null # without its SHA-256, as in a data directory
+for line in 'get a' 'history' 'lease list'; do
+	ask "$work/db" "$line\n"
+	is "status of $line in a damaged database" $status 1
+	has "$work/err" 'page 9 is corrupt'
+done
 ask "$work/k.db" 'undelete compact_rev_key\ndiff end start --script\n'
 has "$work/out" 'Made from a DAMAGED file'
 has "$work/err" 'the script would delete keys'

@@ -25,10 +25,10 @@ struct inspector {
 	struct keyring *keyring; /* may be NULL */
 	uint64_t generation;	 /* rises when a source gets another index */
 	size_t n, shown;
-	int64_t revision; /* at which the store is read; 0: the newest */
-	uint64_t entry;	  /* index in the logs; 0: none is chosen */
-	bool in_log;	  /* `step` and `back` move by entries, not by revisions */
-	bool failed; /* etcd's error, corruption found by `verify`, or a wrong SHA-256: status 1 */
+	int64_t revision;	/* at which the store is read; 0: the newest */
+	uint64_t entry;		/* index in the logs; 0: none is chosen */
+	bool in_log;		/* `step` and `back` move by entries, not by revisions */
+	bool failed;		/* etcd's error, or a result from a corrupt source: status 1 */
 	bool script_failed;	/* a piped command was rejected, so no file may be written */
 	struct buf unreadable;	/* a line for each database of an archive that is not a source */
 	size_t told_unreadable; /* as `told` */

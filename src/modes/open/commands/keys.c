@@ -291,12 +291,18 @@ static void run_watch(struct query *q)
 }
 
 const struct reader key_readers[] = {
-    {.etcdctl = &cmd_get, .most = SIZE_MAX, .needs = NEEDS_INDEX, .narrows = true, .run = run_get},
+    {.etcdctl = &cmd_get,
+     .most = SIZE_MAX,
+     .needs = NEEDS_INDEX,
+     .narrows = true,
+     .prints_values = true,
+     .run = run_get},
     {.etcdctl = &cmd_watch,
      .own = {.usage = "watch [key] [range_end] --rev=N [options]",
 	     .summary = "Prints the events from a revision to the end of the file"},
      .most = 2,
      .needs = NEEDS_INDEX,
+     .prints_values = true,
      .run = run_watch},
     {0},
 };

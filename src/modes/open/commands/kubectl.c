@@ -85,6 +85,7 @@ const struct reader kubectl_readers[] = {
      .least = 1,
      .most = SIZE_MAX,
      .needs = NEEDS_INDEX,
+     .prints_values = true,
      .run = run_kubectl},
     {0},
 };

@@ -217,6 +217,7 @@ const struct reader log_readers[] = {
 	     .example = "replay"},
      .most = 1,
      .needs = NEEDS_LOG,
+     .accepts_corruption = true,
      .run = run_replay},
     {0},
 };

@@ -43,7 +43,8 @@ struct reader {
 	struct command_row own;
 	size_t least, most; /* arguments */
 	enum needs needs;
-	bool accepts_corruption; /* it succeeds although a snapshot has a wrong SHA-256 */
+	bool accepts_corruption; /* it succeeds although a source has lost data */
+	bool prints_values;	 /* as a client would, so a wrong SHA-256 rejects it */
 	bool narrows;		 /* it takes SELECTION_FLAGS besides those of etcdctl */
 	void (*run)(struct query *q);
 };

@@ -249,6 +249,15 @@ static void reject_flag(struct query *q, const struct command_row *row)
 	q->result = INSPECT_REFUSED;
 }
 
+/* A wrong SHA-256 does not tell which value has changed. */
+static bool check_digest(struct query *q, const struct reader *r)
+{
+	return !r->prints_values || q->source->backend.digest != DIGEST_WRONG ||
+	       query_refuse(q,
+			    "any value of this snapshot may be wrong: `history KEY` shows the "
+			    "unverified values, and `snapshot save FILE` writes a readable copy");
+}
+
 static void run_reader(struct query *q, const struct reader *r, struct bytes *args, size_t n)
 {
 	const struct command_row *row = q->job.row = row_of(r);
@@ -264,10 +273,11 @@ static void run_reader(struct query *q, const struct reader *r, struct bytes *ar
 		explain(q, bytes_of(row->name));
 	else if (q->p.args.n < r->least || q->p.args.n > r->most)
 		query_refuse(q, "usage: %s; for example: %s", row->usage, described(r).example);
-	else if (check_filters(q) && read_format(q, r) && query_prepare(q, r->needs))
+	else if (check_filters(q) && read_format(q, r) && query_prepare(q, r->needs) &&
+		 check_digest(q, r))
 		r->run(q);
-	for (size_t i = 0; !r->accepts_corruption && i < q->in->n; i++)
-		q->in->failed |= q->in->sources[i]->has_wrong_digest;
+	for (size_t i = 0; r->needs != NEEDS_NOTHING && !r->accepts_corruption && i < q->in->n; i++)
+		q->in->failed |= source_has_lost_data(q->in->sources[i]);
 }
 
 static void run_words(struct query *q, struct words *line)

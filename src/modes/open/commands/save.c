@@ -134,7 +134,6 @@ const struct reader save_readers[] = {
 	     .example = "snapshot save rescued.db"},
      .least = 1,
      .most = 1,
-     .accepts_corruption = true,
      .run = run_snapshot_save},
     {0},
 };
