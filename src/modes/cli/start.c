@@ -248,7 +248,7 @@ int start_serve(struct arguments *a, struct buf *err)
 		if (o->plain || behind || !ui_can_draw() || ui_run(s, &uo) == UI_NO_SCREEN)
 			serve_console(sv, o->plain ||
 					      (foreground == getpgrp() && isatty(STDOUT_FILENO)));
-		status = serve_close(sv) ? 0 : PROGRAM_FAILED;
+		status = serve_close(sv) ? session_exit_status(s, 0) : PROGRAM_FAILED;
 	}
 	session_free(s);
 	return status;

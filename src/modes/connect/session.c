@@ -231,6 +231,7 @@ static int host_session(struct live *lv, const struct options *common, struct bu
 	int status = draws ? ui_run(lv->session, &ui) : UI_NO_SCREEN;
 	if (status == UI_NO_SCREEN)
 		status = run_console(lv);
+	status = session_exit_status(lv->session, status);
 	session_free(lv->session);
 	observer_close(&lv->observer);
 	bridge_free(&lv->bridge);

@@ -178,6 +178,11 @@ void session_free(struct session *s)
 		end(s, false);
 }
 
+int session_exit_status(const struct session *s, int status)
+{
+	return s->reader.status.exit ? s->reader.status.exit : status;
+}
+
 int session_finish(struct session *s, bool is_piped, int status)
 {
 	struct script_status lines = s->reader.status;

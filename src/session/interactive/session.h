@@ -35,6 +35,8 @@ void session_free(struct session *s);
 /* The same, but the journal stays for --restore: the terminal has vanished, or somebody killed the
  * program. */
 void session_abandon(struct session *s);
+/* Returns the operand of `exit` if that is not 0, or else `status`. */
+int session_exit_status(const struct session *s, int status);
 /* Like session_free, after session_tell_kept unless the commands were only piped.  Returns the program's
  * exit status: that of `exit`, or else `status`, 2 for a pipe's rejected command or failed restore, or 1 for
  * work that could not be written. */

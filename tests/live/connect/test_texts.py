@@ -33,6 +33,11 @@ class Texts(Case):
         mistaken = re.search(r".*>undo.sh.*", commands)[0].replace("diff 3", "diff 99")
         self.assertEqual((run("sh", "-c", mistaken, cwd=self.home, env=environment)[0], script.exists()), (2, False))
 
+    def test_exit_sets_the_status(self):
+        member = self.member()
+        for lines, status in ("exit 3\n", 3), ("get a --rev=99 || exit 4\n", 4), ("get a || exit 4\n", 0):
+            self.assertEqual(self.etcdscope("connect", endpoints([member]), lines=lines)[0], status, lines)
+
     def test_a_script_warns_on_standard_error(self):
         member = self.member()
         client = member.client()

@@ -54,6 +54,19 @@ class Control(Case):
         self.assertEqual(self.ctl("txn\n\nput t 1\n\nend"), (0, "SUCCESS\n\nOK\n"))
         self.assertEqual(self.ctl("whatif del k; put k 1")[0], 0)
 
+    def test_an_argument_stays_literal(self):
+        text = "$a `b` 'c' \"d\" \\e é\t\\\n\nend\n; f"
+        cases = [(front, text) for front in ([], ["etcdctl"], ["ETCDCTL_API=3", "etcdctl"], ["sudo", "/usr/bin/etcdctl"])]
+        for front, value in cases + [(front, "\udcff\r\x01$a") for front in ([], ["etcdctl"])]:
+            self.assertEqual(self.ctl(*front, "put", "k", value), (0, "OK\n"))
+            self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 5], os.fsencode(value), front)
+
+    def test_exit_sets_the_status_only_when_typed(self):
+        self.assertEqual(self.ctl("exit 3")[0], 2)
+        self.server.send("exit 3")
+        self.server.process.communicate(timeout=PATIENCE)
+        self.assertEqual(self.server.process.returncode, 3)
+
     def test_shell_syntax_in_a_value_of_a_client_replays(self):
         self.connect().call("KV/Put", {1: "$(a)", 2: "`b` ${c} > d; e"})
         self.server.stop_and_replay()

@@ -87,10 +87,12 @@ static void run_text(struct serving *sv, struct bytes text, struct result *r)
 	if (is_valid && reader.count > 1)
 		buf_puts(&r->err, "expected one command, but found several: run ctl once for each, "
 				  "or quote a value that has ; && or ||");
-	else if (is_valid && line_reader_next(&reader, true) && reader.command.row)
+	else if (!is_valid || !line_reader_next(&reader, true) || !reader.command.row)
+		buf_puts(&r->err, r->err.n ? "" : "expected a command, such as: kill leader");
+	else if (reader.has_quit && reader.command.nargs)
+		buf_puts(&r->err, "quit takes no status in ctl");
+	else
 		run_line(sv, &reader.command, r);
-	else if (!r->err.n)
-		buf_puts(&r->err, "expected a command, such as: kill leader");
 	line_reader_free(&reader);
 }
 
