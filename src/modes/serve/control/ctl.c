@@ -7,15 +7,36 @@
 
 #include "base/os/message.h"
 #include "base/text.h"
+#include "etcd/grpc/words.h"
 #include "modes/serve/control/control.h"
-#include "shell/interpreter/spelling.h"
 
 enum {
 	CTL_UNREACHABLE = 69, /* EX_UNAVAILABLE; no command has this status */
 	RETRY_MS = 20
 };
 
-/* After the word etcdctl, the line reader would expect a shell's quoting. */
+/* The caller's shell has expanded the argument, so the line reader must find nothing to expand.  Single
+ * quotes mean the same in a line with a shell's quoting, as after `sudo etcdctl`. */
+static void put_argument(struct buf *out, const char *argument)
+{
+	struct buf word = {0};
+	bool is_text = utf8_valid(bytes_of(argument));
+
+	rpc_put_word(&word, bytes_of(argument));
+	bool is_plain = *word.p != '"';
+	buf_free(&word);
+	buf_puts(out, is_plain ? "" : "'");
+	for (const unsigned char *c = (const unsigned char *)argument; *c; c++)
+		if (*c == '\'')
+			buf_puts(out, "'\"'\"'");
+		else if (*c >= 0x80 ? is_text : *c >= ' ' || *c == '\n' || *c == '\t')
+			buf_putc(out, (char)*c);
+		else
+			buf_printf(out, "'\"\\x%02x\"'", *c);
+	buf_puts(out, is_plain ? "" : "'");
+}
+
+/* A shell's quoting, which the word etcdctl selects, has no escapes for other bytes. */
 static void put_command(struct buf *out, char **words, int n)
 {
 	if (n == 1) {
@@ -23,7 +44,7 @@ static void put_command(struct buf *out, char **words, int n)
 		return;
 	}
 	for (int i = strcmp(words[0], "etcdctl") == 0; i < n; i++) {
-		spelling_put_word(out, bytes_of(words[i]));
+		put_argument(out, words[i]);
 		buf_puts(out, i + 1 < n ? " " : "");
 	}
 }
