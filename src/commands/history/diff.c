@@ -149,18 +149,31 @@ static const char script_functions[] =
     "\t\tprintf '%s\\n' \"$reply\" | grep -x \"\\\"Lease\\\" : $lease\" >/dev/null\n"
     "}\n"
     "\n"
-    "# apply MOD_REVISION LEASE ARGUMENT...: reads a key and a request, and runs the request if "
-    "the\n"
-    "# key still has that mod revision (0: it is absent). LEASE is the lease that the key keeps.\n"
+    "# A cluster that was restored from a backup reuses revisions, so the value is compared too.\n"
+    "write_if_unchanged() {\n"
+    "\tsame_revision=\"mod($key) = \\\"$revision\\\"\"\n"
+    "\tcompares=$same_revision\n"
+    "\t[ -z \"$old\" ] || compares=$compares'\n'\"value($key) = $old\"\n"
+    "\tif [ ${#old} -gt 10000 ]; then # both values may not fit into one request\n"
+    "\t\ttxn \"$compares\" \"get --keys-only -- $key\" \"$@\" || return\n"
+    "\t\tcompares=$same_revision\n"
+    "\tfi\n"
+    "\ttxn \"$compares\" \"$request\" \"$@\"\n"
+    "}\n"
+    "\n"
+    "# apply MOD_REVISION LEASE ARGUMENT...: reads a key, its old value and a request.\n"
+    "# Runs the request if the key still has that value and mod revision (0: it is absent).\n"
+    "# LEASE is the lease that the key keeps.\n"
     "apply() {\n"
     "\trevision=$1 lease=$2\n"
     "\tshift 2\n"
     "\tIFS= read -r key\n"
+    "\tIFS= read -r old\n"
     "\trequest=$(cat)\n"
     "\t# A second run begins with applied keys; checking first saves a request for each.\n"
     "\tif [ $written = 0 ] && is_applied \"$@\"; then\n"
     "\t\tapplied=$((applied + 1))\n"
-    "\telif txn \"mod($key) = \\\"$revision\\\"\" \"$request\" \"$@\"; then\n"
+    "\telif write_if_unchanged \"$@\"; then\n"
     "\t\twritten=$((written + 1))\n"
     "\telif [ $written != 0 ] && is_applied \"$@\"; then\n"
     "\t\tapplied=$((applied + 1))\n"
@@ -180,15 +193,18 @@ static const char script_end[] =
     "echo 'To overwrite the skipped keys, make a new script from a new snapshot.' >&2\n"
     "exit 1\n";
 
-static void put_transaction(struct buf *out, const struct key_value *kv, int64_t mod_revision,
-			    bool keeps_lease)
+static void put_transaction(struct buf *out, const struct key_value *old,
+			    const struct key_value *kv, bool keeps_lease)
 {
 	buf_putc(out, '\n');
 	if (!keeps_lease)
 		change_put_lease_comment(out, kv);
-	buf_printf(out, "{ apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", mod_revision,
+	buf_printf(out, "{ apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", old->rev.main,
 		   keeps_lease ? kv->lease : 0);
 	text_quote(out, kv->key);
+	buf_putc(out, '\n');
+	if (!old->deleted)
+		text_quote(out, old->value);
 	buf_putc(out, '\n');
 	change_put_request(out, kv, keeps_lease);
 	buf_puts(out, "END\n}\n");
@@ -205,8 +221,13 @@ static bool put_script(const struct history_call *call, const struct merge *m,
 		       struct script_risks *risks)
 {
 	struct key_value old, kv;
+	struct buf old_value = {0}; /* the second fetch invalidates the bytes of the first */
+	bool has_old = fetch_side(m, OLD, &old);
 
-	if (!fetch_side(m, OLD, &old) || !fetch_side(m, NEW, &kv)) {
+	buf_put_bytes(&old_value, has_old ? old.value : BYTES(""));
+	old.value = buf_bytes(&old_value);
+	if (!has_old || !fetch_side(m, NEW, &kv)) {
+		buf_free(&old_value);
 		buf_puts(call->message, error_text(ERR_COMPACTED));
 		return false;
 	}
@@ -214,9 +235,10 @@ static bool put_script(const struct history_call *call, const struct merge *m,
 	    kv.lease ? leased_keys_decide(&risks->leased, kv.key, kv.lease == old.lease)
 		     : LEASED_KEY_PERMANENT;
 	if (fate != LEASED_KEY_LEFT_OUT)
-		put_transaction(call->out, &kv, old.rev.main, fate == LEASED_KEY_KEEPS_LEASE);
+		put_transaction(call->out, &old, &kv, fate == LEASED_KEY_KEEPS_LEASE);
 	if (!m->at[OLD] && !kv.lease && object_head(kv.value).form != OBJECT_NONE)
 		risks->adds_objects = true;
+	buf_free(&old_value);
 	return true;
 }
 

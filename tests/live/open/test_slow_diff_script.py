@@ -61,6 +61,20 @@ class Conflicts(ScriptCase):
         member.ctl("put", "/app/k", "bad")
         self.assertEqual((self.run_script(member), stored(member)), ((1, report(0, 0, "/app/k")), {b"/app/k": b"bad"}))
 
+    def test_a_cluster_that_reuses_the_revisions(self):
+        """As one does that was restored from a backup."""
+        source, other = self.member(), self.member()
+        values = {b"/app/large": b"x" * 1000000, b"/app/small": b"x", b"/app/same": b"y" * 1000000}
+        for member, ending in (source, b"bad"), (other, b"later"):
+            for key, value in values.items():
+                member.client().put(key, value)
+            for key, value in values.items():
+                member.client().put(key, value + (b"bad" if key == b"/app/same" else ending))
+        self.write_rollback(source, 4)
+        expected = {**stored(other), b"/app/same": values[b"/app/same"]}
+        self.assertEqual(self.run_script(other), (1, report(1, 0, "/app/large", "/app/small")))
+        self.assertTrue(stored(other) == expected)
+
     def test_leases(self):
         member = self.member()
         client, kept, expired = member.client(), 2**62 + 1, 2
