@@ -41,6 +41,12 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 	return true;
 }
 
+/* Also of journal/keep.c.  A page does not exit; work.js stores its work. */
+void session_tell_kept(struct session *s)
+{
+	(void)s;
+}
+
 /* A lesson is opened within one call, so the player must not rest. */
 static void prepare(struct app *a)
 {
