@@ -111,6 +111,9 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"response get /a -w json", "\"-w\" can never match"},
 	    {"response get /a --print-value-only", "no output format"},
 	    {"response get /a | head", "no filter"},
+	    {"response del /a => 1", "\"=>\" can never match"},
+	    {"response del /a # no", "\"#\" can never match"},
+	    {"allow del /a # no", "no comment"},
 	    {"response watch k --rev 2", "can never match"},
 	    {"response txn if *", "clauses"},
 	    {"response lease grnt *", "unknown command"},
@@ -146,6 +149,8 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 {
 	static const char *const lines[] = {
 	    "response del * --prefix *",
+	    "response put /a \\=>",
+	    "response put /color #fff",
 	    "response get \"\" --prefix --limit=[1-9]* --[d-q]*",
 	    "response member * --learner *",
 	    "response watch --prefix *",

@@ -71,6 +71,8 @@ static const char *check_word(const struct command_row *row, struct bytes word, 
 	/* A fault has no output to filter, and `partition` separates its groups with bars. */
 	if ((bytes_is(word, "|") && row->group != GROUP_FAULTS) || bytes_is(word, "&"))
 		return "no filter and no &";
+	if (bytes_is(word, "#") || bytes_is(word, "=>") || bytes_is(word, "⇒"))
+		return "no comment, and -> before an output; put \\ before a literal word";
 	if ((word.p[0] == '"' || word.p[0] == '\'') && !bytes_is(word, "\"\""))
 		return "a word without quotes, or \\ before a literal one";
 	if (is_flag(word) || !literal_start(word).n || row->is_program)
