@@ -47,6 +47,14 @@ try open "$work/no-hash.db" verify
 has "$work/out" 'only with --skip-hash-check'
 head -c 40960 $files/monday.db >"$work/cut.db"
 is_damaged "$work/cut.db" 'cut off at 40960 of 65536 bytes'
+(cat $files/monday.db && echo) >"$work/newline.db"
+head -c 65550 $files/monday.db >"$work/cut-hash.db"
+for name in cut cut-hash newline; do
+	try open "$work/$name.db" get a
+	is "status of get in $name.db" $status 1
+done
+try open "$work/no-hash.db" get a
+is 'status of get in a copy of a database' $status 0
 
 # A lock whose grant is in a purged WAL file is named, and can be asked for.
 try open "$work/lost-lease/patroni" snapshot save "$work/no-lock.db"
