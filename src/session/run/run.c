@@ -13,8 +13,10 @@
 
 #include "base/os/message.h"
 #include "base/split.h"
+#include "base/text.h"
 #include "session/exercise/notes.h"
 #include "session/script/migrate.h"
+#include "session/script/password_words.h"
 #include "session/script/reader.h"
 #include "base/os/replace.h"
 #include "session/script/release.h"
@@ -280,10 +282,47 @@ static int status_of_message(enum rerun_result result)
 	return result == RERUN_VIOLATED ? PROGRAM_FAILED : PROGRAM_FINE;
 }
 
+/* The migration adds and removes no line. */
+static void note_migration(struct run *r, const char *name, struct bytes before, struct bytes after)
+{
+	struct buf note = {0};
+	struct bytes old, new;
+
+	for (size_t n = 1; bytes_split(&before, '\n', &old) && bytes_split(&after, '\n', &new);
+	     n++) {
+		if (bytes_eq(old, new))
+			continue;
+		buf_clear(&note);
+		buf_printf(
+		    &note,
+		    "%s:%zu: note: this release rejects the line, so it is rewritten; it was: ",
+		    name, n);
+		text_safe(&note,
+			  command_has_password(old) ? BYTES("a command with a password") : old,
+			  false);
+		complain(r, buf_bytes(&note), PROGRAM_FINE);
+	}
+	buf_free(&note);
+}
+
+static bool migrate(struct run *r, const char *name, struct buf *text)
+{
+	struct buf before = {0};
+
+	if (r->o->mode == RUN_UPDATE)
+		buf_put_bytes(&before, buf_bytes(text));
+	bool has_changed = migrate_file(text);
+
+	if (has_changed && before.n)
+		note_migration(r, name, buf_bytes(&before), buf_bytes(text));
+	buf_free(&before);
+	return has_changed;
+}
+
 static void rerun_text(struct run *r, const char *name, struct buf *text)
 {
 	struct script_form form = script_decode(text);
-	bool is_migrated = !r->o->target && !is_standard_input(name) && migrate_file(text);
+	bool is_migrated = !r->o->target && !is_standard_input(name) && migrate(r, name, text);
 	struct buf out = {0}, err = {0};
 	bool flow = r->o->mode == RUN_TRANSCRIPT;
 

@@ -93,13 +93,41 @@ static void put_as_text(struct buf *out, struct bytes word)
 	buf_puts(out, is_open ? "'" : "");
 }
 
+static bool have_same_value(struct bytes a, struct bytes b)
+{
+	struct buf x = {0}, y = {0};
+	bool is_same =
+	    words_unquote(&x, a) && words_unquote(&y, b) && bytes_eq(buf_bytes(&x), buf_bytes(&y));
+
+	buf_free(&x);
+	buf_free(&y);
+	return is_same;
+}
+
+/* pasted_read may change a word's quotes.  Returns the next word of the line with the same value, or else `word`. */
+static struct bytes as_written(const struct migration *m, struct bytes word)
+{
+	for (const char *at = m->rest.p; at < m->line_end;) {
+		struct bytes other = {at, 0};
+
+		while (at < m->line_end && !is_boundary(*at))
+			at += max_size(
+			    special_length((struct bytes){at, (size_t)(m->line_end - at)}), 1);
+		other.n = (size_t)(at++ - other.p);
+		if (other.n && have_same_value(other, word))
+			return other;
+	}
+	return word;
+}
+
 static void quote_words(struct migration *m, struct bytes command)
 {
 	size_t from = 0;
 
 	for (struct bytes word; (word = stray_find(command, from, m->is_program).word).n;) {
 		from = (size_t)(word.p + word.n - command.p);
-		if (word.p[0] != '|' && take_out(m, word))
+		if (word.p[0] != '|' &&
+		    (take_out(m, word) || take_out(m, word = as_written(m, word))))
 			put_as_text(&m->out, word);
 	}
 }
@@ -123,16 +151,22 @@ static struct bytes rejected_filters(struct command_line *l, struct bytes comman
 	return without_trailing_blanks((struct bytes){filters.p - 1, filters.n + 1});
 }
 
-/* After etcdctl, the line's own quotes may differ from those of `filters`. */
-static void drop_filters(struct migration *m, struct bytes filters)
+/* Returns the first of these characters outside quotes, or the end of the line. */
+static const char *find_bare(const struct migration *m, const char *characters)
 {
-	if (take_out(m, filters) || !take_out(m, BYTES(" |")))
-		return;
-	while (m->rest.p < m->line_end && !strchr(";&#\n", m->rest.p[0])) {
-		struct bytes rest = {m->rest.p, (size_t)(m->line_end - m->rest.p)};
+	const char *at = m->rest.p;
 
-		copy_to(m, rest.p, max_size(special_length(rest), 1));
-	}
+	while (at < m->line_end && !strchr(characters, *at))
+		at += max_size(special_length((struct bytes){at, (size_t)(m->line_end - at)}), 1);
+	return at;
+}
+
+/* After etcdctl, the line's own quotes and spaces may differ from those of the parsed filters. */
+static void drop_filters(struct migration *m)
+{
+	if (!take_out(m, BYTES(" |")))
+		copy_to(m, find_bare(m, "|"), 0);
+	copy_to(m, m->rest.p, (size_t)(find_bare(m, ";&#\n") - m->rest.p));
 	buf_puts(&m->out, m->rest.p < m->line_end ? " " : "");
 }
 
@@ -186,12 +220,19 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 			join_numbers(m, l.args[0], l.args[1]);
 		bool is_mended = !l.row->stream && (add_grep_flags(m, filters, "-F") ||
 						    add_grep_flags(m, filters, "-F --"));
-		if (filters.n && !is_mended)
-			drop_filters(m, filters);
-		if (line_splits_txn(c, i) && take_out(m, BYTES(";")))
-			buf_puts(&m->out, m->rest.p[0] == ' ' ? " &&" : " && ");
+		if (filters.n && !is_mended && !take_out(m, filters))
+			drop_filters(m);
+		if (line_splits_txn(c, i) && (take_out(m, BYTES("; ")) || take_out(m, BYTES(";"))))
+			buf_puts(&m->out, " && ");
 	}
 	command_line_free(&l);
+}
+
+/* Whether the line is one of our commands, followed by `>/dev/null | FILTER`. */
+static bool filters_discarded_output(struct bytes line)
+{
+	return bytes_find(line, BYTES(" >/dev/null | ")) &&
+	       (command_row_of(line) || pasted_calls_etcdctl(line));
 }
 
 static void migrate_line(struct migration *m, struct bytes line)
@@ -209,6 +250,8 @@ static void migrate_line(struct migration *m, struct bytes line)
 	} else if (pasted_read(NULL, line, &commands, &ignored)) {
 		for (size_t i = 0; i < commands.v.n; i++)
 			migrate_command(m, &commands, i);
+	} else if (filters_discarded_output(line)) {
+		drop_filters(m);
 	}
 	pasted_commands_free(&commands);
 	buf_free(&ignored);
@@ -238,14 +281,9 @@ bool migrate_lines(struct buf *text)
 
 bool migrate_file(struct buf *text)
 {
-	struct bytes rest = buf_bytes(text), line;
-	bool is_old = bytes_starts(rest, BYTES(RECORDING_TITLE)) ||
-		      bytes_starts(rest, BYTES(SOLUTIONS_HEADING));
+	struct bytes all = buf_bytes(text);
+	bool is_stored = bytes_starts(all, BYTES(RECORDING_TITLE)) ||
+			 bytes_starts(all, BYTES(SOLUTIONS_HEADING));
 
-	if (!bytes_find(rest, BYTES(RELEASE_PREFIX)))
-		return is_old && migrate_lines(text);
-	while (scope_next_line(&rest, &line))
-		if (release_is_line(line))
-			is_old = !release_is_after(release_version(line), BYTES("1.0.20"));
-	return is_old && migrate_lines(text);
+	return release_is_old(all, is_stored) && migrate_lines(text);
 }

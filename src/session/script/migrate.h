@@ -2,6 +2,7 @@
  *
  *   put k >=1.2                        put k '>=1.2'
  *   watch k | wc -l                    watch k
+ *   get k >/dev/null | wc -l           get k >/dev/null
  *   quit now                           quit
  *   wait 1 2s                          wait 12s
  *   why no leader; put a 1             why no leader

@@ -31,6 +31,18 @@ bool release_is_after(struct bytes version, struct bytes other)
 	return false;
 }
 
+bool release_is_old(struct bytes text, bool if_unnamed)
+{
+	bool is_old = if_unnamed;
+
+	if (!bytes_find(text, BYTES(RELEASE_PREFIX)))
+		return is_old;
+	for (struct bytes line; bytes_split(&text, '\n', &line);)
+		if (release_is_line(line))
+			is_old = !release_is_after(release_version(line), BYTES("1.0.20"));
+	return is_old;
+}
+
 void release_stamp(struct buf *script)
 {
 	size_t kept = 0;

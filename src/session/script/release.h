@@ -19,6 +19,8 @@ bool release_is_line(struct bytes line);
 struct bytes release_version(struct bytes line);
 /* Returns true if a version such as 0.10.1 is later than the other.  An empty one is not. */
 bool release_is_after(struct bytes version, struct bytes other);
+/* Returns true if the text's last release line names 1.0.20 or earlier, and `if_unnamed` if it has none. */
+bool release_is_old(struct bytes text, bool if_unnamed);
 /* Removes all release lines from a script and appends this program's. */
 void release_stamp(struct buf *script);
 

@@ -96,6 +96,16 @@ class Rules(Case):
         lines = ['etcdctl get a | grep -E "\\d;" | head -1; put k1 1', 'etcdctl get a | grep \\\\d', '# recorded by etcdscope 1.0.20']
         self.assertEqual(self.store(*lines), {'k1': '1'})
 
+    def test_old_lines_whose_parsed_form_differs(self):
+        lines = ['put k1 "a\n$(b)"', 'get a >/dev/null | wc -l', 'etcdctl put k2 –x"a b"', '', 'txn then put k3 x;y; put k4 2',
+                 'etcdctl watch "a"|wc -l', '# recorded by etcdscope 1.0.20']
+        self.assertEqual(self.store(*lines), {'k1': 'a\n$(b)', 'k2': '–xa b', 'k3': 'x;y', 'k4': '2'})
+
+    def test_update_names_a_rewritten_line(self):
+        done = self.call('run', '--update', self.write('s.scope', 'put a 1', 'watch a | wc -l', '# recorded by etcdscope 1.0.20'))
+        self.assertEqual(done.returncode, 0)
+        self.assertRegex(done.stderr, r'^s.scope:2: note: .*: watch a \| wc -l\n$')
+
     def test_ordinary_values(self):
         values = ['a|b', 'admin|user', '?a=1&b=2', '<b>x</b>', '/pods/<name>', 'a;b', 'pa$word', '$ETCD_LOCK_KEY', '${X}', '5$', '10–20',
                   'http://h:1/?a=1&b=2#c', '{a:[1,2]}', 'C:\\x', 'f(x)', 'a->b', '/x=>y']
