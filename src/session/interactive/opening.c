@@ -7,8 +7,7 @@
 #include "base/text_form.h"
 #include "session/interactive/session_state.h"
 #include "session/player/loader.h"
-#include "session/script/migrate.h"
-#include "session/script/served.h"
+#include "session/script/script_file.h"
 
 enum { LONG_FILE = 256 << 10, HEAD_BYTES = 8 << 10, ITEMS_A_TURN = 20000 };
 
@@ -61,11 +60,8 @@ struct opening *opening_begin(struct session *s, const char *path)
 
 static bool read_text(struct opening *o, struct buf *err)
 {
-	if (text_read_file(&o->text, o->path) == 0) {
-		served_migrate(&o->text);
-		migrate_file(&o->text);
+	if (script_read_file(&o->text, o->path) == 0)
 		return true;
-	}
 	buf_printf(err, "%s: the rest of the script cannot be read (%s)", o->path,
 		   text_read_error(errno));
 	return false;

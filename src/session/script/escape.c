@@ -5,6 +5,7 @@
 #include "base/go/quote.h"
 #include "base/split.h"
 #include "base/text.h"
+#include "base/text_form.h"
 #include "commands/simulator/rows.h"
 #include "session/script/scope.h"
 #include "shell/interpreter/syntax/command_line.h"
@@ -109,8 +110,11 @@ void escape_command(struct buf *out, struct bytes text)
 {
 	struct command_line l = {0};
 
-	if (scope_is_plain(text) || !command_line_peek(&l, text) || l.row == &cmd_why) {
+	if (scope_is_plain(text) || !command_line_peek(&l, text) ||
+	    (l.row == &cmd_why && !text_invalid_line(text))) {
 		buf_put_bytes(out, text);
+	} else if (l.row == &cmd_why) {
+		text_safe(out, text, true);
 	} else {
 		struct bytes head = cut(&text, text.n - l.cut.rest.n);
 		enum shell_block kind = shell_opens_block(head);
@@ -124,6 +128,20 @@ void escape_command(struct buf *out, struct bytes text)
 	command_line_free(&l);
 }
 
+bool escape_check(struct bytes text, struct buf *err)
+{
+	struct buf escaped = {0};
+
+	escape_command(&escaped, text);
+	bool is_valid = !text_invalid_line(buf_bytes(&escaped));
+
+	if (!is_valid)
+		buf_puts(err, "a line below the command has a byte that a script cannot hold: "
+			      "expected UTF-8 without NUL");
+	buf_free(&escaped);
+	return is_valid;
+}
+
 void escape_comments(struct buf *out, struct bytes lines)
 {
 	while (lines.n) {
@@ -131,7 +149,7 @@ void escape_comments(struct buf *out, struct bytes lines)
 		struct bytes line =
 		    cut(&lines, newline ? (size_t)(newline - lines.p) + 1 : lines.n);
 
-		if (bytes_starts(line, BYTES("#!")))
+		if (bytes_starts(line, BYTES("#!")) && !text_invalid_line(line))
 			buf_put_bytes(out, line);
 		else
 			text_safe(out, line, true);

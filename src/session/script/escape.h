@@ -5,11 +5,13 @@
 
 #include "base/buf.h"
 
-/* Appends a command with its block.  Passwords, manifests and the text of `why` have no escapes, and
+/* Appends a command with its block.  Passwords, manifests and valid UTF-8 after `why` have no escapes, and
  * stay as they are. */
 void escape_command(struct buf *out, struct bytes text);
+/* Returns false, with a message in `err`, if the escaped command still has a NUL or invalid UTF-8. */
+bool escape_check(struct bytes text, struct buf *err);
 /* Appends narration, questions and answers, with their marks.  An exercise's `#!` lines stay as they
- * are. */
+ * are, if they are valid UTF-8. */
 void escape_comments(struct buf *out, struct bytes lines);
 
 #endif

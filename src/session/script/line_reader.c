@@ -4,6 +4,7 @@
 #include "base/split.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/whatif/command.h"
+#include "session/script/escape.h"
 #include "session/script/extent.h"
 #include "session/script/from.h"
 #include "session/script/mistyped.h"
@@ -234,7 +235,8 @@ static bool parse(struct line_reader *r, struct bytes text, struct buf *err)
 	r->command.text = text;
 	if (r->has_own_commands)
 		return true;
-	if (!command_line_read(&r->command, text, err))
+	if (!command_line_read(&r->command, text, err) ||
+	    (r->is_typed && command_mode() != IN_CONNECT && !escape_check(text, err)))
 		return false;
 	if (!script_status_is_invalid_exit(&r->command))
 		return true;

@@ -142,12 +142,12 @@ void script_encode(struct buf *out, struct bytes text, const struct script_form 
 
 int script_read_file(struct buf *text, const char *path)
 {
-	if (text_read_file(text, path) < 0)
+	if (text_read_path(text, path) < 0)
 		return -1;
-	script_unindent(text);
-	served_migrate(text);
+	script_decode(text);
 	migrate_file(text);
-	return 0;
+	errno = EILSEQ;
+	return text_invalid_line(buf_bytes(text)) ? -1 : 0;
 }
 
 void script_put_read_error(struct buf *err, const char *path, int error, struct bytes text)

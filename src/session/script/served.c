@@ -1,7 +1,9 @@
 #include "session/script/served.h"
 
+#include "base/text_form.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/rows.h"
+#include "session/script/escape.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
@@ -11,12 +13,7 @@ enum send_order { ORDER_DEFAULT, ORDER_INSERTED, ORDER_CHOSEN };
 
 bool served_is_old(struct bytes text)
 {
-	if (!bytes_starts(text, BYTES(RECORDING_TITLE)))
-		return false;
-	for (struct bytes line; scope_next_line(&text, &line);)
-		if (release_is_line(line))
-			return !release_is_after(release_version(line), BYTES("1.0.20"));
-	return true;
+	return bytes_starts(text, BYTES(RECORDING_TITLE)) && release_is_old(text, true);
 }
 
 static enum send_order order_at(const struct command_line *l, enum send_order before)
@@ -38,12 +35,35 @@ static void insert_line(struct buf *out, struct bytes *rest, const char *at, con
 	*rest = (struct bytes){at, rest->n - n};
 }
 
-void served_migrate(struct buf *text)
+/* Typed commands and narration were recorded with their raw bytes. */
+static void escape_invalid_items(struct buf *text)
 {
 	struct bytes rest = buf_bytes(text);
+	struct buf out = {0}, ignored = {0};
+	struct scope s;
 
-	if (!served_is_old(rest))
+	scope_parse(&s, "", rest, &ignored);
+	for (const struct scope_item *it = s.items.v; it < s.items.v + s.items.n; it++) {
+		if (!text_invalid_line(it->text))
+			continue;
+		insert_line(&out, &rest, it->text.p, "");
+		(it->kind == ITEM_COMMAND ? escape_command : escape_comments)(&out, it->text);
+		rest = (struct bytes){rest.p + it->text.n, rest.n - it->text.n};
+	}
+	buf_put_bytes(&out, rest);
+	scope_free(&s);
+	buf_free(&ignored);
+	buf_free(text);
+	*text = out;
+}
+
+void served_migrate(struct buf *text)
+{
+	if (!served_is_old(buf_bytes(text)))
 		return;
+	if (text_invalid_line(buf_bytes(text)))
+		escape_invalid_items(text);
+	struct bytes rest = buf_bytes(text);
 	struct buf out = {0}, ignored = {0};
 	struct command_line l = {0};
 	struct scope s;

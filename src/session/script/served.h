@@ -14,6 +14,7 @@
 /* Returns true if the text is a recording of `serve`, or the start of one, and names no release after 1.0.20. */
 bool served_is_old(struct bytes text);
 /* In an old recording, sets leader-send to after-fsync from a cluster's first `disk` to the end of the file.
+ * It also escapes NULs and invalid UTF-8.
  * Any other text, and a cluster that chooses an order itself, stay as they are. */
 void served_migrate(struct buf *text);
 

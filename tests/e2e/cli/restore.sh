@@ -73,7 +73,21 @@ journal '> put a 1' . '> user add eve:secret --gone' .
 restores_as 'a rejected command with a password' 'put a 1;# not run: user add ...'
 keeps_journal 'unknown flag: --gone'
 
-# So do the commands that were typed on a cluster which cannot be restored.
+# What is saved must open again, so bytes that have no escape are rejected.
+byte=$(printf '\344')
+journal '> put a 1' . '> user add eve --interactive=false' "+ p$byte" . "> put b $byte" .
+restores_as 'a password that is not UTF-8' 'put a 1;# not run: user add ...;put b "\xe4"'
+keeps_journal 'expected UTF-8'
+
+# A damaged line is reported, and the lines that continue it change no other command.
+for damage in '\0\0put b 2' '\0\0\n+ x\n!' '.\0\0put b 2' 'put b 2'; do
+	journal '> put a 1' .
+	printf '%b\n' "$damage" '> put c 1' . >>"$state/journal-1"
+	restores_as "after $damage" 'put a 1;put c 1'
+	keeps_journal 'line 4 of the journal is damaged'
+done
+
+# The commands that were typed on a cluster which cannot be restored become comments.
 for load in '< /missing.scope' '> new --from=missing.db'; do
 	journal '> put a 1' . "$load" . '@ main 0 0' '> del a' . '> new' . '> put b 1' .
 	restores_as "after $load" "put a 1;# not run: $(echo "$load" | sed 's/^> //; s/^</demo/');# not run: del a;new;put b 1"

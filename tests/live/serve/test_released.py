@@ -98,6 +98,20 @@ class Released(Case):
         self.assertEqual(read(path).count("set leader-send after-fsync\n"), 1)
         self.assertEqual(os.listdir(self.folder).count("session-1.scope"), 0)
 
+    def test_raw_bytes_of_an_old_recording_replay(self):
+        with open(self.file("session.scope"), "wb") as f:
+            f.write(TITLE.encode() + b"# \xe4\nput a \xe4\nwhy \xe4\nput b x\0y\n")
+        self.assertEqual(run(ETCDSCOPE, "run", f.name)[0], 0)
+        self.serve(f.name)
+        self.assertEqual([self.connect().call("KV/Range", {1: key})[2, 5] for key in "ab"], [b"\xe4", b"x\0y"])
+
+    def test_a_raw_byte_is_recorded_as_an_escape(self):
+        server = self.serve("--control=control")
+        self.assertEqual(run(ETCDSCOPE, "ctl", "--control=control", b"put a \xe4", cwd=self.folder), (0, "OK\n"))
+        self.assertIn("expected UTF-8", run(ETCDSCOPE, "ctl", "--control=control", b"user add u\n\xe4\n\xe4", cwd=self.folder)[1])
+        server.stop_and_replay()
+        self.assertIn('put a "\\xe4"\n', read(server.path))
+
     def test_a_new_recording_of_a_slow_leader_is_not_migrated(self):
         server = self.serve()
         self.assertIn("OK", server.type("disk S1 --delay=2s", "put k v", "disk S1 --reset", "wait 5"))

@@ -33,7 +33,7 @@
  *   .                      ... and the text is whole
  *   > demo 3               the text of a demo stands there too, before its `.`
  *
- * A reader skips a line with an unknown mark, but rejects an unknown setting.  A journal is
+ * A reader reports a line with an unknown mark as damaged, and rejects an unknown setting.  A journal is
  * locked as long as its session runs.
  */
 #ifndef SESSION_JOURNAL_JOURNAL_H

@@ -81,13 +81,14 @@ static void read_variable(struct left_journal *l, struct bytes rest)
 	r->unset = !rest.n || !go_unquote(rest, &used, &r->text);
 }
 
-static void read_record(struct left_journal *l, struct bytes line)
+static void read_record(struct left_journal *l, struct bytes line, size_t number)
 {
+	bool has_mark = line.n < 2 || line.p[1] == ' ' || line.p[0] == '#';
 	struct bytes rest =
 	    line.n > 2 ? (struct bytes){line.p + 2, line.n - 2} : (struct bytes){"", 0};
 	struct record *last = l->records.n ? &l->records.v[l->records.n - 1] : NULL;
 
-	switch (line.n ? line.p[0] : ' ') {
+	switch (has_mark ? line.p[0] : 0) {
 	case '=':
 		add_record(l, RECORD_SETTING)->name = first_word(&rest);
 		buf_put_bytes(&l->records.v[l->records.n - 1].text, rest);
@@ -148,8 +149,11 @@ static void read_record(struct left_journal *l, struct bytes line)
 			last->refused = line.p[0] == '!';
 		}
 		break;
-	default:
+	case 'v': /* older releases chose their rules with it */
 		break;
+	default:
+		buf_printf(&add_record(l, RECORD_DAMAGED)->text,
+			   "line %zu of the journal is damaged", number);
 	}
 }
 
@@ -204,8 +208,9 @@ static const char *read_journal(struct left_journal *l)
 	rest = buf_bytes(&l->text);
 	if (!scope_next_line(&rest, &line) || !bytes_is(line, JOURNAL_FIRST_LINE))
 		return "unknown format: expected \"" JOURNAL_FIRST_LINE "\" on line 1";
-	while (scope_next_line(&rest, &line))
-		read_record(l, line);
+	for (size_t number = 2; scope_next_line(&rest, &line); number++)
+		if (line.n)
+			read_record(l, line, number);
 	struct record *last = l->records.n ? &l->records.v[l->records.n - 1] : NULL;
 	if (last && last->kind == RECORD_LOAD && !last->ended)
 		buf_clear(&last->script); /* a power cut may have taken the rest of it */

@@ -14,7 +14,8 @@ enum record_kind {
 	RECORD_LOAD,
 	RECORD_VARIABLE,
 	RECORD_ANNOTATION,
-	RECORD_UNDO
+	RECORD_UNDO,
+	RECORD_DAMAGED /* `text` is the error message */
 };
 
 struct record {

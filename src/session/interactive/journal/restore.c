@@ -12,6 +12,7 @@
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
 #include "session/run/progress.h"
+#include "session/script/escape.h"
 #include "session/script/migrate.h"
 #include "session/script/rows.h"
 #include "session/script/script_file.h"
@@ -166,8 +167,9 @@ static bool run_command(const struct restoring *g, const struct record *r, struc
 	migrate(g, &command);
 	player_interrupt_typed(s->player, r->stop);
 	s->was_rejected = false;
-	bool ok =
-	    session_run(s, buf_bytes(&command), &out, err) != SESSION_ERROR && !s->was_rejected;
+	bool ok = escape_check(buf_bytes(&command), err) &&
+		  session_run(s, buf_bytes(&command), &out, err) != SESSION_ERROR &&
+		  !s->was_rejected;
 	player_interrupt_typed(s->player, UINT64_MAX);
 
 	size_t at;
@@ -319,6 +321,9 @@ static bool replay(struct restoring *g, const struct record *r, struct buf *err)
 	case RECORD_ANNOTATION:
 		session_annotate(s, buf_bytes(&r->text));
 		break;
+	case RECORD_DAMAGED:
+		buf_put_bytes(err, buf_bytes(&r->text));
+		return false;
 	case RECORD_UNDO:
 		if (!g->lacks_cluster)
 			session_drop_later_commands(s);
@@ -341,7 +346,7 @@ static void put_command(struct buf *out, const struct record *r)
 		buf_puts(out, "demo ");
 	if (row && command_has_password(buf_bytes(&r->text)))
 		buf_printf(out, "%s ...", row->name);
-	else if (r->kind != RECORD_SETTING)
+	else if (r->kind != RECORD_SETTING && r->kind != RECORD_DAMAGED)
 		buf_put_bytes(out, buf_bytes(&r->text));
 }
 
@@ -442,7 +447,8 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 		player_show_progress(s->player);
 		if (r->kind == RECORD_COMMAND && !r->ended)
 			g.unended = r;
-		else if (!r->refused && (i >= restart || survives_restart(r)))
+		else if (r->kind == RECORD_DAMAGED ||
+			 (!r->refused && (i >= restart || survives_restart(r))))
 			restore_record(&g, r);
 	}
 	s->restoring = false;
