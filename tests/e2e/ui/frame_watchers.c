@@ -89,8 +89,12 @@ static const char *phase_of(const struct frame *f, const struct watch_client *k)
 
 	if (!served) /* its member has crashed or canceled it, and the client does not know yet */
 		return "";
-	return served->group == WATCHER_UNSYNCED || k->state == WATCH_REPLAYING ? "UNSYNCED"
-										: " synced";
+	if (served->group == WATCHER_UNSYNCED || k->state == WATCH_REPLAYING)
+		return "UNSYNCED";
+	bool is_silent =
+	    world_member(f->w, k->at)->condition == MEMBER_PAUSED || f->w->cut[k->at][LINK_CLIENT];
+
+	return is_silent ? "waiting" : " synced";
 }
 
 static void check_status(const struct frame *f, const struct drawn_watcher *d)
