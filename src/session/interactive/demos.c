@@ -229,13 +229,13 @@ void demos_put_numbers(struct buf *out)
 
 /* --- choosing */
 
-/* A name is a prefix of the title, or a part of the file name. */
+/* A name is a prefix of the title, or a part of the file name without its extension. */
 static bool is_named(const struct demo *d, const char *which)
 {
 	const char *file = base_name(d->path);
 	size_t n = strlen(which);
 
-	if (n == 0)
+	if (n == 0 || scope_has_extension(which))
 		return false;
 	if (which[0] == 'i' && d->incident && strtol(which + 1, NULL, 10) == d->incident)
 		return true;
