@@ -177,14 +177,25 @@ static void tell_rejection(struct conversation *c, const struct buf *err)
 	tell_error(c, error);
 }
 
-/* Passes the text from offset `from` on through filters that the session has accepted. */
-static void filter_narration(struct plain *t, size_t from, struct bytes filters)
+static bool only_selects_lines(const struct words *line)
+{
+	for (const struct pipe *p = line->pipes; p < line->pipes + line->npipes; p++)
+		if (pipe_needs_end(p) || p->kind == PIPE_HEAD)
+			return false;
+	return true;
+}
+
+/* Passes the text from offset `from` on through filters that the session has accepted.  If one such as wc
+ * has already printed its result, the text is dropped. */
+static void filter_narration(struct plain *t, size_t from, struct bytes filters, bool has_result)
 {
 	struct words line = {0};
 	struct buf ignored = {0};
 
-	if (words_cut(&line, filters, &ignored))
+	if (words_cut(&line, filters, &ignored) && (!has_result || only_selects_lines(&line)))
 		pipes_filter_all(&t->out, NULL, from, &line);
+	else if (from < t->out.n)
+		t->out.p[t->out.n = from] = 0;
 	words_free(&line);
 	buf_free(&ignored);
 }
@@ -193,7 +204,8 @@ static void filter_narration(struct plain *t, size_t from, struct bytes filters)
 static enum session_result run_line(struct conversation *c, struct bytes line)
 {
 	struct plain *t = &c->t;
-	struct buf out = {0}, err = {0}, undone = {0}, filters = {0};
+	struct buf out = {0}, err = {0}, undone = {0};
+	struct last_filters filters = {0};
 	struct player_position before = player_at(t->p);
 	bool was_between_steps = is_between_steps(t->p);
 	size_t branches = player_branches(t->p); /* a new one may cut a step short */
@@ -224,21 +236,24 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	if (has_loaded)
 		advice_introduce_lesson(&c->advice, t);
 	plain_put(t, buf_bytes(&out));
+	if (!filters.are_deferred)
+		narration = t->out.n;
 	if (has_loaded)
 		plain_start(t);
 	else if (has_ended_step && player_branches(t->p) == branches)
 		tell_step(t);
 	else if (has_moved || undone.n)
 		tell_changes(t, buf_str(&undone), log.ends_back);
-	if (filters.n)
-		filter_narration(t, narration, buf_bytes(&filters));
+	if (filters.text.n)
+		filter_narration(t, narration, buf_bytes(&filters.text),
+				 !filters.are_deferred && out.n);
 	if (t->prompts)
 		plain_prose(t, "", session_notice(t->session));
 	if (r == SESSION_ERROR)
 		tell_rejection(c, &err);
 	else if (r == SESSION_SCREEN)
 		plain_say(t, "That command works only on the screen; use show to print a pane.");
-	buf_free(&filters);
+	buf_free(&filters.text);
 	buf_free(&undone);
 	buf_free(&out);
 	buf_free(&err);

@@ -247,20 +247,28 @@ void session_put_notes(struct session *s, struct buf *out)
 	put_verdict(s, is_new, out);
 }
 
-void session_defer_filters(struct session *s, struct buf *filters)
+void session_defer_filters(struct session *s, struct last_filters *filters)
 {
-	s->deferred_filters = filters;
+	s->last_filters = filters;
 }
 
 static void filter_output(struct session *s, const struct typed *t, size_t printed, bool has_loaded)
 {
 	const struct command_line *l = t->l;
-	bool is_narrated = has_loaded || l->row->layer == LAYER_PLAYER || l->row->without_screen;
+	struct last_filters *last = s->sourcing ? NULL : s->last_filters;
+	bool opens_exercise = l->row == &cmd_open_exercise;
+	bool is_filtered = stage_runs(l) && !opens_exercise;
 
-	if (l->cut.npipes && is_narrated && s->deferred_filters && !s->sourcing &&
-	    s->reader.count == 1)
-		buf_put_bytes(s->deferred_filters, l->cut.filters);
-	else
+	if (opens_exercise && l->cut.npipes && !s->screen && !s->restoring)
+		session_put_notes(s, t->out);
+	if (last) {
+		buf_clear(&last->text);
+		buf_put_bytes(&last->text, l->cut.npipes ? l->cut.filters : BYTES(""));
+		last->are_deferred = !is_filtered && s->reader.count == 1 &&
+				     (has_loaded || opens_exercise ||
+				      l->row->layer == LAYER_PLAYER || l->row->without_screen);
+	}
+	if (!is_filtered && !(last && last->are_deferred))
 		pipes_filter_all(t->out, player_line_parts(s->player), printed, &l->cut);
 }
 
@@ -297,7 +305,7 @@ enum session_result session_run_here(struct session *s, const struct command_lin
 		break;
 	}
 	end_in_journal(s, l, before, result == SESSION_ERROR);
-	if (result == SESSION_OK && !stage_runs(l))
+	if (result == SESSION_OK)
 		filter_output(s, &t, printed, session_loads(s) != loads);
 	if (result == SESSION_OK && !s->restoring && !err->n && l->row)
 		put_warning(s, l, err);

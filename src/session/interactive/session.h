@@ -98,9 +98,13 @@ void session_after_command(struct session *s, void (*notify)(void *arg, bool is_
 /* From now on a command typed in a lesson begins a branch of free play: the lesson's text is shown,
  * and would speak of another state. */
 void session_keep_lessons(struct session *s);
-/* For a front end that narrates moves and loads.  If a line is one such command, its filters are not applied,
- * but appended to *filters as they were typed.  NULL ends this. */
-void session_defer_filters(struct session *s, struct buf *filters);
+struct last_filters {
+	struct buf text;   /* as they were typed */
+	bool are_deferred; /* they have not been applied to the command's output */
+};
+/* For a front end that narrates: *filters gets those of a line's last command.  They are deferred if the
+ * line is one move or load.  NULL ends this. */
+void session_defer_filters(struct session *s, struct last_filters *filters);
 /* From now on a screen is there, which shows lessons: `set quiz on` and its like are for it, and no
  * part of a world. */
 void session_set_screen(struct session *s, struct app *screen);

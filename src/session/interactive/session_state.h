@@ -72,13 +72,13 @@ struct session {
 	struct gathered lines; /* of a command that is not finished */
 	struct line_reader reader; /* of typed and pasted lines */
 	struct paste_progress paste;
-	bool joined;		      /* restored from a journal without `branches` */
-	bool told_of_interrupt;	      /* see session_told_of_interrupt */
-	struct buf *deferred_filters; /* see session_defer_filters */
-	bool sourcing;		      /* the command comes from a script, through `source` */
-	unsigned loads;		      /* see session_loads */
-	bool has_annotations;	      /* session_annotate has kept a line since the last load */
-	struct app *screen;	      /* for the handlers of LAYER_SCREEN; NULL: there is none */
+	bool joined;			   /* restored from a journal without `branches` */
+	bool told_of_interrupt;		   /* see session_told_of_interrupt */
+	struct last_filters *last_filters; /* see session_defer_filters */
+	bool sourcing;			   /* the command comes from a script, through `source` */
+	unsigned loads;			   /* see session_loads */
+	bool has_annotations; /* session_annotate has kept a line since the last load */
+	struct app *screen;   /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;
 	size_t bytes_after_steps; /* printed since a command last moved the player */

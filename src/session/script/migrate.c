@@ -242,11 +242,18 @@ static void migrate_line(struct migration *m, struct bytes line)
 
 	copy_to(m, line.p, 0);
 	m->line_end = line.p + line.n;
-	if (pasted_is_plain(line) && pasted_takes_text(line)) {
-		struct bytes separator = line_separator_after_why(line);
+	bool is_why = bytes_starts(line, BYTES("why "));
 
+	if (pasted_is_plain(line) && (is_why || pasted_takes_text(line))) {
+		struct bytes separator = line_separator_after_why(line);
+		struct words cut = {0};
+
+		if (is_why && !words_cut(&cut, line, &ignored) &&
+		    (!separator.n || cut.filters.p < separator.p))
+			separator = cut.filters;
 		if (separator.n) /* what follows it never ran */
 			copy_to(m, separator.p, (size_t)(m->line_end - separator.p));
+		words_free(&cut);
 	} else if (pasted_read(NULL, line, &commands, &ignored)) {
 		for (size_t i = 0; i < commands.v.n; i++)
 			migrate_command(m, &commands, i);

@@ -125,6 +125,21 @@ for command in next back 'goto 4' 'demo 2' 'select member S1' branch; do
 		is "--plain: $command | $filter" "$(tail -n +$((before + 1)) out)" "$($filter <narration | sed 's/^ *//')"
 	done
 done
+for line in 'kill S2 | grep zz' 'put a 1 >/dev/null' 'wait 1; kill S2 | grep zz' 'exercise 1 | grep zz'; do
+	narrate "$line"
+	is "--plain: $line" "$(cat out)" ''
+done
+narrate 'kill S2 | grep -o went.down' 'put a 1 | wc -l'
+is 'filtered narration of cluster commands' "$(xargs <out)" 'went down 1'
+for text in '"etcdserver: request timed out"' '2020-01-02 03:04:05.000000 E | etcdserver: request timed out'; do
+	feed repl "why $text | grep -c Fix"
+	is "a filter after why $text" "$(cat out)" 1
+done
+rejects 'cannot pipe' 'why request timed out | less'
+printf '%s\n' 'why request timed out | less' '# recorded by etcdscope 1.0.20' >old.scope
+try run old.scope
+is 'a bar in the text of why in 1.0.20' $status 0
+rejects 'close each [' "get a | grep '['"
 narrate 'demo 1 >/dev/null' 'next >/dev/null'
 is '--plain with >/dev/null' "$? $(cat out)" '0 '
 finish

@@ -251,9 +251,10 @@ bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words
 	}
 	if (!matcher_init(&m, g, *pattern)) {
 		buf_printf(err,
-			   "grep: invalid or unsupported pattern: expected one line of at most %d "
-			   "bytes and %d repeats, without \\1, \\d or {} after a group; -F takes "
-			   "literal text",
+			   "grep: invalid or unsupported pattern: close each [ ( and {, or use -F "
+			   "for literal text. "
+			   "The limits are one line, %d bytes, %d repeats, and no \\1, \\d or {} "
+			   "after a group",
 			   REGEX_BYTES_MAX, REPEATS_MAX);
 		return false;
 	}

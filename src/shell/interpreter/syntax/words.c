@@ -507,7 +507,28 @@ size_t words_why_length(struct bytes text)
 	return rest.n && rest.p[0] && strchr(";&|", rest.p[0]) ? n : text.n;
 }
 
-/* `why TEXT`: a text of others, whose quotes and bars mean nothing here.  It is one word. */
+/* Returns the length of the text before the first bar that the name of a filter follows. */
+static size_t length_before_filters(struct bytes text)
+{
+	static const char *const names[] = {"grep",    "head",	 "tail", "wc",	 "cat",
+					    "hexdump", "base64", "less", "more", "sort",
+					    "sed",     "awk",	 "jq",	 "tee"};
+
+	for (size_t i = 1; i < text.n; i++) {
+		if (text.p[i] != '|' || !is_blank(text.p[i - 1]))
+			continue;
+		struct bytes name =
+		    without_leading_blanks((struct bytes){text.p + i + 1, text.n - i - 1});
+
+		name.n = name.n ? words_raw_length(name) : 0;
+		for (size_t k = 0; k < sizeof names / sizeof *names; k++)
+			if (bytes_is(name, names[k]))
+				return i - 1;
+	}
+	return text.n;
+}
+
+/* `why TEXT`: a text of others, whose quotes and other bars mean nothing here.  It is one word. */
 static void take_text(struct cutter *c)
 {
 	struct bytes why = BYTES("why "), text = without_leading_blanks(c->s);
@@ -515,7 +536,7 @@ static void take_text(struct cutter *c)
 	if (!bytes_starts(text, why))
 		return;
 	text = without_leading_blanks((struct bytes){text.p + why.n, text.n - why.n});
-	text.n = words_why_length(text);
+	text.n = length_before_filters((struct bytes){text.p, words_why_length(text)});
 	if (!text.n || bytes_starts(text, BYTES("--help")))
 		return;
 	add_word(c->l, BYTES("why"), false);
