@@ -208,7 +208,12 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		result = is_misencoded(s, &r->command, err)
 			     ? SESSION_ERROR
 			     : session_run_parsed(s, &r->command, out, err);
-		sourced_note_status(s, r, out, printed);
+		if (result == SESSION_ERROR && script_status_is_handled(r)) {
+			tell_host(s, session_error(s, err));
+			report_rest(s, result, &r->command, err);
+		}
+		result = sourced_note_status(
+		    s, r, result, output_slice(session_output(s, out), printed, SIZE_MAX));
 		names_variables |= needs_note_on_variables(s, start);
 		if (!s->host)
 			unknown_lease_note(r, player_shell(s->player));

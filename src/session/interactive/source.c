@@ -8,6 +8,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
+#include "session/player/live.h"
 #include "session/player/long_runs.h"
 #include "session/script/rows.h"
 #include "session/interactive/typed.h"
@@ -69,6 +70,13 @@ static enum session_result check_targets(struct session *s, const struct buf *pa
 	return SESSION_MORE;
 }
 
+static void move_to_warnings(struct session *s, struct buf *err)
+{
+	if (err->n)
+		buf_put_bytes(session_warning(s), buf_bytes(err));
+	buf_clear(err);
+}
+
 static enum session_result run_allowed(struct session *s, const struct command_line *l,
 				       struct buf *out, struct buf *err)
 {
@@ -79,10 +87,8 @@ static enum session_result run_allowed(struct session *s, const struct command_l
 	enum session_result result = session_run_parsed(s, l, out, err);
 	s->sourcing = false;
 	player_poll_interrupt(s->player);
-	if (result != SESSION_ERROR && err->n) { /* a notice */
-		buf_put_bytes(session_warning(s), buf_bytes(err));
-		buf_clear(err);
-	}
+	if (result != SESSION_ERROR)
+		move_to_warnings(s, err);
 	if (player_interrupts(s->player) == interrupts)
 		return result;
 	buf_puts(session_interruption(s, err), "the rest of the script was not run");
@@ -107,13 +113,19 @@ static enum session_result run_command(struct session *s, const struct command_l
 	return result;
 }
 
-void sourced_note_status(const struct session *s, struct line_reader *r, const struct buf *out,
-			 size_t printed)
+enum session_result sourced_note_status(struct session *s, struct line_reader *r,
+					enum session_result result, struct output printed)
 {
-	size_t from = r->command.row == &cmd_source ? out->n : printed;
+	bool is_source = r->command.row == &cmd_source;
+	bool is_handled =
+	    result == SESSION_ERROR && !s->told_of_interrupt && script_status_is_handled(r);
 
+	if (is_handled && session_succeeded(s))
+		player_set_line_status(s->player, SCRIPT_STATUS_REJECTED);
 	script_status_ran(r, player_line_status(s->player),
-			  output_slice(session_output(s, out), from, SIZE_MAX));
+			  !is_source && player_line_is_usage_error(s->player),
+			  output_slice(printed, is_source ? printed.text.n : 0, SIZE_MAX));
+	return is_handled ? SESSION_OK : result;
 }
 
 /* Runs the commands that remain of the current line. */
@@ -129,7 +141,11 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 		size_t printed = out->n;
 
 		result = run_command(s, &script->reader.command, out, err);
-		sourced_note_status(s, &script->reader, out, printed);
+		result =
+		    sourced_note_status(s, &script->reader, result,
+					output_slice(session_output(s, out), printed, SIZE_MAX));
+		if (result == SESSION_OK)
+			move_to_warnings(s, err);
 		if (!s->host)
 			unknown_lease_note(&script->reader, player_shell(s->player));
 		script->is_pending = result == SESSION_MORE;
@@ -206,6 +222,10 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 	enum session_result result = run_line(s, out, &why);
 	while ((result == SESSION_OK || result == SESSION_SCREEN) && read_to_command(s))
 		result = run_item(s, &script->scope.items.v[script->next++], out, &why);
+	if (script->reader.status.exit) {
+		buf_printf(&why, "the script exited with status %d", script->reader.status.exit);
+		result = SESSION_ERROR;
+	}
 	if (result == SESSION_ERROR)
 		scope_error(err, script->path, script->line, buf_str(&why));
 	if (result == SESSION_ERROR && !s->told_of_interrupt && has_later_command(script))
@@ -213,7 +233,11 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 	player_batch_progress(s->player, false);
 	if (result != SESSION_MORE) {
 		transcript_note_put(&s->warning, &script->reader.note, script->path);
-		s->reader.status.rejections += script_status_of(&script->reader.status) != 0;
+		int status = script_status_of(&script->reader.status);
+
+		if (status || result == SESSION_ERROR)
+			player_set_line_status(s->player, status ? status : SCRIPT_STATUS_REJECTED);
+		s->reader.status.rejections += status && !script_status_is_handled(&s->reader);
 		sourced_drop(s);
 	}
 	buf_free(&why);

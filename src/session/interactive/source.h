@@ -14,9 +14,10 @@ enum session_result sourced_answer(struct session *s, struct bytes answer, struc
 				   struct buf *err);
 /* Drops the rest of the script, if there is one. */
 void sourced_drop(struct session *s);
-/* Calls script_status_ran for the reader's command, whose output begins at offset `printed` of `out`.
- * The output of `source` is left out, because the file has its own reader. */
-void sourced_note_status(const struct session *s, struct line_reader *r, const struct buf *out,
-			 size_t printed);
+/* Calls script_status_ran for the reader's command, which has printed `printed`.
+ * The output of `source` is left out, because the file has its own reader.  Returns the command's
+ * result, but SESSION_OK for an error that `||` handles, unless Ctrl-C has caused it. */
+enum session_result sourced_note_status(struct session *s, struct line_reader *r,
+					enum session_result result, struct output printed);
 
 #endif

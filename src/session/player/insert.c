@@ -166,6 +166,7 @@ bool player_try_aside(struct player *p, const struct command_line *l, struct buf
 	if (had_error || sh->exit_status)
 		copy_error(&p->line_error, sh);
 	p->line_status = sh->exit_status;
+	p->is_usage_error = sh->is_usage_error;
 	if (!changes && sh->exit_status)
 		p->rejected_status = sh->exit_status;
 	if (!changes)
@@ -205,6 +206,7 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	    source == FROM_PERSON ? stage_try(&p->stage, l, err) : stage_begin(&p->stage, l, err);
 	struct shell *sh = p->stage.sh;
 	p->line_status = sh->exit_status;
+	p->is_usage_error = sh->is_usage_error;
 	p->rejected_status = result == STAGE_REJECTED ? sh->exit_status : 0;
 	if (result == STAGE_REJECTED)
 		swap_error(sh, &p->line_error);
@@ -257,6 +259,7 @@ enum shell_result player_insert(struct player *p, const struct command_line *l, 
 	p->may_show = p->may_rest || !p->told; /* a session shows only what a person waits for */
 	player_run_to(p, (struct player_position){end, 0});
 	p->line_status = p->stage.sh->exit_status;
+	p->is_usage_error = p->stage.sh->is_usage_error;
 	if (source == FROM_PERSON)
 		output_append(out, &p->line_parts, shell_output(p->stage.sh));
 	return SHELL_OK;

@@ -103,4 +103,10 @@ void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg
 void player_set_line_status(struct player *p, int status)
 {
 	p->line_status = status;
+	p->is_usage_error = false;
+}
+
+bool player_line_is_usage_error(const struct player *p)
+{
+	return p->is_usage_error;
 }

@@ -35,6 +35,8 @@ void player_on_discard(struct player *p, void (*discarded)(void *arg), void *arg
 
 /* Sets what player_line_status returns, for a command that the player does not run itself. */
 void player_set_line_status(struct player *p, int status);
+/* Returns true if the last typed command has failed with an error in etcdscope's own words. */
+bool player_line_is_usage_error(const struct player *p);
 /* Sets the status that `show exit` reports until the next command, for a line that could not run. */
 void player_reject_line(struct player *p, int status);
 

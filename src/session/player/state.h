@@ -46,7 +46,8 @@ struct player {
 	struct kept_error line_error;
 	int rejected_status; /* of a line that was rejected at this position, for `show exit`; or 0 */
 	struct output_parts line_parts; /* see player_line_parts */
-	int line_status; /* exit status of the last typed command, even if it was rejected */
+	int line_status;     /* exit status of the last typed command, even if it was rejected */
+	bool is_usage_error; /* likewise, from its shell */
 	struct config cfg;
 	struct stage stage;
 	struct trace *trace; /* owned */

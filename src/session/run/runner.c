@@ -343,6 +343,7 @@ static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
 
 	script_status_ran(&r->reader, stage_of(r)->sh->exit_status,
+			  stage_runs(l) && stage_of(r)->sh->is_usage_error,
 			  output_slice(runner_output(r), printed, SIZE_MAX));
 	mark_explanation(r, printed);
 	r->has_checked |= l->row == &cmd_check;

@@ -173,7 +173,7 @@ static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes fo
 {
 	if (r->is_typed || command_mode() == IN_CONNECT || is_doubtful_change(r, line))
 		return false;
-	if (line_is_other_program(line))
+	if (line_is_other_program(line) || (!r->count && line_may_be_for_host(line)))
 		return pasted_prompt(line) || has_prompts(r, following) || r->has_fronted ||
 		       r->has_shell_ahead;
 	if (!may_be_foreign(line) || unknown_after_prompt(r, line))
@@ -442,6 +442,10 @@ static bool read_open_watch(struct line_reader *r, struct bytes line, bool is_pr
 
 static void explain_rejection(struct bytes line, struct buf *err)
 {
+	if (bytes_is(line, "sleep")) { /* only with a duration does it become `wait` */
+		buf_clear(err);
+		buf_puts(err, "missing argument: expected a duration, as in `sleep 3`");
+	}
 	if (!scope_has_indented_mark(line)) {
 		pasted_lookalikes(line, err);
 		return;

@@ -9,6 +9,7 @@
 #include "commands/simulator/show.h"
 #include "commands/whatif/command.h"
 #include "shell/interpreter/shell.h"
+#include "shell/interpreter/screen_setting.h"
 #include "shell/paste/paste.h"
 #include "shell/paste/quotes.h"
 
@@ -358,6 +359,20 @@ bool line_is_other_program(struct bytes line)
 			return false;
 	} while (rest.n);
 	return !bytes_find(line, BYTES("etcdctl "));
+}
+
+bool line_may_be_for_host(struct bytes line)
+{
+	size_t prompt = pasted_prompt(line);
+	struct bytes rest = {line.p + prompt, line.n - prompt}, name = next_word(&rest);
+
+	if (!prompt || memchr(line.p, '>', prompt) || bytes_find(line, BYTES("etcdctl ")) ||
+	    bytes_find(line, BYTES(";")) ||
+	    next_in_list(&(struct bytes){rest.p, rest.n}).n < rest.n)
+		return false;
+	if (bytes_is(name, "sudo"))
+		name = next_word(&rest);
+	return choice_index("kill|diff|history|jobs|wait|watch", name) >= 0;
 }
 
 /* No command needs more plain words than `role grant-permission admin read key`. */

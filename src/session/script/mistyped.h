@@ -23,6 +23,9 @@ bool line_is_unfinished_command(struct bytes line);
  * not. */
 bool line_is_other_program(struct bytes line);
 
+/* Returns true if the line has a shell's prompt and one command whose name a host has too, such as kill. */
+bool line_may_be_for_host(struct bytes line);
+
 /* Returns true if the line is a shell's command for etcdctl, and not a sentence about one. */
 bool line_is_etcdctl_command(struct bytes line);
 /* Returns true if the line begins with a command that has valid arguments, and is not a sentence. */

@@ -152,6 +152,8 @@ int script_read_file(struct buf *text, const char *path)
 
 void script_put_read_error(struct buf *err, const char *path, int error, struct bytes text)
 {
-	buf_printf(err, "%s:%zu: the script cannot be read (%s)", path,
-		   error == EILSEQ ? text_invalid_line(text) : 1, text_read_error(error));
+	buf_puts(err, path);
+	if (error == EILSEQ)
+		buf_printf(err, ":%zu", text_invalid_line(text));
+	buf_printf(err, ": the script cannot be read (%s)", text_read_error(error));
 }

@@ -47,7 +47,13 @@ static enum handler handler_of(const struct line_reader *r)
 	return HANDLER_NONE;
 }
 
-void script_status_ran(struct line_reader *r, int status, struct output printed)
+bool script_status_is_handled(const struct line_reader *r)
+{
+	return handler_of(r) != HANDLER_NONE;
+}
+
+void script_status_ran(struct line_reader *r, int status, bool is_usage_error,
+		       struct output printed)
 {
 	struct script_status *s = &r->status;
 	enum handler handler = status ? handler_of(r) : HANDLER_NONE;
@@ -57,7 +63,9 @@ void script_status_ran(struct line_reader *r, int status, struct output printed)
 		s->exit = passes_status_on(r) ? s->last : exit_operand(&r->command, s->last);
 	s->last = handler == HANDLER_TRUE ? 0 : status;
 	if (status && handler == HANDLER_NONE &&
-	    output_first_kind(output_find_error(printed, &at)) == OUTPUT_USAGE_ERROR) {
+	    (is_usage_error ||
+	     output_first_kind(output_find_error(printed, &at)) == OUTPUT_USAGE_ERROR)) {
+		s->is_error_piped = r->command.cut.pipes[0].errors == ERRORS_PIPED;
 		s->rejections++;
 		s->in_line++;
 	}
@@ -66,7 +74,8 @@ void script_status_ran(struct line_reader *r, int status, struct output printed)
 /* A recording keeps only the text of its lines. */
 void script_status_recorded(struct script_status *s, struct bytes recorded)
 {
-	if (!s->in_line || !bytes_find(recorded, BYTES("Error: ")))
+	if (!s->in_line ||
+	    !(s->is_error_piped ? recorded.n > 0 : bytes_find(recorded, BYTES("Error: ")) != NULL))
 		return;
 	s->rejections -= s->in_line;
 	s->in_line = 0;

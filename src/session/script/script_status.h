@@ -20,12 +20,17 @@ struct script_status {
 	int exit;	   /* as `exit` has set it */
 	size_t rejections; /* all that count, including those of the last line */
 	size_t in_line;
+	bool is_error_piped; /* a filter has read the error of the last rejection */
 };
 
 /* Returns true if the command is `exit` or `quit` with operands other than one status or $?. */
 bool script_status_is_invalid_exit(const struct command_line *l);
-/* Call it after each command that line_reader_next has returned, with its exit status and its output. */
-void script_status_ran(struct line_reader *r, int status, struct output printed);
+/* Call it after each command that line_reader_next has returned, with its exit status and its output.
+ * `is_usage_error` counts even if a filter has removed the error from the output. */
+void script_status_ran(struct line_reader *r, int status, bool is_usage_error,
+		       struct output printed);
+/* Returns true if `||` follows the command that line_reader_next returned last, directly or after `&&`. */
+bool script_status_is_handled(const struct line_reader *r);
 /* Call it with the recorded output of the last line, or with each line of that. */
 void script_status_recorded(struct script_status *s, struct bytes recorded);
 /* Returns the exit status so far. */

@@ -95,6 +95,7 @@ static void fail(struct shell *s, struct job *j, enum exit_status status, bool i
 	command_mark(s, from, is_own ? OUTPUT_USAGE_ERROR : OUTPUT_ERROR);
 	accounting_note_error(s, j, text, j->ncalls ? j->calls[j->ncalls - 1] : 0);
 	s->exit_status = (int)status;
+	s->is_usage_error = is_own;
 	j->failed = true;
 	j->rejected = is_own || status == STATUS_BAD_ARGS || status == STATUS_INVALID_INPUT ||
 		      status == STATUS_BAD_FEATURE;

@@ -143,6 +143,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 		s->status_before = s->exit_status;
 	s->looked = only_looks(l->row);
 	s->exit_status = STATUS_OK;
+	s->is_usage_error = false;
 	s->started_watch = 0;
 	shell_count_anew(s);
 	struct job *j = new_job(s, l);

@@ -108,7 +108,8 @@ struct shell {
 	bool error_is_unexplained;
 	uint64_t unexplained_read;
 	struct account account;
-	int exit_status; /* of the last command, as etcdctl's */
+	int exit_status;     /* of the last command, as etcdctl's */
+	bool is_usage_error; /* it has failed with an error in etcdscope's own words */
 	/* by the last command: its status is 5 if that is canceled at once */
 	uint32_t started_watch;
 	int status_before; /* of the last one that did more than look (show exit) */

@@ -53,7 +53,7 @@ usage 'invalid argument 5: sim takes only options, such as --seeds=A..B' sim 5
 usage '--restore is not an option of run: it applies to demo, repl' run --restore x
 usage 'theme requires --check: etcdscope theme --check NAME' theme dark
 usage 'invalid value --check=x: expected off, step or end' run --check x
-usage 'nothing:1: the script cannot be read (No such file or directory): see `etcdscope --help`' nothing
+usage 'nothing: the script cannot be read (No such file or directory): see `etcdscope --help`' nothing
 
 for mode in repl '--plain demo' 'run x' --version; do
 	# shellcheck disable=SC2086
@@ -97,7 +97,7 @@ for line in 'put "a' 'put "\q"' 'txn' 'save x' 'back' 'source x' 'record x' 'dem
 done
 try run "$work/nowhere"
 is 'status of a missing file' $status 2
-has "$work/err" "$work/nowhere:1: "
+has "$work/err" "$work/nowhere: "
 try run "$work"
 is 'status of a folder' $status 2
 

@@ -61,6 +61,20 @@ gives 0 'kill S9' '| Error: unknown member' 'put a 1' '| OK'
 gives 0 'start S1 || true'
 gives 0 'start S1 && put a 1 || put a 2'
 gives 0 'get a --rev=99' 'put' 'kubectl get pods'
+gives 2 'kill S9 2>&1 | wc -l'
+gives 2 'get a --endpoints=S9 >/dev/null 2>&1'
+gives 0 'kill S9 2>&1 | wc -l' '| 1'
+gives 0 'kill S9 || true' 'get a --rev=99 2>&1 | wc -l'
+gives 128 'partition S9 || exit'
+gives 1 'wait -1 || exit'
+for host in 'kill -9 $(pidof etcd)' 'sudo kill `pidof etcd`' 'diff a b >out' 'watch -n1 date >log'; do
+	modes='run repl' gives 0 '$ etcdctl put a 1' "\$ $host" '$ etcdctl put b 1'
+	is "the writes around $host" "$(grep -c OK out)" 2
+	has err 'skipped line 2'
+done
+modes=$all
+gives 2 '$ put a $(date)'
+gives 2 '$ kill S1 && put a $(date)'
 # Release 1.0.20 ignored any operand.
 modes='run transcript'
 gives 0 'put a 1' '| OK' 'quit for now' 'kill S9' '# recorded by etcdscope 1.0.20'
@@ -73,6 +87,23 @@ echo 'kill S9' >rejects.scope
 printf '%s\n' 'kill S9' '| Error: unknown member' >expects.scope
 gives 2 'source rejects.scope'
 gives 0 'source expects.scope'
+gives 0 'source rejects.scope || true'
+echo 'exit 5' >five.scope
+gives 2 'source five.scope'
+has err 'five.scope:1: the script exited with status 5'
+gives 5 'source five.scope || exit'
+gives 1 'save missing/x || exit 1' 'put a 1'
+is 'the writes after exit' "$(grep -c OK out)" 0
+gives 2 'goto 99 || exit'
+gives 0 'goto 99 || true'
+gives 0 'goto 99 && put a 1 || put a 2'
+printf '%s\n' 'goto 99 || true' 'put a 1' >handles.scope
+gives 0 'source handles.scope'
+has out OK
+gives 2 'demo gone.scope'
+has err 'gone.scope: the script cannot be read'
+gives 2 sleep
+has err 'as in `sleep 3`'
 
 # A line that cannot run is named on standard error alone.
 for line in 'ptu a 1' 'export x.unknown' 'save missing/x.scope' 'goto 999'; do

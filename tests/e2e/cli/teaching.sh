@@ -30,7 +30,7 @@ has out 'step 0 of 3'
 in_demo 1 'demo mine.scope\ngoto 2\nbranch'
 has out 'step 2 of 3'
 try demo absent.scope
-has err 'absent.scope:1: the script cannot be read'
+has err 'absent.scope: the script cannot be read'
 cp mine.scope 2
 in_demo 2 ''
 has out 'Demo 2'
