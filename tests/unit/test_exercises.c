@@ -113,6 +113,7 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"response get /a | head", "no filter"},
 	    {"response del /a => 1", "\"=>\" can never match"},
 	    {"response del /a # no", "\"#\" can never match"},
+	    {"response del /a -> 1 # no", "no comment"},
 	    {"allow del /a # no", "no comment"},
 	    {"response watch k --rev 2", "can never match"},
 	    {"response txn if *", "clauses"},
