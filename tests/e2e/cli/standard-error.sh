@@ -135,6 +135,11 @@ for text in '"etcdserver: request timed out"' '2020-01-02 03:04:05.000000 E | et
 	feed repl "why $text | grep -c Fix"
 	is "a filter after why $text" "$(cat out)" 1
 done
+for text in 'sh -c "etcdctl get a | jq ." failed: etcdserver: request timed out' \
+	'{"cmd":"ps | grep etcd","error":"etcdserver: request timed out"}' "ps | grep it's down: etcdserver: request timed out"; do
+	feed repl "why $text"
+	is "a quoted pipeline in why $text" "$status $(grep -c Fix out)" '0 1'
+done
 rejects 'cannot pipe' 'why request timed out | less'
 printf '%s\n' 'why request timed out | less' '# recorded by etcdscope 1.0.20' >old.scope
 try run old.scope

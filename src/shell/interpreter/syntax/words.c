@@ -507,7 +507,20 @@ size_t words_why_length(struct bytes text)
 	return rest.n && rest.p[0] && strchr(";&|", rest.p[0]) ? n : text.n;
 }
 
-/* Returns the length of the text before the first bar that the name of a filter follows. */
+static bool has_open_quote(struct bytes s)
+{
+	char open = 0;
+
+	for (size_t i = 0; i < s.n; i++)
+		if (s.p[i] == '\\' && open == '"')
+			i++;
+		else if (open ? s.p[i] == open : s.p[i] == '"' || s.p[i] == '\'')
+			open = (char)(open ? 0 : s.p[i]);
+	return open != 0;
+}
+
+/* Returns the length of the text before the first bar that the name of a filter follows.  If a quote
+ * stays open after that bar, the text only quotes a pipeline. */
 static size_t length_before_filters(struct bytes text)
 {
 	static const char *const names[] = {"grep",    "head",	 "tail", "wc",	 "cat",
@@ -523,7 +536,10 @@ static size_t length_before_filters(struct bytes text)
 		name.n = name.n ? words_raw_length(name) : 0;
 		for (size_t k = 0; k < sizeof names / sizeof *names; k++)
 			if (bytes_is(name, names[k]))
-				return i - 1;
+				return has_open_quote((struct bytes){
+					   name.p, (size_t)(text.p + text.n - name.p)})
+					   ? text.n
+					   : i - 1;
 	}
 	return text.n;
 }
