@@ -7,4 +7,6 @@ for word in sleep grep head tail wc echo; do
 	has "$work/out" "these parts of a shell's syntax"
 	has "$work/out" " $word "
 done
+is 'the example of echo' "$(printf 'echo V | etcdctl put K\nget K\n' | "$ETCDSCOPE" run - | xargs)" 'OK K V'
+has "$work/out" 'echo V | etcdctl put K'
 finish

@@ -272,7 +272,7 @@ static const char about_shell[] =
     "  A &                      run a command in the background\n"
     "  sleep 3                  advance the virtual clock, as `wait 3` does\n"
     "  NAME=VALUE   $NAME       set and use a variable\n"
-    "  echo TEXT | put KEY      give a command its input\n"
+    "  echo V | etcdctl put K   give a command its input\n"
     "  A | grep PATTERN         select lines, with -E -F -v -i -c -o -A -B -C\n"
     "  A | head   tail   wc -l  keep the first or last lines, or count them\n"
     "  A >/dev/null   A 2>&1    discard the output, or filter the errors too\n\n"
