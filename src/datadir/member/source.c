@@ -283,6 +283,7 @@ bool source_step(struct source *s)
 				     "checked by the rules of 3.7");
 	s->lost_rows = s->index.lost_rows;
 	s->lost = s->backend.lost;
+	s->has_wrong_digest = s->backend.digest == DIGEST_WRONG;
 	s->ready = true;
 	return false;
 }

@@ -51,6 +51,7 @@ struct source {
 	bool replay_is_chosen;	 /* the user has named the last entry to apply */
 	struct buf replayed;	 /* the database, if it was made from the log (database.h) */
 	uint64_t replayed_after; /* with `replayed`: the last entry that the file had applied */
+	bool has_wrong_digest;	 /* of the snapshot, also after a replay has replaced it */
 	bool ready;		 /* source_step has done all */
 };
 

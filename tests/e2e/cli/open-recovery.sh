@@ -84,6 +84,10 @@ for name in old-db zero-page; do
 done
 printf 'replay 50\nsnapshot save %s\n' "$work/part.db" | "$ETCDSCOPE" open "$work/old-db" >"$work/out" 2>&1
 has "$work/out" 'To keep them: `replay 96`'
+cp -R "$work/old-db" "$work/wrong-hash"
+head -c 32 /dev/zero >>"$work/wrong-hash/member/snap/db"
+printf 'replay\nget "" --prefix\n' | "$ETCDSCOPE" open "$work/wrong-hash" >"$work/out" 2>"$work/err"
+has "$work/err" 'any value of this snapshot may be wrong'
 is 'the end of a lagging database' "$(ask "$work/old-db" undelete '' --prefix --rev=end | grep -c ^put)" 90
 is 'and what a backup lacks of it' "$(ask "$work/old-db" $files/tuesday.db undelete --missing-in=tuesday.db | grep -c ^put)" 90
 rm "$work"/old-db/member/wal/*

@@ -252,7 +252,7 @@ static void reject_flag(struct query *q, const struct command_row *row)
 /* A wrong SHA-256 does not tell which value has changed. */
 static bool check_digest(struct query *q, const struct reader *r)
 {
-	return !r->prints_values || q->source->backend.digest != DIGEST_WRONG ||
+	return !r->prints_values || !q->source->has_wrong_digest ||
 	       query_refuse(q,
 			    "any value of this snapshot may be wrong: `history KEY` shows the "
 			    "unverified values, and `snapshot save FILE` writes a readable copy");
