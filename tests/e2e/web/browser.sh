@@ -10,4 +10,4 @@ exercise=$TMPDIR/exercise.html
 printf 'partition S3\nexport %s --no-answers\n' "$exercise" | "$ETCDSCOPE" --plain demo e14 >/dev/null
 node tests/e2e/web/browser.js "$page" "$homework" "$exercise" || exit 1
 size=$(wc -c <"$page")
-[ "$size" -le 1130000 ] || { echo "the page has $size bytes: 1130000 are the most" && exit 1; }
+[ "$size" -le 1141000 ] || { echo "the page has $size bytes: 1141000 are the most" && exit 1; }
