@@ -147,10 +147,9 @@ void web_page(void)
 
 bool ready_page(struct buf *out, struct buf *err)
 {
-	if (!page_source.n)
-		buf_puts(err, "the page is not ready yet: try again in a moment");
+	(void)err;
 	buf_put_bytes(out, buf_bytes(&page_source));
-	return page_source.n > 0;
+	return true;
 }
 
 /* ---- demos: outside the program, so that a page can be exported without their answers ---- */

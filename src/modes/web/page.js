@@ -99,6 +99,7 @@ async function main() {
     return fail("This browser is too old: the page needs Chrome 97, Firefox 113, Safari 16.4 or later.");
   engine = await startEngine(await unpack(), (text) => (dyingWords = text));
   calls = engine.calls;
+  callWith(source, calls.web_page);
   await addDemos();
   const link = await readLink();
   readSharedFiles();
@@ -112,7 +113,6 @@ async function main() {
   importReleasedWork();
   act(() => resumeTab() || openLink(link, openStart));
   document.documentElement.dataset.ms = Math.round(performance.now());
-  setTimeout(() => calls && callWith(source, calls.web_page), 500);
 }
 
 main().catch((error) => fail("The page could not start: " + error.message));

@@ -21,7 +21,6 @@ async function pagesAndTheirExports() {
     await newTab();
     await open(page);
     assert.doesNotMatch(await value("document.body.innerText"), /Copyright|Apache/);
-    await value("new Promise((resolve) => setTimeout(resolve, 500))"); // it follows the page's timer that passes on the source
     await run("export again.html");
     assertHasLicences(await download("again.html"));
   }
