@@ -151,6 +151,8 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	static const char *const lines[] = {
 	    "response del * --prefix *",
 	    "response put /a \\=>",
+	    "response get /a -> /a x \\# y",
+	    "probe get /a -> /a x # y",
 	    "response put /color #fff",
 	    "response get \"\" --prefix --limit=[1-9]* --[d-q]*",
 	    "response member * --learner *",

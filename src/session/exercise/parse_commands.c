@@ -327,6 +327,14 @@ static bool has_joined_arrow(struct bytes text)
 	return false;
 }
 
+static bool has_comment(struct bytes pattern)
+{
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;)
+		if (bytes_is(word, "#"))
+			return true;
+	return false;
+}
+
 /* Splits a text at the word `->`, or else at the first typographic arrow that an output follows.  Returns
  * false if it has neither.  Commands have quotes, but patterns do not. */
 static bool split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output)
@@ -398,6 +406,9 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 		return exercise_fail(
 		    e, line,
 		    "an arrow is part of a word: expected a space on each side, or a final `-> *`");
+	if (c->kind == CONDITION_RESPONSE && has_comment(c->output))
+		return exercise_fail(
+		    e, line, "a pattern has no comment: remove it, or write \\# for the character");
 	if (c->kind == CONDITION_RESPONSE)
 		return parse_command_pattern(e, text, line, false, &c->subject);
 	c->subject = keep(e, text);

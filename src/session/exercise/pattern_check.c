@@ -71,8 +71,8 @@ static const char *check_word(const struct command_row *row, struct bytes word, 
 	/* A fault has no output to filter, and `partition` separates its groups with bars. */
 	if ((bytes_is(word, "|") && row->group != GROUP_FAULTS) || bytes_is(word, "&"))
 		return "no filter and no &";
-	if (bytes_is(word, "=>") || bytes_is(word, "⇒"))
-		return "-> before an output; put \\ before a literal word";
+	if (bytes_is(word, "#") || bytes_is(word, "=>") || bytes_is(word, "⇒"))
+		return "no comment, and -> before an output; put \\ before a literal word";
 	if ((word.p[0] == '"' || word.p[0] == '\'') && !bytes_is(word, "\"\""))
 		return "a word without quotes, or \\ before a literal one";
 	if (is_flag(word) || !literal_start(word).n || row->is_program)
@@ -161,10 +161,6 @@ bool pattern_check_typography(struct exercise *e, struct bytes text, size_t line
 	struct buf plain = {0};
 
 	for (struct bytes word; (word = pattern_next_word(&text)).n; buf_clear(&plain)) {
-		if (bytes_is(word, "#"))
-			exercise_fail(
-			    e, line,
-			    "\"#\" can never match: expected no comment, or \\# for the character");
 		typography_put_plain(&plain, word);
 		if (!bytes_eq(buf_bytes(&plain), word) && !bytes_is(buf_bytes(&plain), "->") &&
 		    word.p[0] != '\\' && !is_in_set_up(e, word))
