@@ -512,7 +512,7 @@ static bool has_open_quote(struct bytes s)
 	char open = 0;
 
 	for (size_t i = 0; i < s.n; i++)
-		if (s.p[i] == '\\' && open == '"')
+		if (s.p[i] == '\\' && open != '\'')
 			i++;
 		else if (open ? s.p[i] == open : s.p[i] == '"' || s.p[i] == '\'')
 			open = (char)(open ? 0 : s.p[i]);
