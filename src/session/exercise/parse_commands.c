@@ -406,7 +406,7 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 		return exercise_fail(
 		    e, line,
 		    "an arrow is part of a word: expected a space on each side, or a final `-> *`");
-	if (c->kind == CONDITION_RESPONSE && has_comment(c->output))
+	if (c->kind == CONDITION_RESPONSE && (has_comment(text) || has_comment(c->output)))
 		return exercise_fail(
 		    e, line, "a pattern has no comment: remove it, or write \\# for the character");
 	if (c->kind == CONDITION_RESPONSE)
