@@ -137,6 +137,7 @@ for text in '"etcdserver: request timed out"' '2020-01-02 03:04:05.000000 E | et
 done
 for text in 'sh -c "etcdctl get a | jq ." failed: etcdserver: request timed out' \
 	'{"cmd":"ps | grep etcd","error":"etcdserver: request timed out"}' '{"c":"a | jq \"b\"","e":"etcdserver: request timed out"}' \
+	'etcdserver: request timed out in \"ps | grep etcd\"' "ps | grep it\\'s down: etcdserver: request timed out" \
 	"ps | grep it's down: etcdserver: request timed out"; do
 	feed repl "why $text"
 	is "a quoted pipeline in why $text" "$status $(grep -c Fix out)" '0 1'

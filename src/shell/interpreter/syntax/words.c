@@ -511,11 +511,14 @@ static bool has_open_quote(struct bytes s)
 {
 	char open = 0;
 
-	for (size_t i = 0; i < s.n; i++)
-		if (s.p[i] == '\\' && open != '\'')
+	for (size_t i = 0; i < s.n; i++) {
+		if (!open && bytes_starts((struct bytes){s.p + i, s.n - i}, BYTES("\\\"")))
+			return true; /* escaped for a quote that began earlier */
+		if (s.p[i] == '\\' && open == '"')
 			i++;
 		else if (open ? s.p[i] == open : s.p[i] == '"' || s.p[i] == '\'')
 			open = (char)(open ? 0 : s.p[i]);
+	}
 	return open != 0;
 }
 
