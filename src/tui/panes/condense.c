@@ -88,23 +88,24 @@ static void put_level(struct buf *out, struct output_parts *parts, struct output
 	}
 }
 
-/* Returns a text that has a value only up to the first line of another request: in one row, either
- * would read as part of the other. */
+/* Returns the lines before the first one that would join a value and another request: in one row,
+ * either would read as part of the other. */
 static struct output joinable_part(struct output text)
 {
 	struct output rest = output_slice(text, 0, BYTES_READ);
-	bool has_value = false;
-	size_t end = 0;
+	bool has_value = false, has_other_request = false;
 
 	for (struct output field; output_next_field(&rest, &field);) {
 		enum output_field kind = output_part_at(field, 0).field;
-		size_t at = field.offset - text.offset;
+		struct bytes before = {text.text.p, field.offset - text.offset};
 
-		if (kind == OUTPUT_ORIGIN && !end && at && text.text.p[at - 1] == '\n')
-			end = at - 1;
+		has_other_request |=
+		    kind == OUTPUT_ORIGIN && before.n && before.p[before.n - 1] == '\n';
 		has_value |= kind == OUTPUT_VALUE;
+		if (has_value && has_other_request)
+			return output_slice(text, 0, (size_t)(bytes_last(before, '\n') - before.p));
 	}
-	return has_value && end ? output_slice(text, 0, end) : text;
+	return text;
 }
 
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns)
