@@ -107,8 +107,10 @@ static void check_status(const struct frame *f, const struct drawn_watcher *d)
 	unsigned behind = stored_between(f, k, next_revision(k), INT64_MAX).n;
 
 	frame_expect(f, WATCHER_PHASE, strstr(status.s, phase_of(f, k)));
+	/* The wire of a waiting watcher is broken, and reaches no member. */
 	frame_expect(f, WATCHER_MEMBER,
-		     number_after(member.s, "S") == (is_connected(k) ? k->at : -1));
+		     number_after(member.s, "S") ==
+			 (is_connected(k) && !strstr(status.s, " waiting") ? k->at : -1));
 	if (seen >= 0)
 		frame_expect(f, WATCHER_SEEN, seen == k->seen);
 	if (needs >= 0)
