@@ -133,7 +133,7 @@ static bool compile(struct matcher *m, const struct grep *g, const char *express
 
 	if (regcomp(&m->regex, expression, flags) != 0)
 		return false;
-	if (g->only_matching && !REG_STARTEND) {
+	if (g->only_matching && REG_STARTEND == 0) {
 		m->has_continuation = compile_after(&m->continuation, ".", expression, flags);
 		if (!m->has_continuation) {
 			regfree(&m->regex);
