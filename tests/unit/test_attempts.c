@@ -11,6 +11,7 @@
 #include "session/interactive/exercises.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
+#include "session/player/exercises.h"
 #include "session/player/lessons.h"
 #include "tui/screen/shell_picture.h"
 #include "tui/screen/stops.h"
@@ -267,68 +268,158 @@ static void a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution(void
 	end_attempt(&t);
 }
 
-/* Appends the line to `unstepped`; a `wait` only as far as the steps went before the verdict. */
-static void step_through(struct session *s, struct bytes line, struct buf *unstepped)
+static bool is_unfinished(struct session *s)
 {
-	int64_t start = player_world(s->player)->now_ms;
-
-	exec(s, BYTES("stepping on"));
-	exec(s, line);
-	while (player_attempt(s->player)->state == ATTEMPT_OPEN &&
-	       (player_shell(s->player)->held || sim_pending(player_world(s->player))))
-		exec(s, BYTES("step"));
-	if (player_shell(s->player)->held && bytes_starts(line, BYTES("wait ")))
-		buf_printf(unstepped, "wait %lldms\n",
-			   (long long)(player_world(s->player)->now_ms - start));
-	else
-		buf_printf(unstepped, "%.*s\n", (int)line.n, line.p);
-	exec(s, BYTES("stepping off"));
+	return player_shell(s->player)->held || sim_pending(player_world(s->player));
 }
 
-static bool solves(struct student *t, const char *name, struct bytes lines)
+/* Runs a command to its end in steps, most of them single. */
+static void step_through(struct student *t, struct bytes line, struct prng *g)
 {
-	open_attempt(t, name);
+	enum { SINGLE_STEPS_MAX = 400 };
+
+	if (!player_world(t->s->player)->cfg.stepping)
+		type(t, BYTES("stepping on"));
+	type(t, line);
+	for (uint64_t n = prng_below(g, SINGLE_STEPS_MAX); n && is_unfinished(t->s); n--)
+		exec(t->s, BYTES("step"));
+	if (player_shell(t->s->player)->held && prng_below(g, 2))
+		type(t, BYTES("step request"));
+	if (is_unfinished(t->s))
+		type(t, BYTES("step command"));
+	if (prng_below(g, 2))
+		type(t, BYTES("stepping off"));
+}
+
+/* Appends what GOALS shows and what the grader says of the saved attempt, which it then ends. */
+static void put_verdicts(struct buf *out, struct student *t)
+{
+	const struct attempt *a = player_attempt(t->s->player);
+	struct buf script = {0};
+
+	after(t, BYTES("(end)"));
+	player_write_so_far(t->s->player, &script, false);
+	struct grade g = grade_submission(&t->s->exercises, buf_bytes(&script), GRADE_FULLY);
+
+	buf_printf(out, "state %d, goals %x, %zu commands, %s; verdict %d, %s", a->state,
+		   a->goals_met, a->commands, a->message ? a->message->text : "", g.verdict,
+		   buf_str(&g.message));
+	grade_free(&g);
+	buf_free(&script);
+	end_attempt(t);
+}
+
+/* With `g`, the commands run in random steps. */
+static void play(struct buf *verdicts, const char *name, struct bytes lines, struct prng *g)
+{
+	struct student t = {0};
+
+	open_attempt(&t, name);
 	for (struct bytes line; scope_next_line(&lines, &line);)
-		exec(t->s, line);
-	bool is_solved = player_has_solved(t->s->player);
-
-	end_attempt(t);
-	return is_solved;
+		if (g && attempt_lets_time_pass(player_attempt(t.s->player)))
+			step_through(&t, line, g);
+		else
+			exec(t.s, line);
+	put_verdicts(verdicts, &t);
 }
 
-static void compare_with_stepped(struct student *t, const char *name, struct bytes lines, void *arg)
+/* Drops, repeats and postpones some commands, and adds waits. */
+static void put_varied(struct buf *out, struct bytes lines, struct prng *g)
 {
-	struct buf unstepped = {0};
+	struct buf last = {0};
 
-	(void)arg;
-	if (bytes_find(lines, BYTES("step")) || bytes_find(lines, BYTES("submit")))
-		return;
-	open_attempt(t, name);
-	if (!attempt_lets_time_pass(player_attempt(t->s->player))) {
-		end_attempt(t);
-		return;
+	for (struct bytes line; scope_next_line(&lines, &line);) {
+		uint64_t choice = prng_below(g, 10);
+
+		for (int n = choice == 0 ? 0 : choice == 1 ? 2 : 1; n > 0; n--)
+			buf_printf(choice == 2 ? &last : out, "%.*s\n", (int)line.n, line.p);
+		if (choice > 6)
+			buf_printf(out, "wait %dms\n", 1 + (int)prng_below(g, 6000));
 	}
-	for (struct bytes rest = lines, line; scope_next_line(&rest, &line);)
-		step_through(t->s, line, &unstepped);
-	after(t, lines);
-	bool is_solved = player_has_solved(t->s->player);
+	buf_put_bytes(out, buf_bytes(&last));
+	buf_free(&last);
+}
+
+static void compare_with_stepped(const char *name, struct bytes lines, struct prng *g)
+{
+	struct buf whole = {0}, stepped = {0};
+
+	play(&whole, name, lines, NULL);
+	play(&stepped, name, lines, g);
+	if (strcmp(whole.p, stepped.p) != 0)
+		fail_msg("exercise %s\n%swithout steps: %s\nwith steps: %s", name, lines.p, whole.p,
+			 stepped.p);
+	buf_free(&whole);
+	buf_free(&stepped);
+}
+
+/* Predictions and programs have no steps. */
+static void compare_variants(struct student *t, const char *name, struct bytes lines, void *prng)
+{
+	struct buf varied = {0};
+
+	open_attempt(t, name);
+	bool can_step = attempt_lets_time_pass(player_attempt(t->s->player));
 
 	end_attempt(t);
-	/* Steps may stop at a goal that holds only for a part of a `wait`, as a shorter one does. */
-	if (solves(t, name, lines) != is_solved &&
-	    !(is_solved && solves(t, name, buf_bytes(&unstepped))))
-		fail_msg("only with%s stepping, this solves %s:\n%s", is_solved ? "" : "out", name,
-			 lines.p);
-	buf_free(&unstepped);
+	if (!can_step || bytes_find(lines, BYTES("step")))
+		return;
+	compare_with_stepped(name, lines, prng);
+	put_varied(&varied, lines, prng);
+	compare_with_stepped(name, bytes_of(buf_str(&varied)), prng);
+	buf_free(&varied);
 }
 
 static void slow_stepping_changes_no_verdict(void **state)
 {
+	struct prng g = {test_seed(1)};
+
 	(void)state;
-	for_each_script("demos/exercises/solutions/*.scope", compare_with_stepped, NULL);
-	/* The attempts at exercise 27 wait for minutes, which takes too many steps. */
-	for_each_script("tests/golden/exercises/attempts/[01]*.scope", compare_with_stepped, NULL);
-	for_each_script("tests/golden/exercises/attempts/2[!7]*.scope", compare_with_stepped, NULL);
+	for_each_script("demos/exercises/solutions/*.scope", compare_variants, &g);
+	for_each_script("tests/golden/exercises/attempts/*.scope", compare_variants, &g);
+}
+
+/* Two members lead from about 1 s to 2 s after the partition. */
+static void a_command_is_judged_where_it_ends_or_is_cut_short(void **state)
+{
+	static const struct {
+		const char *commands;
+		int64_t step_until_ms;
+		const char *then;
+		bool is_solved, passes;
+	} cases[] = {
+	    {"stepping on; wait 5", 4000, "step command", false, false},
+	    {"stepping on; wait 5", 1500, "stepping on; step command", false, false},
+	    {"stepping on; wait 5", 4000, "stepping off", false, false},
+	    {"stepping on; wait 5", 1500, "stepping off", true, true},
+	    {"stepping on; wait 5", 1500, "heal; wait 5; step command", true, true},
+	    /* Release 1.0.20 stored such solutions. */
+	    {"stepping on; wait 5", 1500, "", false, true},
+	    {"", 4000, "", true, true},
+	    {"step 1000", 0, "", true, true},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct student t = {0};
+		struct buf script = {0};
+
+		open_attempt(&t, "two-leaders");
+		type(&t, BYTES("partition S1"));
+		type(&t, bytes_of(cases[i].commands));
+		while (player_world(t.s->player)->now_ms < cases[i].step_until_ms)
+			exec(t.s, BYTES("step"));
+		type(&t, bytes_of(cases[i].then));
+		player_write_so_far(t.s->player, &script, false);
+		struct grade g = grade_submission(&t.s->exercises, buf_bytes(&script), GRADE_FULLY);
+
+		if (player_has_solved(t.s->player) != cases[i].is_solved ||
+		    (g.verdict == VERDICT_PASS) != cases[i].passes)
+			fail_msg("case %zu has the verdict %d", i, g.verdict);
+		grade_free(&g);
+		buf_free(&script);
+		end_attempt(&t);
+	}
 }
 
 static struct session *open_exported(struct session *teacher, enum lesson_content content)
@@ -370,6 +461,7 @@ int main(void)
 	    cmocka_unit_test(slow_a_solved_attempt_is_handed_in),
 	    cmocka_unit_test(a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution),
 	    cmocka_unit_test(slow_stepping_changes_no_verdict),
+	    cmocka_unit_test(a_command_is_judged_where_it_ends_or_is_cut_short),
 	    cmocka_unit_test(a_page_without_answers_does_not_open_at_the_end),
 	};
 

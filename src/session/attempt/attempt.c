@@ -1,6 +1,7 @@
 #include "session/attempt/attempt.h"
 
 #include "base/blanks.h"
+#include "commands/simulator/rows.h"
 #include "session/attempt/allow.h"
 #include "session/attempt/pattern.h"
 #include "session/attempt/rows.h"
@@ -123,6 +124,7 @@ static void judge_cluster(struct attempt *a, struct shell *sh)
 {
 	const struct exercise *e = a->exercise;
 
+	a->is_unjudged = false;
 	a->goals_met = judge_goals(&a->judge, sh);
 	a->message = NULL;
 	bool passes = !first_unmet_goal(e, a->goals_met);
@@ -144,6 +146,32 @@ static void judge_cluster(struct attempt *a, struct shell *sh)
 		a->state = ATTEMPT_SOLVED;
 	else
 		a->message = judge_first(&a->judge, sh, e->tips.v, e->tips.n);
+}
+
+void attempt_judge_unfinished(struct attempt *a, struct shell *sh)
+{
+	if (a->is_unjudged && a->state == ATTEMPT_OPEN)
+		judge_cluster(a, sh);
+}
+
+/* Without stepping, a command ends when its job has ended and no event is due. */
+static bool is_finished(const struct attempt *a, const struct shell *sh)
+{
+	return !(sh->fg && sh->fg->command == a->latest_command) && !sim_pending(sh->w);
+}
+
+static void judge_if_finished(struct attempt *a, struct shell *sh)
+{
+	a->is_unjudged = true;
+	if (is_finished(a, sh))
+		attempt_judge_unfinished(a, sh);
+}
+
+static void count_towards_limits(struct attempt *a)
+{
+	if (++a->judged > ATTEMPT_COMMANDS_MAX || a->judge.events > RUN_EVENTS_MAX ||
+	    a->judge.probe_too_long)
+		a->state = ATTEMPT_OVER_LIMIT;
 }
 
 static void judge_answer(struct attempt *a, struct shell *sh)
@@ -172,12 +200,9 @@ static void end_command(struct attempt *a, struct shell *sh)
 		take_response(a, sh);
 	else if (a->exercise->kind == EXERCISE_PREDICT)
 		judge_answer(a, sh);
-	else if (a->state == ATTEMPT_OPEN)
-		judge_cluster(a, sh);
-	a->judged++;
-	if (a->judged > ATTEMPT_COMMANDS_MAX || a->judge.events > RUN_EVENTS_MAX ||
-	    a->judge.probe_too_long)
-		a->state = ATTEMPT_OVER_LIMIT;
+	else
+		judge_if_finished(a, sh);
+	count_towards_limits(a);
 }
 
 /* --- running */
@@ -264,16 +289,26 @@ static bool begin_program_line(struct attempt *a, struct shell *sh, const struct
 	return begun;
 }
 
+static bool continues_command(const struct command_line *l)
+{
+	return l->row == &cmd_step ||
+	       (l->row == &cmd_stepping && l->nargs == 1 && bytes_is(l->args[0], "on"));
+}
+
 static bool begin_typed(struct attempt *a, struct shell *sh, const struct command_line *l,
 			bool may_reject)
 {
 	struct buf ignored = {0};
 
+	if (attempt_lets_time_pass(a))
+		a->is_running = !allow_only_looks(l) || attempt_observes(a, l->row);
+	if (a->is_running && !continues_command(l)) {
+		attempt_judge_unfinished(a, sh);
+		a->latest_command = sh->commands + 1;
+	}
 	a->commands +=
 	    a->state == ATTEMPT_OPEN && allow_check(a->exercise, sh->w, l, &ignored) == RUN_COUNTED;
 	buf_free(&ignored);
-	if (attempt_lets_time_pass(a))
-		a->is_running = !allow_only_looks(l) || attempt_observes(a, l->row);
 	return judge_begin(&a->judge, sh, l, may_reject);
 }
 
@@ -305,10 +340,15 @@ bool attempt_begin(struct attempt *a, struct shell *sh, const struct command_lin
 
 void attempt_step(struct attempt *a, struct shell *sh)
 {
-	if (is_over(a)) {
+	if (is_over(a))
 		shell_step(sh);
-		return;
+	else
+		judge_step(&a->judge, sh);
+	/* `step N` is judged wherever N single steps would be. */
+	if (sh->in_step && a->state == ATTEMPT_OPEN && attempt_lets_time_pass(a) &&
+	    is_finished(a, sh)) {
+		judge_cluster(a, sh);
+		count_towards_limits(a);
 	}
-	judge_step(&a->judge, sh);
 	proceed(a, sh);
 }

@@ -24,8 +24,11 @@ struct attempt {
 	const struct exercise_check *message; /* the `never` or the tip that holds; NULL: none */
 	/* The commands that count towards par; in a prediction, the answers given. */
 	size_t commands;
-	size_t judged;	 /* all commands after which the checks have run */
-	bool is_running; /* a command has begun, and is yet to be judged */
+	size_t judged;	 /* all commands that have run, and the checks within each `step N` */
+	bool is_running; /* the typed command has begun, and has not ended or paused */
+	/* The shell's number of the latest command that was not a `step`. */
+	uint32_t latest_command;
+	bool is_unjudged; /* stepping has paused that command, or the events that it made due */
 
 	/* The state of a prediction. */
 	struct index_range pending; /* commands of the answered task that have not begun */
@@ -56,6 +59,9 @@ bool attempt_begin(struct attempt *a, struct shell *sh, const struct command_lin
 		   bool may_reject);
 /* Runs one event of the command, and checks the goals when it ends.  Call it while shell_busy. */
 void attempt_step(struct attempt *a, struct shell *sh);
+/* Checks the goals now if stepping has left a command unfinished.  Steps only continue a command, so
+ * they add no checks; any other command cuts it short, and calls this first. */
+void attempt_judge_unfinished(struct attempt *a, struct shell *sh);
 
 /* Appends a safe exercise's program as a script. */
 void attempt_put_script(struct buf *out, const struct attempt *a);

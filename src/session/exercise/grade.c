@@ -212,6 +212,7 @@ static void end_solution(struct grader *g)
 	struct solution *s = &g->solution;
 
 	if (s->grade.verdict != VERDICT_REJECTED || s->is_searched) {
+		attempt_judge_unfinished(&g->stage.attempt, g->stage.sh);
 		s->grade.commands = (int64_t)a->commands;
 		if (attempt_takes_program(a))
 			judge_program(g);
@@ -288,8 +289,10 @@ static bool begin_command(struct grader *g, const struct command_line *l, struct
 	struct solution *s = &g->solution;
 
 	if (!command_edits_program(l->row) &&
-	    !attempt_accepts(&g->stage.attempt, g->stage.sh->w, l, err))
-		return false;
+	    !attempt_accepts(&g->stage.attempt, g->stage.sh->w, l, err)) {
+		attempt_judge_unfinished(&g->stage.attempt, g->stage.sh);
+		return g->stage.attempt.state == ATTEMPT_SOLVED;
+	}
 	enum stage_result result = stage_try(&g->stage, l, err);
 	if (result != STAGE_REJECTED)
 		return result != STAGE_MALFORMED;
