@@ -2,11 +2,9 @@
 #include <inttypes.h>
 
 #include "commands/history/change.h"
-#include "commands/history/history.h"
+#include "commands/history/diff_script.h"
 #include "base/text.h"
 #include "datadir/member/entry_text.h"
-#include "datadir/member/leased_keys.h"
-#include "kube/object/object.h"
 #include "shell/output/report.h"
 
 enum { OLD, NEW, SIDES };
@@ -116,150 +114,16 @@ struct diff_counts history_count_differences(struct diff_side from, struct diff_
 	return counts;
 }
 
-/* Fills *kv with a side's key; if the side lacks it, with a deletion at revision 0.  Returns false
- * if its bytes are gone or were not loaded. */
-static bool fetch_side(const struct merge *m, int side, struct key_value *kv)
+static bool is_loaded(const struct merge *m)
 {
-	const struct store *s = m->stores[side];
-
-	*kv = (struct key_value){.key = m->key, .deleted = true};
-	return !m->at[side] || (loaded_at(m, side) && s->ops->fetch(s, m->at[side], kv));
-}
-
-/* etcdctl 3.4 and 3.5 cannot compare leases, so is_applied reads the lease.  Its get also makes the
- * transaction linearizable. */
-static const char script_functions[] =
-    "# A truncated script fails: by this trap, or at the open brace of its last key.\n"
-    "trap '[ $? != 0 ] || { echo \"The script ended early.\" >&2; exit 1; }' EXIT\n"
-    "\n"
-    "# txn COMPARE REQUEST ARGUMENT...: succeeds if the compare holds. An error ends the script.\n"
-    "txn() {\n"
-    "\tinput=$1'\n\n'$2\n"
-    "\tshift 2\n"
-    "\treply=$(printf '%s\\n\\n\\n' \"$input\" | etcdctl \"$@\" txn -w fields --hex=false) || "
-    "exit\n"
-    "\tcase $reply in *'\n\"Succeeded\" : true'*) ;; *) false ;; esac\n"
-    "}\n"
-    "\n"
-    "# Succeeds if the key already has the state that the request would give it.\n"
-    "is_applied() {\n"
-    "\tcase $request in del*) txn \"mod($key) = \\\"0\\\"\" \"get -- $key\" \"$@\"; return ;; "
-    "esac\n"
-    "\ttxn \"value($key) = ${request#*-- \"$key\" }\" \"get -- $key\" \"$@\" &&\n"
-    "\t\tprintf '%s\\n' \"$reply\" | grep -x \"\\\"Lease\\\" : $lease\" >/dev/null\n"
-    "}\n"
-    "\n"
-    "# A cluster that was restored from a backup reuses revisions, so the value is compared too.\n"
-    "write_if_unchanged() {\n"
-    "\tsame_revision=\"mod($key) = \\\"$revision\\\"\"\n"
-    "\tcompares=$same_revision\n"
-    "\t[ -z \"$old\" ] || compares=$compares'\n'\"value($key) = $old\"\n"
-    "\tif [ ${#old} -gt 10000 ]; then # both values may not fit into one request\n"
-    "\t\ttxn \"$compares\" \"get --keys-only -- $key\" \"$@\" || return\n"
-    "\t\tcompares=$same_revision\n"
-    "\tfi\n"
-    "\ttxn \"$compares\" \"$request\" \"$@\"\n"
-    "}\n"
-    "\n"
-    "# apply MOD_REVISION LEASE ARGUMENT...: reads a key, its old value and a request.\n"
-    "# Runs the request if the key still has that value and mod revision (0: it is absent).\n"
-    "# LEASE is the lease that the key keeps.\n"
-    "apply() {\n"
-    "\trevision=$1 lease=$2\n"
-    "\tshift 2\n"
-    "\tIFS= read -r key\n"
-    "\tIFS= read -r old\n"
-    "\trequest=$(cat)\n"
-    "\t# A second run begins with applied keys; checking first saves a request for each.\n"
-    "\tif [ $written = 0 ] && is_applied \"$@\"; then\n"
-    "\t\tapplied=$((applied + 1))\n"
-    "\telif write_if_unchanged \"$@\"; then\n"
-    "\t\twritten=$((written + 1))\n"
-    "\telif [ $written != 0 ] && is_applied \"$@\"; then\n"
-    "\t\tapplied=$((applied + 1))\n"
-    "\telse\n"
-    "\t\tprintf 'skipped, because it has changed: %s\\n' \"$key\"\n"
-    "\t\tskipped=$((skipped + 1))\n"
-    "\tfi\n"
-    "}\n"
-    "\n"
-    "written=0 applied=0 skipped=0\n";
-
-static const char script_end[] =
-    "\n"
-    "trap - EXIT\n"
-    "echo \"written: $written, already applied: $applied, skipped: $skipped\"\n"
-    "[ $skipped = 0 ] && exit\n"
-    "echo 'To overwrite the skipped keys, make a new script from a new snapshot.' >&2\n"
-    "exit 1\n";
-
-static void put_transaction(struct buf *out, const struct key_value *old,
-			    const struct key_value *kv, bool keeps_lease)
-{
-	buf_putc(out, '\n');
-	if (!keeps_lease)
-		change_put_lease_comment(out, kv);
-	buf_printf(out, "{ apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", old->rev.main,
-		   keeps_lease ? kv->lease : 0);
-	text_quote(out, kv->key);
-	buf_putc(out, '\n');
-	if (!old->deleted)
-		text_quote(out, old->value);
-	buf_putc(out, '\n');
-	change_put_request(out, kv, keeps_lease);
-	buf_puts(out, "END\n}\n");
-}
-
-/* What the user must be told about a script. */
-struct script_risks {
-	struct leased_keys leased;
-	bool adds_objects; /* of Kubernetes; those with a lease, such as Events, have no owner */
-};
-
-/* etcdctl cannot grant a lease with a given ID, so a key can keep only the lease that it still has. */
-static bool put_script(const struct history_call *call, const struct merge *m,
-		       struct script_risks *risks)
-{
-	struct key_value old, kv;
-	struct buf old_value = {0}; /* the second fetch invalidates the bytes of the first */
-	bool has_old = fetch_side(m, OLD, &old);
-
-	buf_put_bytes(&old_value, has_old ? old.value : BYTES(""));
-	old.value = buf_bytes(&old_value);
-	if (!has_old || !fetch_side(m, NEW, &kv)) {
-		buf_free(&old_value);
-		buf_puts(call->message, error_text(ERR_COMPACTED));
-		return false;
-	}
-	enum leased_key_fate fate =
-	    kv.lease ? leased_keys_decide(&risks->leased, kv.key, kv.lease == old.lease)
-		     : LEASED_KEY_PERMANENT;
-	if (fate != LEASED_KEY_LEFT_OUT)
-		put_transaction(call->out, &old, &kv, fate == LEASED_KEY_KEEPS_LEASE);
-	if (!m->at[OLD] && !kv.lease && object_head(kv.value).form != OBJECT_NONE)
-		risks->adds_objects = true;
-	buf_free(&old_value);
-	return true;
-}
-
-static void report_risks(const struct history_call *call, const struct script_risks *risks)
-{
-	if (call->warnings && risks->adds_objects)
-		buf_puts(call->warnings,
-			 "Kubernetes deletes an object that this script adds before its owner: "
-			 "stop kube-controller-manager first, or use `undelete` of "
-			 "etcdscope-open(1)\n");
-	leased_keys_put_comments(&risks->leased, call->out);
-	leased_keys_report(&risks->leased, HOW_TO_SELECT_LEASED, call->message);
-	if (call->warnings) /* the script has its own comment at each such key */
-		leased_keys_report_permanent(risks->leased.permanent, call->warnings);
+	return loaded_at(m, OLD) == m->at[OLD] && loaded_at(m, NEW) == m->at[NEW];
 }
 
 static void put_difference(const struct history_call *call, const struct merge *m)
 {
 	const char *change = !m->at[OLD] ? "added" : !m->at[NEW] ? "deleted" : "changed";
 	const struct change *old = loaded_at(m, OLD), *new = loaded_at(m, NEW);
-	bool loaded = old == m->at[OLD] && new == m->at[NEW];
+	bool loaded = is_loaded(m);
 	struct buf *out = call->out;
 
 	if (call->json) {
@@ -306,7 +170,10 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	struct selection selection = selection_read(call->shell, call->p, KEY_ARGUMENT);
 	bool script = flag_named(call->p, "script").number && !call->json, found = false,
 	     complete = true;
-	struct script_risks risks = {.leased.requested = selection.asks_for_leased};
+	struct diff_script writer = {.call = call,
+				     .target = from.store,
+				     .plan.store = to.store,
+				     .leased.requested = selection.asks_for_leased};
 
 	if (!selection_check(&selection, from.store, to.store, call->message))
 		return false;
@@ -326,22 +193,20 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	while (complete && history_proceeds(call) && merge_next(&m)) {
 		if (!is_selected(&selection, &m))
 			continue;
-		if (script && !found) {
-			buf_puts(call->out, script_functions);
-			change_put_connection_test(call->out);
-		}
+		if (script && !found)
+			diff_script_begin(call->out);
 		found = true;
 		if (script)
-			complete = put_script(call, &m, &risks);
+			complete = is_loaded(&m) && diff_script_add(&writer, m.at[OLD], m.at[NEW]);
 		else
 			put_difference(call, &m);
 	}
 	merge_end(&m);
 	if (script && found && complete && history_proceeds(call))
-		buf_puts(call->out, script_end);
-	if (complete)
-		report_risks(call, &risks);
-	leased_keys_free(&risks.leased);
+		complete = diff_script_end(&writer);
+	if (!complete)
+		buf_puts(call->message, error_text(ERR_COMPACTED));
+	diff_script_free(&writer);
 	if (call->json)
 		buf_puts(call->out, "]}\n");
 	else if (!found)

@@ -82,23 +82,19 @@ try open "$work/lock.db" diff 3 2 lock --script
 has "$work/out" ignore-lease
 is 'notes on a key that keeps its lease' "$(cat "$work/err")" ''
 
-# A script that adds a Kubernetes object warns of the garbage collector.
+# A script warns of an object whose owner it does not write, or cannot read.
 make_snapshot objects.db <<'END'
-lease grant 60
-put json '{"apiVersion":"a/v1","kind":"Thing"}'
-put json '{"apiVersion":"a/v1","kind":"Thing","spec":1}'
+put /r/owner '{"apiVersion":"a/v1","kind":"Thing","metadata":{"uid":"1"}}'
+put /r/child '{"apiVersion":"a/v1","kind":"Thing","metadata":{"uid":"2","ownerReferences":[{"name":"owner","uid":"1"}]}}'
+del /r/ --prefix
 put encrypted k8s:enc:aescbc:v1:key1:x
-put event '{"apiVersion":"v1","kind":"Event"}' --lease=1
-put plain '{"kind":"cat"}'
 END
-for case in '1 end json:1' '1 end encrypted:1' '1 end:1' '1 end event:0' '1 end plain:0' '3 2:0' 'end 1:0'; do
-	echo "diff ${case%:*} --script" | "$ETCDSCOPE" open "$work/objects.db" >"$work/out" 2>"$work/err"
-	status=$?
-	is "status and warnings of diff ${case%:*}" "$status $(grep -c 'before its owner' "$work/err")" "0 ${case#*:}"
-done
-try open $files/tuesday.db $files/monday.db diff --script
-has "$work/err" 'stop kube-controller-manager first'
-is 'warnings in the script' "$(grep -c kube-controller-manager "$work/out")" 0
+try open "$work/objects.db" diff 4 3 --script
+is 'warnings if the owner is written' "$(cat "$work/err")" ''
+try open "$work/objects.db" diff 4 3 /r/child --script
+has "$work/err" '/r/child: its owner is gone'
+try open "$work/objects.db" diff 4 5 --script
+has "$work/err" 'encrypted values that were not checked'
 
 # compacted values
 printf 'set etcd 3.5\nput lost text\nput kept text\ndel lost\ncompact 4\ndel kept\n' | make_snapshot compacted.db

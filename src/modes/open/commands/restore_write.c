@@ -1,4 +1,5 @@
-/* A restore plan as a script for etcdctl, or as manifests for kubectl. */
+#include "modes/open/commands/restore_write.h"
+
 #include <inttypes.h>
 
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "kube/object/object.h"
 #include "kube/object/revive.h"
 #include "modes/open/commands/file_store.h"
-#include "modes/open/commands/restore_plan.h"
 
 static const char only_terminating[] =
     "only a terminating version is left; it is restored without its deletionTimestamp";
@@ -179,13 +179,9 @@ static const char script_main[] =
     "restore_all \"$@\"\n"
     "total=$((restored + skipped)) # without any puts that were removed\n";
 
-/* etcd's default limits are 128 operations and 1.5 MiB; the rest is for the request's framing. */
-enum { TRANSACTION_PUTS_MAX = 128, TRANSACTION_BYTES_MAX = 1 << 20 };
-
 struct transaction {
-	const struct restore_item *first; /* NULL: it is empty */
+	struct restore_group group;
 	struct buf comments, puts;
-	size_t count, bytes;
 };
 
 static void end_transaction(struct buf *out, struct transaction *t)
@@ -194,30 +190,17 @@ static void end_transaction(struct buf *out, struct transaction *t)
 		buf_printf(out, "\n%s", t->comments.p);
 	if (t->puts.n)
 		buf_printf(out, "%s \"$@\" <<'END'\n%sEND\n",
-			   restore_is_plain(t->first) ? "restore_unrelated" : "restore", t->puts.p);
+			   restore_is_plain(t->group.first) ? "restore_unrelated" : "restore",
+			   t->puts.p);
 	buf_free(&t->comments);
 	buf_free(&t->puts);
 	*t = (struct transaction){0};
 }
 
-/* Ends the transaction unless the item, whose compare and put have so many bytes, can join it. */
-static void make_room(struct buf *out, struct transaction *t, const struct restore_item *item,
-		      size_t bytes)
-{
-	if (t->first &&
-	    (!restore_belongs_with(item, t->first) || t->count == TRANSACTION_PUTS_MAX ||
-	     t->bytes + bytes > TRANSACTION_BYTES_MAX))
-		end_transaction(out, t);
-	if (!t->first)
-		t->first = item;
-	t->count++;
-	t->bytes += bytes;
-}
-
 /* The comment on a plain key stays above its put, also in a long transaction. */
 static struct buf *comments_of(struct transaction *t)
 {
-	return restore_is_plain(t->first) && t->puts.n ? &t->puts : &t->comments;
+	return restore_is_plain(t->group.first) && t->puts.n ? &t->puts : &t->comments;
 }
 
 static void put_request(struct transaction *t, struct restore_plan *plan,
@@ -259,7 +242,8 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 				  "encrypted; `undelete -o yaml` restores it");
 		return false;
 	}
-	make_room(out, t, item, 2 * kv.key.n + kv.value.n);
+	while (!restore_group_add(&t->group, item, 1, 2 * kv.key.n + kv.value.n))
+		end_transaction(out, t);
 	warn_of_rival(plan, item);
 	put_comment(comments_of(t), plan, item);
 	/* The comment may have read another value. */
@@ -273,12 +257,10 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 {
 	struct transaction t = {0};
 	struct buf body = {0};
-	size_t written = 0, unread = 0;
+	size_t written = 0;
 
-	for (size_t i = 0; i < plan->items.n; i++) {
+	for (size_t i = 0; i < plan->items.n; i++)
 		written += add_item(&body, &t, plan, &plan->items.v[i]);
-		unread += plan->items.v[i].encrypted && !plan->items.v[i].identity;
-	}
 	end_transaction(&body, &t);
 	change_begin_script(out, plan->store,
 			    "Restores keys. A key that exists is named and left unchanged.\n"
@@ -290,12 +272,7 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 	change_put_connection_test(out);
 	buf_puts(out, script_main);
 	buf_free(&body);
-	if (unread)
-		buf_printf(
-		    &plan->warnings,
-		    "WARNING: encrypted values that were not checked for a deletionTimestamp or an "
-		    "owner: %zu; to check them, give --encryption-provider-config=FILE\n",
-		    unread);
+	restore_plan_warn_of_unread(plan);
 	if (plan->warnings.n) /* for whoever runs the script */
 		buf_printf(out, "\ncat >&2 <<'END'\n%sEND\n", plan->warnings.p);
 	return written;

@@ -11,7 +11,7 @@
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
 #include "modes/open/commands/query.h"
-#include "modes/open/commands/restore_plan.h"
+#include "modes/open/commands/restore_write.h"
 
 struct undelete {
 	struct store store, target; /* target: the later file of --missing-in, else the same */

@@ -1,7 +1,7 @@
 /* Kubernetes deletes an object that has a deletionTimestamp.  And while a namespace terminates, its
  * objects record the failures that this causes: a Job fails because its Pod was killed.  So each key
  * gets the last version from before its own termination and that of its namespace. */
-#include "modes/open/commands/restore_plan.h"
+#include "commands/history/restore_plan.h"
 
 #include "base/names.h"
 #include "base/text.h"
@@ -119,14 +119,11 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 		   : STAGE_DATA;
 }
 
-void restore_plan_add(struct restore_plan *plan, const struct change *c)
+static void add_item(struct restore_plan *plan, struct restore_item item)
 {
 	const struct store *s = plan->store;
-	struct restore_item item = {.last = s->ops->head(s, c), .stage = STAGE_DATA};
 	struct key_value kv;
 
-	item.value = item.last.deleted ? s->ops->before(s, c) : c;
-	choose_version(plan, &item);
 	item.encrypted = item.value && s->ops->fetch(s, item.value, &kv) &&
 			 object_head(kv.value).form == OBJECT_ENCRYPTED;
 	cJSON *object = restore_read_object(s, item.value);
@@ -136,10 +133,44 @@ void restore_plan_add(struct restore_plan *plan, const struct change *c)
 		tree_set(item.identity, "ownerReferences",
 			 tree_copy(object, "metadata.ownerReferences"));
 	}
-	if (object || item.encrypted)
-		item.stage = stage_of(item.last.key, object);
+	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;
+	if (item.stage == STAGE_NAMESPACE && item.replaced) /* it may be terminating until then */
+		item.stage = STAGE_DEFINITION;
 	cJSON_Delete(object);
 	vec_push(&plan->items, item);
+}
+
+void restore_plan_add(struct restore_plan *plan, const struct change *c)
+{
+	const struct store *s = plan->store;
+	struct restore_item item = {.last = s->ops->head(s, c)};
+
+	item.value = item.last.deleted ? s->ops->before(s, c) : c;
+	choose_version(plan, &item);
+	add_item(plan, item);
+}
+
+void restore_plan_add_put(struct restore_plan *plan, const struct change *put,
+			  const struct change *replaced)
+{
+	const struct store *s = plan->store;
+
+	add_item(plan, (struct restore_item){
+			   .last = s->ops->head(s, put), .value = put, .replaced = replaced});
+}
+
+void restore_plan_warn_of_unread(struct restore_plan *plan)
+{
+	size_t unread = 0;
+
+	for (size_t i = 0; i < plan->items.n; i++)
+		unread += plan->items.v[i].encrypted && !plan->items.v[i].identity;
+	if (unread)
+		buf_printf(
+		    &plan->warnings,
+		    "WARNING: encrypted values that were not checked for a deletionTimestamp or an "
+		    "owner: %zu; to check them, give --encryption-provider-config=FILE\n",
+		    unread);
 }
 
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text)

@@ -1,6 +1,7 @@
-/* Which version of each key `undelete` writes, and in which order, so that Kubernetes keeps them. */
-#ifndef INSPECT_RESTORE_PLAN_H
-#define INSPECT_RESTORE_PLAN_H
+/* Which version of each key `undelete` writes, and in which order it and `diff --script` write
+ * objects, so that Kubernetes keeps them. */
+#ifndef HISTORY_RESTORE_PLAN_H
+#define HISTORY_RESTORE_PLAN_H
 
 #include "commands/history/store.h"
 #include "kube/object/tree.h"
@@ -18,10 +19,11 @@ enum restore_stage {
 };
 
 struct restore_item {
-	struct change_head last;    /* the change by which the key was selected */
-	const struct change *value; /* NULL: it is compacted */
-	cJSON *identity;	    /* uid and ownerReferences; NULL: it is not a readable object */
-	bool terminating;	    /* no version without a deletionTimestamp is left */
+	struct change_head last;       /* the change by which the key was selected */
+	const struct change *value;    /* NULL: it is compacted */
+	const struct change *replaced; /* the put that the script overwrites; NULL: none */
+	cJSON *identity;  /* uid and ownerReferences; NULL: it is not a readable object */
+	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
 	bool detached; /* the script writes it without its ownerReferences */
 	enum owner_state owner;
@@ -46,10 +48,15 @@ struct restore_plan {
 
 /* Adds a key by its deletion, or by a put. */
 void restore_plan_add(struct restore_plan *plan, const struct change *c);
+/* Adds a put that is written as it is, in place of the target's put `replaced`, which may be NULL. */
+void restore_plan_add_put(struct restore_plan *plan, const struct change *put,
+			  const struct change *replaced);
 /* Warns of missing namespaces and CRDs.  `target` is the store that the items will be written to, as
  * far as it is known. */
 void restore_plan_check(struct restore_plan *plan, const struct store *target);
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text);
+/* Warns if some values are encrypted, so that their owners are unknown. */
+void restore_plan_warn_of_unread(struct restore_plan *plan);
 void restore_plan_free(struct restore_plan *plan);
 
 /* The change with which a deleted namespace began to terminate; NULL: that is not known. */
@@ -72,11 +79,16 @@ static inline bool restore_is_plain(const struct restore_item *item)
 {
 	return !item->identity && !item->encrypted;
 }
-/* May the script write this item in the transaction that begins with `first`? */
-bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first);
 
-/* restore_write.c.  Both append to out, may add warnings, and return the number of keys written. */
-size_t restore_put_script(struct buf *out, struct restore_plan *plan);
-size_t restore_put_manifests(struct buf *out, struct restore_plan *plan);
+/* The items that a script writes in one transaction.  Begins zeroed. */
+struct restore_group {
+	const struct restore_item *first; /* NULL: it is empty */
+	size_t compares, bytes;
+};
+
+/* Adds an item that needs so many compares and bytes.  Returns false, and leaves the group unchanged,
+ * if the item must begin another one.  An empty group takes any item. */
+bool restore_group_add(struct restore_group *group, const struct restore_item *item,
+		       size_t compares, size_t bytes);
 
 #endif

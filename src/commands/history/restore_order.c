@@ -11,12 +11,14 @@
  *
  * Manifests have no owners, and kubectl needs the Namespace first.
  */
-#include "modes/open/commands/restore_plan.h"
+#include "commands/history/restore_plan.h"
 
 #include "base/names.h"
 #include "kube/object/key_path.h"
 
 enum { GENERATIONS_MAX = 16 }; /* ends a cycle of owners */
+/* etcd's default limits are 128 operations and 1.5 MiB; the rest is for the request's framing. */
+enum { GROUP_COMPARES_MAX = 128, GROUP_BYTES_MAX = 1 << 20 };
 
 struct owners {
 	struct names uids; /* first those of the items, then those that exist */
@@ -111,7 +113,7 @@ static void detach_if_racing(struct restore_plan *plan, struct restore_item *ite
 {
 	struct buf ns = {0};
 
-	if (item->family.generation < 2 || !is_claim(item->last.key))
+	if (item->family.generation < 2 || item->replaced || !is_claim(item->last.key))
 		return;
 	restore_put_namespace_key(&ns, item->last.key);
 	item->detached = !item->encrypted && store_has_key(target, buf_bytes(&ns));
@@ -210,11 +212,25 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 	      format == RESTORE_SCRIPT ? by_family : namespaces_first);
 }
 
-bool restore_belongs_with(const struct restore_item *item, const struct restore_item *first)
+static bool belongs_with(const struct restore_item *item, const struct restore_item *first)
 {
 	if (restore_is_plain(item) && restore_is_plain(first))
 		return true;
 	return bytes_eq(item->family.key, first->family.key) &&
 	       (item->family.generation <= 1 ||
 		item->family.generation == first->family.generation);
+}
+
+bool restore_group_add(struct restore_group *group, const struct restore_item *item,
+		       size_t compares, size_t bytes)
+{
+	if (!group->first)
+		group->first = item;
+	else if (!belongs_with(item, group->first) ||
+		 group->compares + compares > GROUP_COMPARES_MAX ||
+		 group->bytes + bytes > GROUP_BYTES_MAX)
+		return false;
+	group->compares += compares;
+	group->bytes += bytes;
+	return true;
 }

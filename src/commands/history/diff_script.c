@@ -1,0 +1,274 @@
+#include "commands/history/diff_script.h"
+
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "commands/history/change.h"
+#include "kube/object/object.h"
+#include "kube/object/revive.h"
+
+/* etcdctl 3.4 and 3.5 cannot compare leases, so is_applied reads the lease.  Its get also makes the
+ * transaction linearizable. */
+static const char script_functions[] =
+    "# A truncated script fails: by this trap, or at the open brace of its last key.\n"
+    "trap '[ $? != 0 ] || { echo \"The script ended early.\" >&2; exit 1; }' EXIT\n"
+    "\n"
+    "# txn COMPARE REQUEST ARGUMENT...: succeeds if the compare holds. An error ends the script.\n"
+    "txn() {\n"
+    "\tinput=$1'\n\n'$2\n"
+    "\tshift 2\n"
+    "\treply=$(printf '%s\\n\\n\\n' \"$input\" | etcdctl \"$@\" txn -w fields --hex=false) || "
+    "exit\n"
+    "\tcase $reply in *'\n\"Succeeded\" : true'*) ;; *) false ;; esac\n"
+    "}\n"
+    "\n"
+    "# Succeeds if the key already has the state that the request would give it.\n"
+    "is_applied() {\n"
+    "\tcase $request in del*) txn \"mod($key) = \\\"0\\\"\" \"get -- $key\" \"$@\"; return ;; "
+    "esac\n"
+    "\ttxn \"value($key) = ${request#*-- \"$key\" }\" \"get -- $key\" \"$@\" &&\n"
+    "\t\tprintf '%s\\n' \"$reply\" | grep -x \"\\\"Lease\\\" : $lease\" >/dev/null\n"
+    "}\n"
+    "\n"
+    "# A cluster that was restored from a backup reuses revisions, so the value is compared too.\n"
+    "write_if_unchanged() {\n"
+    "\tsame_revision=\"mod($key) = \\\"$revision\\\"\"\n"
+    "\tcompares=$same_revision\n"
+    "\t[ -z \"$old\" ] || compares=$compares'\n'\"value($key) = $old\"\n"
+    "\tif [ ${#old} -gt 10000 ]; then # both values may not fit into one request\n"
+    "\t\ttxn \"$compares\" \"get --keys-only -- $key\" \"$@\" || return\n"
+    "\t\tcompares=$same_revision\n"
+    "\tfi\n"
+    "\ttxn \"$compares\" \"$request\" \"$@\"\n"
+    "}\n"
+    "\n"
+    "# apply MOD_REVISION LEASE ARGUMENT...: reads a key, its old value and a request.\n"
+    "# Runs the request if the key still has that value and mod revision (0: it is absent).\n"
+    "# LEASE is the lease that the key keeps.\n"
+    "apply() {\n"
+    "\trevision=$1 lease=$2\n"
+    "\tshift 2\n"
+    "\tIFS= read -r key\n"
+    "\tIFS= read -r old\n"
+    "\trequest=$(cat)\n"
+    "\t# A second run begins with applied keys; checking first saves a request for each.\n"
+    "\tif [ $written = 0 ] && is_applied \"$@\"; then\n"
+    "\t\tapplied=$((applied + 1))\n"
+    "\telif write_if_unchanged \"$@\"; then\n"
+    "\t\twritten=$((written + 1))\n"
+    "\telif [ $written != 0 ] && is_applied \"$@\"; then\n"
+    "\t\tapplied=$((applied + 1))\n"
+    "\telse\n"
+    "\t\tprintf 'skipped, because it has changed: %s\\n' \"$key\"\n"
+    "\t\tskipped=$((skipped + 1))\n"
+    "\tfi\n"
+    "}\n"
+    "\n"
+    "written=0 applied=0 skipped=0\n";
+
+/* The group runs twice, and `collect` takes the place of `apply` the first time. */
+static const char group_functions[] =
+    "\n"
+    "# Takes the arguments and the input of apply, and adds them to a transaction.\n"
+    "collect() {\n"
+    "\tIFS= read -r key\n"
+    "\tIFS= read -r old\n"
+    "\tcompares=$compares\"mod($key) = \\\"$1\\\"\"'\n'\n"
+    "\t[ -z \"$old\" ] || compares=$compares\"value($key) = $old\"'\n'\n"
+    "\trequests=$requests$(cat)'\n'\n"
+    "\tcount=$((count + 1))\n"
+    "}\n"
+    "\n"
+    "# Writes the objects of `group` in one transaction, or one by one if any has changed.\n"
+    "apply_group() {\n"
+    "\tcompares='' requests='' count=0 step=collect\n"
+    "\tgroup \"$@\"\n"
+    "\tstep=apply\n"
+    "\tif [ $count != 1 ] && txn \"${compares%?}\" \"${requests%?}\" \"$@\"; then\n"
+    "\t\twritten=$((written + count))\n"
+    "\telse\n"
+    "\t\tgroup \"$@\"\n"
+    "\tfi\n"
+    "}\n";
+
+static const char script_end[] =
+    "\n"
+    "trap - EXIT\n"
+    "echo \"written: $written, already applied: $applied, skipped: $skipped\"\n"
+    "[ $skipped = 0 ] && exit\n"
+    "echo 'To overwrite the skipped keys, make a new script from a new snapshot.' >&2\n"
+    "exit 1\n";
+
+/* Both states of a key.  A side that lacks the key has a deletion at revision 0. */
+struct difference {
+	struct key_value old, new;
+	struct buf copy; /* of the old value, which the next fetch would invalidate */
+};
+
+/* Returns false if a value is gone.  In either case, the caller frees d->copy. */
+static bool fetch_difference(const struct diff_script *script, const struct change *old,
+			     const struct change *new, struct difference *d)
+{
+	const struct store *from = script->target, *to = script->plan.store;
+	struct bytes key = old ? from->ops->head(from, old).key : to->ops->head(to, new).key;
+
+	d->old = d->new = (struct key_value){.key = key, .deleted = true};
+	if (old && !from->ops->fetch(from, old, &d->old))
+		return false;
+	buf_put_bytes(&d->copy, d->old.value);
+	d->old.value = buf_bytes(&d->copy);
+	return !new || to->ops->fetch(to, new, &d->new);
+}
+
+/* `function` is the shell function that takes the key. */
+static void put_step(struct buf *out, const char *function, const struct difference *d,
+		     bool keeps_lease)
+{
+	buf_putc(out, '\n');
+	if (!keeps_lease)
+		change_put_lease_comment(out, &d->new);
+	buf_printf(out, "{ %s %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", function, d->old.rev.main,
+		   keeps_lease ? d->new.lease : 0);
+	text_quote(out, d->new.key);
+	buf_putc(out, '\n');
+	if (!d->old.deleted)
+		text_quote(out, d->old.value);
+	buf_putc(out, '\n');
+	change_put_request(out, &d->new, keeps_lease);
+	buf_puts(out, "END\n}\n");
+}
+
+void diff_script_begin(struct buf *out)
+{
+	buf_puts(out, script_functions);
+	change_put_connection_test(out);
+}
+
+/* etcdctl cannot grant a lease with a given ID, so a key can keep only the lease that it still has. */
+static void put_key(struct diff_script *script, const struct difference *d)
+{
+	enum leased_key_fate fate = d->new.lease ? leased_keys_decide(&script->leased, d->new.key,
+								      d->new.lease == d->old.lease)
+						 : LEASED_KEY_PERMANENT;
+
+	if (fate != LEASED_KEY_LEFT_OUT)
+		put_step(script->call->out, "apply", d, fate == LEASED_KEY_KEEPS_LEASE);
+}
+
+/* Objects with a lease, such as Events, have no owner. */
+static bool needs_order(const struct key_value *kv)
+{
+	return !kv->lease && object_head(kv->value).form != OBJECT_NONE;
+}
+
+bool diff_script_add(struct diff_script *script, const struct change *old, const struct change *new)
+{
+	struct difference d = {0};
+	bool fetched = fetch_difference(script, old, new, &d);
+
+	if (fetched && !needs_order(new ? &d.new : &d.old))
+		put_key(script, &d);
+	else if (new)
+		restore_plan_add_put(&script->plan, new, old);
+	else
+		vec_push(&script->deleted, old);
+	buf_free(&d.copy);
+	return fetched;
+}
+
+/* Empties `steps`. */
+static void put_group(struct buf *out, struct buf *steps)
+{
+	if (steps->n)
+		buf_printf(out, "\ngroup() {%s}\napply_group \"$@\"\n", steps->p);
+	buf_clear(steps);
+}
+
+/* Appends the item to `steps`, after it has ended a group that the item cannot join. */
+static void add_to_group(struct diff_script *script, struct restore_group *group, struct buf *steps,
+			 const struct restore_item *item, struct difference d)
+{
+	size_t bytes = 3 * d.new.key.n + d.old.value.n + d.new.value.n;
+	struct buf detached = {0};
+
+	while (!restore_group_add(group, item, item->replaced ? 2 : 1, bytes)) {
+		put_group(script->call->out, steps);
+		*group = (struct restore_group){0};
+	}
+	if (item->detached) {
+		revive_without_owners(&detached, d.new.value);
+		d.new.value = buf_bytes(&detached);
+	}
+	put_step(steps, "$step", &d, false);
+	buf_free(&detached);
+}
+
+static bool put_objects(struct diff_script *script)
+{
+	struct restore_plan *plan = &script->plan;
+	struct restore_group group = {0};
+	struct buf steps = {0};
+	bool fetched = true;
+
+	restore_plan_order(plan, script->target, RESTORE_SCRIPT);
+	if (plan->items.n)
+		buf_puts(script->call->out, group_functions);
+	for (size_t i = 0; i < plan->items.n && fetched && history_proceeds(script->call); i++) {
+		const struct restore_item *item = &plan->items.v[i];
+		struct difference d = {0};
+
+		fetched = fetch_difference(script, item->replaced, item->value, &d);
+		if (fetched)
+			add_to_group(script, &group, &steps, item, d);
+		/* An observed store may lack the owner, or its value. */
+		if (item->owner == OWNER_MISSING && !script->target->observed)
+			restore_plan_warn(plan, item->last.key,
+					  "its owner is gone, so Kubernetes will delete it: select "
+					  "the owner too");
+		buf_free(&d.copy);
+	}
+	put_group(script->call->out, &steps);
+	buf_free(&steps);
+	return fetched;
+}
+
+static bool put_deletions(struct diff_script *script)
+{
+	bool fetched = true;
+
+	for (size_t i = 0; i < script->deleted.n && fetched && history_proceeds(script->call);
+	     i++) {
+		struct difference d = {0};
+
+		fetched = fetch_difference(script, script->deleted.v[i], NULL, &d);
+		if (fetched)
+			put_key(script, &d);
+		buf_free(&d.copy);
+	}
+	return fetched;
+}
+
+bool diff_script_end(struct diff_script *script)
+{
+	const struct history_call *call = script->call;
+
+	if (!put_objects(script) || !put_deletions(script))
+		return false;
+	if (history_proceeds(call))
+		buf_puts(call->out, script_end);
+	restore_plan_warn_of_unread(&script->plan);
+	if (call->warnings)
+		buf_put_bytes(call->warnings, buf_bytes(&script->plan.warnings));
+	leased_keys_put_comments(&script->leased, call->out);
+	leased_keys_report(&script->leased, HOW_TO_SELECT_LEASED, call->message);
+	if (call->warnings) /* the script has its own comment at each such key */
+		leased_keys_report_permanent(script->leased.permanent, call->warnings);
+	return true;
+}
+
+void diff_script_free(struct diff_script *script)
+{
+	restore_plan_free(&script->plan);
+	vec_free(&script->deleted);
+	leased_keys_free(&script->leased);
+}

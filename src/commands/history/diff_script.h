@@ -1,0 +1,29 @@
+/* The shell script of `diff --script`.  Keys that are not Kubernetes objects come first, as they are
+ * added.  Objects follow in the order of a restore plan, and their deletions come last, because the
+ * garbage collector would delete a dependent that still names a deleted owner. */
+#ifndef HISTORY_DIFF_SCRIPT_H
+#define HISTORY_DIFF_SCRIPT_H
+
+#include "commands/history/history.h"
+#include "commands/history/restore_plan.h"
+#include "datadir/member/leased_keys.h"
+
+/* Set call, target, plan.store and leased.requested, and zero the rest. */
+struct diff_script {
+	const struct history_call *call; /* gets the script and the warnings */
+	const struct store *target;	 /* the old side */
+	struct restore_plan plan;	 /* the puts of objects; its store is the new side */
+	change_list deleted;		 /* the objects that only the old side has */
+	struct leased_keys leased;
+};
+
+/* Appends the shell functions that precede the first key. */
+void diff_script_begin(struct buf *out);
+/* Adds a key by its put on each side; NULL: that side lacks it.  Returns false if a value is gone. */
+bool diff_script_add(struct diff_script *script, const struct change *old,
+		     const struct change *new);
+/* Appends the objects and the script's end, and warns.  Returns false if a value is gone. */
+bool diff_script_end(struct diff_script *script);
+void diff_script_free(struct diff_script *script);
+
+#endif
