@@ -102,7 +102,8 @@ static void change(struct shell *s, struct job *j, const struct setting *row, co
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s cannot change in a running cluster: type `new --%s=%s`", row->name,
 			     row->name, value);
-	} else if (!sim_starts_alike(&s->w->cfg, &cfg) && has_changed_members(s)) {
+	} else if (!sim_starts_alike(&s->w->cfg, &cfg) && has_changed_members(s) &&
+		   !cfg.simple_faults) {
 		j->acted = true; /* it stays in the history, since stored positions count it */
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "%s must be set before any fault or database: type `new --%s=%s`",

@@ -1,28 +1,16 @@
 #include "session/script/served.h"
 
+#include "base/text.h"
 #include "base/text_form.h"
-#include "commands/faults/faults.h"
-#include "commands/simulator/rows.h"
 #include "session/script/escape.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 #include "shell/interpreter/syntax/command_line.h"
 
-enum send_order { ORDER_DEFAULT, ORDER_INSERTED, ORDER_CHOSEN };
-
 bool served_is_old(struct bytes text)
 {
 	return bytes_starts(text, BYTES(RECORDING_TITLE)) && release_is_old(text, true);
-}
-
-static enum send_order order_at(const struct command_line *l, enum send_order before)
-{
-	if (l->row == &cmd_new)
-		return command_line_has_argument(l, "--leader-send") ? ORDER_CHOSEN : ORDER_DEFAULT;
-	if (l->row == &cmd_set && l->nargs == 2 && bytes_is(l->args[0], "leader-send"))
-		return ORDER_CHOSEN;
-	return l->row == &cmd_disk && before == ORDER_DEFAULT ? ORDER_INSERTED : before;
 }
 
 /* Moves the part of *rest that precedes `at` to out, and appends a line. */
@@ -33,6 +21,24 @@ static void insert_line(struct buf *out, struct bytes *rest, const char *at, con
 	buf_add(out, rest->p, n);
 	buf_puts(out, line);
 	*rest = (struct bytes){at, rest->n - n};
+}
+
+/* A manifest has no escapes.  kubectl read an invalid byte in JSON as U+FFFD, and rejected one in YAML, as
+ * it rejects a control character. */
+static void put_valid_command(struct buf *out, struct bytes command)
+{
+	struct buf escaped = {0};
+	uint32_t code;
+
+	escape_command(&escaped, command);
+	for (size_t i = 0, n; i < escaped.n; i += n ? n : 1) {
+		n = escaped.p[i] ? (size_t)utf8_decode(escaped.p + i, escaped.n - i, &code) : 0;
+		if (n)
+			buf_add(out, escaped.p + i, n);
+		else
+			buf_puts(out, bytes_find(command, BYTES("\n{")) ? "\\ufffd" : "\x01");
+	}
+	buf_free(&escaped);
 }
 
 /* Typed commands and narration were recorded with their raw bytes. */
@@ -47,7 +53,7 @@ static void escape_invalid_items(struct buf *text)
 		if (!text_invalid_line(it->text))
 			continue;
 		insert_line(&out, &rest, it->text.p, "");
-		(it->kind == ITEM_COMMAND ? escape_command : escape_comments)(&out, it->text);
+		(it->kind == ITEM_COMMAND ? put_valid_command : escape_comments)(&out, it->text);
 		rest = (struct bytes){rest.p + it->text.n, rest.n - it->text.n};
 	}
 	buf_put_bytes(&out, rest);
@@ -67,7 +73,7 @@ void served_migrate(struct buf *text)
 	struct buf out = {0}, ignored = {0};
 	struct command_line l = {0};
 	struct scope s;
-	enum send_order order = ORDER_DEFAULT;
+	bool is_set = false;
 	/* A server that died during a write left an incomplete last line. */
 	const char *end = bytes_last(rest, '\n') + 1;
 
@@ -75,15 +81,12 @@ void served_migrate(struct buf *text)
 	for (size_t i = 0; i < s.items.n; i++) {
 		if (s.items.v[i].kind != ITEM_COMMAND || !command_line_peek(&l, s.items.v[i].text))
 			continue;
-		enum send_order before = order;
-
-		order = order_at(&l, before);
-		if (order == ORDER_INSERTED && before != ORDER_INSERTED)
-			insert_line(&out, &rest, s.items.v[i].text.p,
-				    "set leader-send after-fsync\n");
+		if (l.row->group == GROUP_FAULTS && !is_set)
+			insert_line(&out, &rest, s.items.v[i].text.p, "set fault-model simple\n");
+		is_set = l.row->group == GROUP_FAULTS || (is_set && l.row != &cmd_new);
 	}
-	if (order == ORDER_INSERTED && !ignored.n)
-		insert_line(&out, &rest, end, "set leader-send auto\n");
+	if (is_set && !ignored.n)
+		insert_line(&out, &rest, end, "set fault-model etcd\n");
 	buf_put_bytes(&out, rest);
 	buf_free(text);
 	*text = out;

@@ -1,7 +1,7 @@
 /* A recording of `serve` holds a server's data, so it must replay to the values that the server acknowledged.
  *
- * Before 1.0.21, leader-send was after-fsync by default, and a slow leader could lose a write that it now
- * keeps.  The migration writes that setting into the text.
+ * Before 1.0.21, a fault could lose a write that is now stored, which changes later revisions and txns.
+ * The migration writes the setting for those rules into the text.
  */
 #ifndef SESSION_SCRIPT_SERVED_H
 #define SESSION_SCRIPT_SERVED_H
@@ -13,9 +13,8 @@
 
 /* Returns true if the text is a recording of `serve`, or the start of one, and names no release after 1.0.20. */
 bool served_is_old(struct bytes text);
-/* In an old recording, sets leader-send to after-fsync from a cluster's first `disk` to the end of the file.
- * It also escapes NULs and invalid UTF-8.
- * Any other text, and a cluster that chooses an order itself, stay as they are. */
+/* In an old recording, sets fault-model to simple from a cluster's first fault to the end of the file.
+ * It also escapes NULs and invalid UTF-8.  Any other text stays as it is. */
 void served_migrate(struct buf *text);
 
 #endif

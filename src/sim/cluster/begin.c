@@ -114,6 +114,12 @@ static void begin_cluster(struct world *w)
 	configure_compactors(w, NULL);
 }
 
+static enum leader_send leader_send_of(const struct config *cfg)
+{
+	return cfg->simple_faults && cfg->leader_send == SEND_AUTO ? SEND_AFTER_FSYNC
+								   : cfg->leader_send;
+}
+
 static void take_settings(struct world *w, const struct config *cfg)
 {
 	w->cfg = *cfg;
@@ -129,7 +135,7 @@ static void take_settings(struct world *w, const struct config *cfg)
 					       .watch_batch = cfg->watch_batch,
 					       .etcd_version = cfg->etcd_version,
 					       .member_lease_ids = cfg->member_lease_ids,
-					       .leader_send = cfg->leader_send,
+					       .leader_send = leader_send_of(cfg),
 					       .lease_checkpoint = cfg->lease_checkpoint};
 }
 

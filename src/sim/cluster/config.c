@@ -333,6 +333,17 @@ static const struct field fields[] = {
 	   .values = "on|off"},
      .type = ON_OFF,
      AT(grpc_retry)},
+    {.s = {.name = "fault-model",
+	   .fallback = "etcd",
+	   .meaning =
+	       "Rules under faults. `simple` is for migrated recordings of `serve`: a client "
+	       "tries an unreachable endpoint, a watch follows the leader, a slow leader "
+	       "sends late, peers ignore a wiped member, and `wait leader` needs no quorum.",
+	   .when = SETTING_ANY,
+	   .values = "etcd|simple"},
+     .type = CHOICE,
+     AT(simple_faults),
+     .choices = {{"etcd", 0}, {"simple", 1}}},
     {.s = {.name = "patience",
 	   .fallback = "60",
 	   .meaning = "Seconds of virtual time after which a command that is still waiting for a "

@@ -127,7 +127,8 @@ bool sim_has_leader(const struct world *w)
 
 bool sim_leader_has_quorum(const struct world *w)
 {
-	return sim_has_leader(w) && !quorum_obstacle(w, world_leader(w)).kind;
+	return sim_has_leader(w) &&
+	       (w->cfg.simple_faults || !quorum_obstacle(w, world_leader(w)).kind);
 }
 
 static const char *work_name(enum work_kind k)

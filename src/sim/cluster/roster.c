@@ -338,7 +338,8 @@ static struct member *new_settled(struct world *w, unsigned member, const struct
 void roster_boot_again(struct world *w, unsigned member)
 {
 	struct beginning b = roster_beginning(w);
-	const struct member *peer = surviving_peer(w, world_member(w, member));
+	const struct member *peer =
+	    w->cfg.simple_faults ? NULL : surviving_peer(w, world_member(w, member));
 
 	/* The checker compares entries by identity. */
 	for (uint64_t i = 1; peer && w->cfg.boot_etcd && i <= b.conf.nvoters; i++)

@@ -195,7 +195,7 @@ bool sim_quiet(const struct world *w);
 bool sim_under_way(const struct world *w);
 /* Has a leader committed an entry of its own term? */
 bool sim_has_leader(const struct world *w);
-/* Returns true if there is such a leader, and it still reaches a quorum (`wait leader`). */
+/* Returns true if there is such a leader, and it still reaches a quorum or `fault-model` is simple. */
 bool sim_leader_has_quorum(const struct world *w);
 
 #endif

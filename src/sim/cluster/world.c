@@ -271,7 +271,7 @@ unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, 
 
 		if (!client_can_connect(w, at))
 			continue;
-		if (responds(w, at))
+		if (w->cfg.simple_faults || responds(w, at))
 			return at;
 		silent = silent ? silent : at;
 	}

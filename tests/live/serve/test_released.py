@@ -93,9 +93,9 @@ class Released(Case):
         for _ in range(2):  # the second start reads what the first one wrote
             server = self.serve(path)
             self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 5], b"new")
-            self.assertEqual(server.type("set leader-send"), "auto\n")
+            self.assertEqual(server.type("set fault-model"), "etcd\n")
             server.stop_and_replay()
-        self.assertEqual(read(path).count("set leader-send after-fsync\n"), 1)
+        self.assertEqual(read(path).count("set fault-model simple\n"), 1)
         self.assertEqual(os.listdir(self.folder).count("session-1.scope"), 0)
 
     def test_raw_bytes_of_an_old_recording_replay(self):

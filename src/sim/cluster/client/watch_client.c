@@ -160,7 +160,19 @@ static bool wants_to_move(const struct world *w, const struct watch_client *c, u
 		return gone && watch_client_choose(w, c) != watch_address(c);
 	if (!leader || c->at == leader)
 		return false;
+	if (w->cfg.simple_faults && !gone && m && c->confined_to != c->at)
+		return !c->leader_optional &&
+		       (member_up(m) ? !raft_lead(m->raft) : !member_alive(m));
 	return gone || (m && !c->connection.open && watch_client_choose(w, c) != c->at);
+}
+
+/* A watch that leaves a running member only follows the leader, so it must not repeat an event. */
+static void move(struct world *w, struct watch_client *c)
+{
+	if (w->cfg.simple_faults && c->at && c->connection.open &&
+	    member_up(world_member(w, c->at)))
+		c->repeats = false;
+	watch_client_reconnect(w, c);
 }
 
 void watch_client_move_all(struct world *w)
@@ -169,7 +181,7 @@ void watch_client_move_all(struct world *w)
 
 	for (size_t i = 0; i < watch_client_count(w); i++)
 		if (wants_to_move(w, watch_client_at(w, i), leader))
-			watch_client_reconnect(w, watch_client_at(w, i));
+			move(w, watch_client_at(w, i));
 }
 
 void watch_client_member_died(struct world *w, unsigned member)
@@ -224,7 +236,7 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
 	if (outlasts_leader(c)) {
 		watch_client_wait_for_leader(w, c);
 		if (wants_to_move(w, c, world_leader(w)))
-			watch_client_reconnect(w, c);
+			move(w, c);
 		return;
 	}
 	watchable_cancel(&m->watchable, c->stream);
