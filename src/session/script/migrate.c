@@ -16,6 +16,7 @@ struct migration {
 	struct buf out;
 	struct bytes rest;    /* the text that has not been copied yet */
 	const char *line_end; /* of the command that is being migrated */
+	struct line_reader transcript;
 	bool is_program;
 };
 
@@ -264,6 +265,35 @@ static void migrate_line(struct migration *m, struct bytes line)
 	buf_free(&ignored);
 }
 
+/* A word that may be a value of the output above it ran as a command.  With `;` it still does. */
+static void mark_doubtful_word(struct migration *m, const struct scope *s,
+			       const struct scope_item *it)
+{
+	struct line_reader *r = &m->transcript;
+	struct bytes following = scope_following(s, it->text);
+	struct buf text = {0};
+
+	if (!r->has_fronted && pasted_is_plain(it->text))
+		return;
+	line_reader_at(r, it->line);
+	bool is_read = line_reader_read(r, it->text, following, false, &text) ||
+		       line_reader_excuse(r, it->text, following, &text);
+
+	if (!is_read && !line_reader_check_doubt(r, it->text, &text)) {
+		copy_to(m, m->line_end, 0);
+		buf_putc(&m->out, ';');
+		pasted_ran_plain(&r->pasted);
+	}
+	while (line_reader_next_any(r))
+		;
+	buf_clear(&text);
+	for (struct bytes rest = it->output, line; scope_next_line(&rest, &line);)
+		if (bytes_starts(line, BYTES("| ")))
+			buf_printf(&text, "%.*s\n", (int)line.n - 2, line.p + 2);
+	line_reader_printed(r, buf_bytes(&text));
+	buf_free(&text);
+}
+
 bool migrate_lines(struct buf *text)
 {
 	if (!text->n || command_mode() == IN_CONNECT)
@@ -274,11 +304,14 @@ bool migrate_lines(struct buf *text)
 
 	scope_parse(&s, "", m.rest, &ignored);
 	for (size_t i = 0; i < s.items.n; i++)
-		if (s.items.v[i].kind == ITEM_COMMAND)
+		if (s.items.v[i].kind == ITEM_COMMAND) {
 			migrate_line(&m, s.items.v[i].text);
+			mark_doubtful_word(&m, &s, &s.items.v[i]);
+		}
 	buf_put_bytes(&m.out, m.rest);
 	bool has_changed = !bytes_eq(buf_bytes(&m.out), buf_bytes(text));
 
+	line_reader_free(&m.transcript);
 	scope_free(&s);
 	buf_free(&ignored);
 	buf_free(text);

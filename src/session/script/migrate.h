@@ -7,6 +7,7 @@
  *   wait 1 2s                          wait 12s
  *   why no leader; put a 1             why no leader
  *   txn then put a 1; put b 2          txn then put a 1 && put b 2
+ *   new  (below a word of output)      new;
  *
  * No line is added or removed, so stored positions stay valid.  Text for a real cluster is never changed.
  */

@@ -71,6 +71,14 @@ try run served.scope
 # shellcheck disable=SC2016
 has_store 'the recording of serve' date '$(date)' shell 'it'\''s $(x) `y` >z' typed 'a>b' version '>=1.2'
 
+# The release ran the first `new` as a command, and skipped the second as the value that get had printed.
+cp "$stored/transcript.scope" .
+for mode in --verify --update --verify; do
+	try run $mode transcript.scope
+	is "the status of $mode of the transcript" $status 0
+done
+is 'the lines that run as new' "$(grep -c '^new;$' transcript.scope)" 1
+
 try run --grade "$stored/hand-in.scope"
 is 'the status of --grade' $status 0
 export XDG_DATA_HOME="$work/data"
