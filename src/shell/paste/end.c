@@ -82,6 +82,13 @@ static void scan_on(struct pasted_scan *c, bool start, bool begins)
 
 	if (begins)
 		begin_command(c, rest);
+	struct bytes prose = begins ? pasted_prose(rest) : BYTES("");
+
+	if (prose.n) {
+		c->at = (size_t)(prose.p + prose.n - c->s.p);
+		c->chained = false;
+		return;
+	}
 	if (start && ch == '#' && (!c->own || blank_behind)) {
 		while (c->at < c->s.n && c->s.p[c->at] != '\n')
 			c->at++;

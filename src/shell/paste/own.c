@@ -1,5 +1,6 @@
 /* A command of the program's own: it is copied as it stands, by the rules of scripts; only
  * variables that have been set are put in. */
+#include "base/blanks.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/private.h"
 
@@ -21,6 +22,31 @@ static bool command_follows(struct bytes s)
 	struct bytes w = pasted_raw_word(s);
 
 	return s.n == 0 || (pasted_is_full_name(w) && !command_is_group(w));
+}
+
+struct bytes pasted_prose(struct bytes s)
+{
+	struct bytes name = pasted_next_word(&s), text = without_leading_blanks(s);
+	bool has_quote = false;
+	size_t n = 0;
+
+	if (!text.n || text.p[0] == '"' || text.p[0] == '\'' || bytes_is(name, "grpc") ||
+	    !pasted_has_any(pasted_line_start(text), "\"'") || !pasted_takes_text(name))
+		return BYTES("");
+	while (n < text.n && text.p[n] != '\n') {
+		struct bytes rest = {text.p + n, text.n - n};
+		bool starts_word = !n || strchr(" \t", text.p[n - 1]);
+		bool is_quote = *rest.p == '"' || *rest.p == '\'';
+		struct bytes line = is_quote && starts_word ? pasted_line_start(rest) : BYTES("");
+		const char *closing = line.n ? memchr(line.p + 1, *line.p, line.n - 1) : NULL;
+
+		if (((starts_word || *rest.p == ';') && ends_own(rest)) ||
+		    (*rest.p == ';' && !starts_word && command_follows(rest)))
+			break;
+		has_quote |= is_quote;
+		n += closing ? (size_t)(closing - rest.p) + 1 : 1;
+	}
+	return without_trailing_blanks((struct bytes){text.p, has_quote ? n : 0});
 }
 
 /* A variable that has been set; others are text, as in scripts. */
@@ -77,6 +103,27 @@ static bool put_quoted(struct reading *r, struct buf *out)
 	return true;
 }
 
+/* Copies a command up to the end of its prose, which becomes one quoted word.  `why` needs no quotes. */
+static void put_prose(struct reading *r, struct buf *out, struct bytes prose)
+{
+	bool is_why = bytes_starts(r->s, BYTES("why "));
+	size_t n = (size_t)(prose.p - r->s.p) + (is_why ? prose.n : 0);
+
+	buf_add(out, r->s.p, n);
+	pasted_skip(r, n);
+	if (is_why)
+		return;
+	buf_putc(out, '"');
+	while (r->s.p < prose.p + prose.n) {
+		if (r->s.p[0] == '$' && put_known(r, out, '"'))
+			continue;
+		buf_puts(out, strchr("\"\\$`", r->s.p[0]) ? "\\" : "");
+		buf_putc(out, r->s.p[0]);
+		pasted_skip(r, 1);
+	}
+	buf_putc(out, '"');
+}
+
 /* < > << as words of their own are the shell's.  Scripts have 2>&1 and 2>/dev/null themselves. */
 static bool is_redirection(struct bytes s)
 {
@@ -101,7 +148,10 @@ static bool expects_operator(struct bytes text)
 static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shell)
 {
 	bool start = true, in_program = pasted_in_program(r);
+	struct bytes prose = pasted_prose(r->s);
 
+	if (prose.n)
+		put_prose(r, out, prose);
 	while (r->s.n && r->s.p[0] != '\n') {
 		char c = r->s.p[0];
 		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';

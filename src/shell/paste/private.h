@@ -121,6 +121,9 @@ size_t pasted_leading_flags(const struct bytes *words, size_t n);
 /* Appends the filters that follow, if any do. */
 bool pasted_put_filters(struct reading *r, struct buf *out);
 
+/* Returns the text of a command such as `say S1's log`, up to any operator, if it contains a quote but does
+ * not begin with one.  Its quotes are ordinary characters.  For any other command the result is empty. */
+struct bytes pasted_prose(struct bytes command);
 /* Reads a command by the rules of scripts, and appends it to out->text, where it begins at offset
  * `from` (own.c). */
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from);

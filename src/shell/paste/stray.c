@@ -3,13 +3,16 @@
 #include "base/minmax.h"
 #include "base/text.h"
 #include "shell/interpreter/syntax/command_line.h"
+#include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
 
 /* What the rules depend on, besides the word itself. */
 struct context {
 	bool is_program;
-	bool is_range;	   /* the command deletes a range, so no name after an operator is safe */
-	bool is_condition; /* of a txn, which explains its own mistakes with < and > */
+	bool is_strictest;   /* the command has not been parsed yet */
+	bool is_range;	     /* the command deletes a range, so no name after an operator is safe */
+	bool is_condition;   /* of a txn, which explains its own mistakes with < and > */
+	const char *comment; /* the result of find_comment */
 };
 
 static struct bytes after(struct bytes s, size_t n)
@@ -20,15 +23,11 @@ static struct bytes after(struct bytes s, size_t n)
 /* Whether a word ends at an operator, or continues with something that the operator could run. */
 static bool separates_commands(struct bytes from_operator)
 {
-	static const char *const filters[] = {
-	    "auger",   "awk", "base64",	 "cat",	 "cut",	  "etcdctl", "grep", "head",
-	    "hexdump", "jq",  "kubectl", "less", "more",  "sed",     "sort", "tail",
-	    "tee",     "tr",  "uniq",	 "wc",	 "xargs", "xxd",     "yq",   NULL};
 	struct bytes name = pasted_raw_word(after(from_operator, 1));
 
 	if (from_operator.n == 1)
 		return true;
-	return from_operator.p[0] == '|' ? pasted_is_one_of(name, filters)
+	return from_operator.p[0] == '|' ? words_is_usual_filter(name)
 					 : pasted_is_full_name(name) || bytes_is(name, "sleep");
 }
 
@@ -104,6 +103,52 @@ static bool deletes_range(const struct command_line *l)
 	return l->row->deletes_range && operands > 1;
 }
 
+static size_t required_operands(const struct command_row *row)
+{
+	size_t n = 0;
+
+	for (const char *c = row->usage; *c && *c != '|'; c++)
+		n += *c == '<';
+	return n ? n
+		 : row->subject == SUBJECT_WATCH; /* the key of watch is optional only with -i */
+}
+
+/* Returns the first bare word such as #old, from `from` on, that is not a required operand of the command
+ * or of one within it, as in `lock L put k #fff`.  The line would also be valid with it as a comment. */
+static const char *find_comment(const struct command_line *l, const char *from)
+{
+	const struct command_row *row = l->row;
+	size_t due = required_operands(row), used;
+	struct buf ignored = {0};
+	const char *found = NULL;
+
+	/* put warns of the words that it ignores. */
+	for (size_t i = 0; i < l->nargs && !found && !l->row->warn; i += used) {
+		struct bytes w = l->args[i];
+
+		used = flag_width(row, l->args + i, l->nargs - i);
+		if (used)
+			continue;
+		used = 1;
+		if (due || !w.n) {
+			due -= due > 0;
+		} else if (w.p[0] == '#') {
+			found = i && w.p >= from && w.p < l->text.p + l->text.n ? w.p : NULL;
+		} else {
+			const struct command_row *inner =
+			    command_find(l->args + i, l->nargs - i, &used, &ignored);
+
+			used = inner ? used : 1;
+			row = inner ? inner : row;
+			due = inner && pasted_is_full_name(w)
+				  ? required_operands(inner)
+				  : strchr("=<>", w.p[w.n - 1]) != NULL; /* a comparison */
+		}
+	}
+	buf_free(&ignored);
+	return found;
+}
+
 static struct stray search(struct bytes command, size_t from, const struct command_row *row,
 			   struct context in)
 {
@@ -116,7 +161,9 @@ static struct stray search(struct bytes command, size_t from, const struct comma
 			in.is_condition = bytes_is(word, "if");
 		if (word.p < command.p + from || joined || (!rest.n && bytes_is(word, "\\")))
 			continue;
-		const char *reason = judge_word(word, in);
+		const char *reason = (in.is_strictest ? word.p[0] == '#' : word.p == in.comment)
+					 ? "may be a comment: put a space after its #"
+					 : judge_word(word, in);
 		/* As in `partition S1| S2`. */
 		bool ends_group = row && row->group == GROUP_FAULTS && word.p[word.n - 1] == '|';
 
@@ -129,14 +176,16 @@ static struct stray search(struct bytes command, size_t from, const struct comma
 struct stray stray_find(struct bytes command, size_t from, bool is_program)
 {
 	struct command_line l = {0};
-	struct stray stray = search(command, from, NULL,
-				    (struct context){.is_program = is_program, .is_range = true});
+	struct stray stray = search(
+	    command, from, NULL,
+	    (struct context){.is_program = is_program, .is_strictest = true, .is_range = true});
 
 	/* Few commands fail the strictest rules, so few are parsed here. */
 	if (stray.word.n) {
 		const struct command_row *row = command_line_peek(&l, command) ? l.row : NULL;
 		struct context in = {.is_program = is_program,
-				     .is_range = row && deletes_range(&l)};
+				     .is_range = row && deletes_range(&l),
+				     .comment = row ? find_comment(&l, command.p + from) : NULL};
 
 		stray = row && row->takes_text ? (struct stray){0} : search(command, from, row, in);
 	}

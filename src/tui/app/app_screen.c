@@ -300,8 +300,8 @@ const struct command_row cmd_say = {
     .usage = "say <text>",
     .summary = "Displays your text in the story pane",
     .description =
-	"Put the text in double quotes; otherwise it loses its apostrophes, and a semicolon ends "
-	"it. A typed line that begins with `#` needs no quotes, and is saved as narration too.",
+	"Put the text in double quotes if it has a semicolon. A typed line that begins with `#` "
+	"needs no quotes, and is saved as narration too.",
     .example = "say \"Watch S1's revision.\"",
     .arguments = "TEXT",
     .takes_text = true,
@@ -315,8 +315,9 @@ const struct command_row cmd_ask = {
     .layer = LAYER_SCREEN,
     .usage = "ask <text>",
     .summary = "Displays your question in the story pane",
-    .description = "Put the text in double quotes, as for `say`. A typed line that begins with "
-		   "`#?` needs no quotes, and is saved as a question too.",
+    .description =
+	"Put the text in double quotes if it has a semicolon. A typed line that begins with "
+	"`#?` needs no quotes, and is saved as a question too.",
     .example = "ask \"What is S1's revision?\"",
     .arguments = "TEXT",
     .takes_text = true,

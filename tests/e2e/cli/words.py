@@ -72,8 +72,27 @@ class Rules(Case):
                 self.assertIn(f's.scope:1: the word {word} ', done.stderr)
                 self.assertIn('single quotes', done.stderr)
 
+    def test_a_doubtful_comment_is_rejected(self):
+        for line in ['del a #old', 'get a #old', 'g a #old', 'watch a #old', 'del --prev-kv a #old', 'get lock #old', 'del #a #old',
+                     'lock L #old', 'elect e #old', 'as me del a #old', 'txn then put k #fff del a #old', 'whatif del a #old',
+                     'lock L del a #old', 'role grant-permission r read a #old', 'kubectl delete pod a #old b']:
+            with self.subTest(line):
+                done = self.script('put z 1; ' + line)
+                self.assertEqual((done.returncode, done.stdout), (2, ''))
+                self.assertIn('s.scope:1: the word #old may be a comment', done.stderr)
+
+    def test_a_required_operand_may_begin_with_a_hash(self):
+        self.assertEqual(self.store('put k1 #fff', 'put #t 1', 'get --rev 2 #t', 'get #t | grep #t', 'watch #t -- put k2 #f', 'del #t',
+                                    'txn if value("k1") = #fff then put k3 #f get #t', 'lock L put k4 #f', 'put k5 v #note',
+                                    "get a '#z'", 'put k6 1', 'del k6 # old', 'put k7 1', 'etcdctl del k7 #old'),
+                         {'k1': '#fff', 'k2': '#f', 'k3': '#f', 'k4': '#f', 'k5': 'v'})
+
+    def test_an_old_range_end_keeps_its_hash(self):
+        done = self.script('put #b 1', 'del #a #c', 'put k 1', 'del k #old', '# recorded by etcdscope 1.0.20')
+        self.assertEqual((done.returncode, done.stdout), (0, 'OK\n1\nOK\n0\n'))
+
     def test_every_mode_rejects(self):
-        for line in ['del k –prefix', 'del /a >log']:
+        for line in ['del k –prefix', 'del /a >log', 'del a #old']:
             for mode, done in self.in_every_mode(line):
                 self.assertIn('the word ' + line.split()[-1], done.stderr, mode)
 
@@ -132,6 +151,30 @@ class Rules(Case):
         done = self.script('say if rev >3, stop', 'ask Is a > b, or `c`?', 'find rev>3', 'why x >y; check the $(disk) and more', 'put a 1')
         self.assertEqual((done.returncode, done.stderr, done.stdout.splitlines()[-1]), (0, '', 'OK'))
         self.assertNotIn('the word', self.call('repl', lines=['exercise revisions', 'submit >=0']).stderr)
+
+    def test_narration_keeps_its_quotes(self):
+        for typed, text in [("S1's log and S2's", None), ("It's", None), ('Press "n" now', None), ('A 5" disk, C:\\x, $(x) | `y`', None),
+                            ("The members' logs, in the '90s", None), ('Type "put a 1; put b 2; get a"', None),
+                            ("It's $X", "It's a b"), ('"S1\'s; log"', "S1's; log"), ("It's; put k 1", "It's"), ("It's && put k 1", "It's")]:
+            for command, mark in [('say', '#'), ('ask', '#?')]:
+                with self.subTest(f'{command} {typed}'):
+                    done = self.call('repl', lines=["X='a b'", f'put a 1; {command} {typed}', 'put b 1', 'save --force s.scope'])
+                    self.assertEqual((done.returncode, done.stdout.count('OK\n')), (0, 2 + typed.endswith('put k 1')), done.stderr)
+                    self.assertIn(f'{mark} {text or typed}', (self.work / 's.scope').read_text().splitlines())
+
+    def test_apostrophes_in_other_free_text(self):
+        for line in ["why it's no leader", "$ why it's no leader", "wait 1; why it's no leader"]:
+            self.assertEqual(self.script('X=1', line).stdout, self.script("why it's no leader").stdout, line)
+        done = self.call('repl', lines=['exercise revisions', "submit it's", 'save t.scope'])
+        self.assertIn('submit "it\'s"', (self.work / 't.scope').read_text(), done.stderr)
+
+    def test_a_bar_after_why(self):
+        for call in ['uniq -c', 'nl', 'fold -w 60', 'tr a b', 'xargs echo']:
+            self.assertIn('cannot pipe into', self.script('why no leader | ' + call).stderr, call)
+        for text in ['2020-01-01 E | etcdserver: no leader', 'etcd1 | rpc error: etcdserver: no leader', 'S1 | false | etcdserver: no leader |']:
+            done = self.script('why ' + text)
+            self.assertEqual((done.returncode, done.stderr), (0, ''), text)
+            self.assertIn('leader', done.stdout)
 
     def test_variables_of_commands_and_programs(self):
         self.assertEqual(self.store('watch a -- put k1 $ETCD_WATCH_REVISION', 'put a 1', 'wait 1'), {'k1': '2'})

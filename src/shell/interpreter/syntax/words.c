@@ -7,6 +7,7 @@
 #include "base/go/number.h"
 #include "base/go/hex.h"
 #include "base/text.h"
+#include "shell/interpreter/screen_setting.h"
 
 /* A limit, so that a typing mistake does not take all memory. */
 #define REPEAT_MAX (64u << 20)
@@ -522,27 +523,39 @@ static bool has_open_quote(struct bytes s)
 	return open != 0;
 }
 
-/* Returns the length of the text before the first bar that the name of a filter follows.  If a quote
- * stays open after that bar, the text only quotes a pipeline. */
+bool words_is_usual_filter(struct bytes name)
+{
+	return choice_index(
+		   "auger|awk|base64|cat|cut|etcdctl|grep|head|hexdump|jq|kubectl|less|more|"
+		   "sed|sort|tail|tee|tr|uniq|wc|xargs|xxd|yq",
+		   name) >= 0;
+}
+
+/* Whether the text is a usual filter, or looks like a call of another program: `nl`, `fold -w 60`.
+ * In etcd's log a bar precedes "etcdserver: ...", and in a table a value and another bar. */
+static bool is_filter_call(struct bytes text)
+{
+	size_t n = 0;
+
+	while (n < text.n && text.p[n] >= 'a' && text.p[n] <= 'z')
+		n++;
+	return (text.n && words_is_usual_filter((struct bytes){text.p, words_raw_length(text)})) ||
+	       (n &&
+		(n == text.n || bytes_starts((struct bytes){text.p + n, text.n - n}, BYTES(" -"))));
+}
+
+/* Returns the length of the text before the first bar that a filter follows.  If a quote stays open after
+ * that bar, the text only quotes a pipeline. */
 static size_t length_before_filters(struct bytes text)
 {
-	static const char *const names[] = {"grep",    "head",	 "tail", "wc",	 "cat",
-					    "hexdump", "base64", "less", "more", "sort",
-					    "sed",     "awk",	 "jq",	 "tee"};
-
 	for (size_t i = 1; i < text.n; i++) {
 		if (text.p[i] != '|' || !is_blank(text.p[i - 1]))
 			continue;
-		struct bytes name =
+		struct bytes rest =
 		    without_leading_blanks((struct bytes){text.p + i + 1, text.n - i - 1});
 
-		name.n = name.n ? words_raw_length(name) : 0;
-		for (size_t k = 0; k < sizeof names / sizeof *names; k++)
-			if (bytes_is(name, names[k]))
-				return has_open_quote((struct bytes){
-					   name.p, (size_t)(text.p + text.n - name.p)})
-					   ? text.n
-					   : i - 1;
+		if (is_filter_call(without_trailing_blanks(rest)))
+			return has_open_quote(rest) ? text.n : i - 1;
 	}
 	return text.n;
 }

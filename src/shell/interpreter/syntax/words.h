@@ -56,6 +56,12 @@ static inline bool pipe_needs_end(const struct pipe *p)
 	return p->kind == PIPE_GREP ? p->grep.count : p->kind != PIPE_HEAD && p->kind != PIPE_CAT;
 }
 
+/* Returns true if the filter exits before its input ends.  `head -0` stands for >/dev/null. */
+static inline bool pipe_can_break(const struct pipe *p)
+{
+	return p->kind == PIPE_HEAD && p->count;
+}
+
 enum { PIPES_MAX = 4 };
 
 struct words {
@@ -84,6 +90,8 @@ size_t words_raw_length(struct bytes s);
 bool words_unquote(struct buf *out, struct bytes word);
 /* Appends the word in double quotes, so that a command line reads it back unchanged. */
 void words_put_quoted(struct buf *out, struct bytes word);
+/* Returns true for a program that people often pipe into, whether or not it is built in. */
+bool words_is_usual_filter(struct bytes name);
 /* Returns how much of the text after `why` is its argument: all of it, unless ; & or | follows
  * nothing or a name such as w1. */
 size_t words_why_length(struct bytes text);
