@@ -86,8 +86,8 @@ static void several_commands(void **state)
 	check("etcdctl put a 1 # why", "put a 1");
 	check("if etcdctl get a; then etcdctl put b 1; fi",
 	      "if is unsupported shell syntax, so nothing was run: type the commands one by one");
-	check("etcdctl get a > x", "> x is not supported, because it writes a host file: use `save "
-				   "FILE` or `export FILE`");
+	check("etcdctl get a > x", "> x is not supported, because it writes a host file: redirect "
+				   "the output of etcdscope itself");
 }
 
 static void variables(void **state)

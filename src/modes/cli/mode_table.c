@@ -3,6 +3,7 @@
 
 #include "base/mistakes.h"
 #include "modes/cli/cli.h"
+#include "shell/interpreter/screen_setting.h"
 
 static bool invalid(struct buf *err, const char *text)
 {
@@ -34,6 +35,10 @@ static bool check_mode_name(const char *word, struct buf *err)
 		return true;
 	if (strcmp(word, "record") == 0)
 		return invalid(err, "record is neither a mode nor a file: " HOW_TO_RECORD);
+	if (choice_index("verify|update|grade", bytes_of(word)) >= 0) {
+		buf_printf(err, "%s is an option of run: etcdscope run --%s FILE...", word, word);
+		return false;
+	}
 	for (enum mode m = MODE_SCREEN + 1; m < MODE_COUNT; m++) {
 		const char *name = mode_table[m].name;
 		size_t mistakes = mistakes_between(bytes_of(word), bytes_of(name));

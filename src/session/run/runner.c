@@ -217,10 +217,13 @@ static void run_to_end(struct runner *r)
 	}
 }
 
-static bool refuse(const struct command_row *row, struct buf *err)
+static bool refuse(const struct command_line *l, struct buf *err)
 {
+	const struct command_row *row = l->row;
+
 	if (row->layer == LAYER_PLAYER)
-		buf_printf(err, "%s requires history: put `set history on` before it", row->name);
+		buf_printf(err, "%.*s requires history: put `set history on` before it",
+			   (int)words_raw_length(l->command), l->command.p);
 	else if (row->layer == LAYER_SCREEN)
 		buf_printf(err, "%s needs the screen: leave it out of a script", row->name);
 	else
@@ -293,7 +296,8 @@ static bool run_on_player(struct runner *r, struct buf *err)
 /* A script has no session and no screen, and a player only after `set history on`. */
 static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 {
-	const struct command_row *row = r->reader.command.row;
+	const struct command_line *l = &r->reader.command;
+	const struct command_row *row = l->row;
 
 	if (!r->player)
 		shell_clear_output(r->stage.sh);
@@ -302,11 +306,11 @@ static bool dispatch(struct runner *r, struct bytes recorded, struct buf *err)
 	case LAYER_STAGE:
 		return run_on_cluster(r, recorded, err);
 	case LAYER_PLAYER:
-		return r->player ? run_on_player(r, err) : refuse(row, err);
+		return r->player ? run_on_player(r, err) : refuse(l, err);
 	case LAYER_SESSION:
-		return refuse(row, err);
+		return refuse(l, err);
 	case LAYER_SCREEN:
-		return row->group != GROUP_KEYS || refuse(row, err);
+		return row->group != GROUP_KEYS || refuse(l, err);
 	case LAYER_QUIT:
 		break;
 	}
@@ -342,8 +346,14 @@ static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 		repeat_for_screen(r);
 	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
 
-	script_status_ran(&r->reader, stage_of(r)->sh->exit_status,
-			  stage_runs(l) && stage_of(r)->sh->is_usage_error,
+	r->status = stage_runs(l) ? stage_of(r)->sh->exit_status : ok ? 0 : SCRIPT_STATUS_REJECTED;
+	if (!ok && r->player && l->row && l->row->layer == LAYER_PLAYER &&
+	    script_status_is_handled(&r->reader)) {
+		buf_printf(&r->warnings, "%s\n", buf_str(err));
+		buf_clear(err);
+		ok = true;
+	}
+	script_status_ran(&r->reader, r->status, stage_runs(l) && stage_of(r)->sh->is_usage_error,
 			  output_slice(runner_output(r), printed, SIZE_MAX));
 	mark_explanation(r, printed);
 	r->has_checked |= l->row == &cmd_check;
@@ -386,7 +396,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	line_reader_at(reader, it->line);
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);
-	while (ok && line_reader_next(reader, stage_of(r)->sh->exit_status == 0))
+	while (ok && line_reader_next(reader, r->status == 0))
 		ok = run_one(r, it->output, err);
 	script_status_recorded(&reader->status, it->output);
 	ok = ok || (!r->target && line_reader_excuse(reader, it->text, following, err));

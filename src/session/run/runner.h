@@ -41,6 +41,7 @@ struct runner {
 	struct output_parts parts;
 	explanation_ranges explanations; /* in `output`; empty for a single command */
 	struct buf warnings;		 /* about the commands of the last line, one per line */
+	int status;			 /* of the last command */
 	bool was_rejected;		 /* a command of the last line has rejected its arguments */
 	bool has_checked;		 /* the last line has run `check` */
 	bool violated;			 /* a rule was broken: the script ends here */

@@ -1,5 +1,7 @@
 #include "shell/glossary/glossary.h"
 
+#include <ctype.h>
+
 #include "base/wrap.h"
 #include "shell/glossary/sections.h"
 
@@ -10,15 +12,25 @@ const struct glossary_section *const glossary[WORD_PAGES] = {
     [WORDS_OF_INVARIANTS] = &glossary_invariants,
 };
 
-static bool equals_ignoring_case(struct bytes text, const char *other)
+static int folded(char c)
 {
-	return text.n == strlen(other) && strncasecmp(text.p, other, text.n) == 0;
+	return c == '-' ? ' ' : tolower((unsigned char)c);
+}
+
+/* Ignores case, and the difference between a hyphen and a space. */
+static bool is_spelled(struct bytes text, const char *other)
+{
+	size_t n = 0;
+
+	while (n < text.n && other[n] && folded(text.p[n]) == folded(other[n]))
+		n++;
+	return n == text.n && !other[n];
 }
 
 static bool is_named(const struct word *w, struct bytes name)
 {
 	for (size_t i = 0; i < WORD_NAMES && w->names[i]; i++)
-		if (equals_ignoring_case(name, w->names[i]))
+		if (is_spelled(name, w->names[i]))
 			return true;
 	return false;
 }
@@ -40,8 +52,7 @@ const struct word *word_find(struct bytes name)
 
 	for (size_t i = 0; !w && i < sizeof suffixes / sizeof *suffixes; i++) {
 		size_t n = strlen(suffixes[i]);
-		if (name.n > n &&
-		    equals_ignoring_case((struct bytes){name.p + name.n - n, n}, suffixes[i]))
+		if (name.n > n && is_spelled((struct bytes){name.p + name.n - n, n}, suffixes[i]))
 			w = find_exact((struct bytes){name.p, name.n - n});
 	}
 	return w;

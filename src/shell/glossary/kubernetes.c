@@ -10,8 +10,8 @@ static const struct word words[] = {
 	 "control plane read and write objects through kube-apiserver. kube-apiserver and the "
 	 "other components are stateless: they rebuild their caches after a restart.",
      .demo = 13},
-    {.names = {"controller", "controller manager", "reconcile", "controller-manager",
-	       "deployment-controller", "replicaset-controller", "kube-controller-manager"},
+    {.names = {"controller", "controller manager", "reconcile", "deployment-controller",
+	       "replicaset-controller", "kube-controller-manager"},
      .brief = "a loop that reconciles objects",
      .meaning = "A controller watches objects, compares their actual state with the desired state, "
 		"and acts to remove any difference. This is called reconciling.",

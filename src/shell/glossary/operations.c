@@ -21,7 +21,7 @@ static const struct word words[] = {
 		"an election timeout. Two members may briefly both act as leader, but only the one "
 		"with a quorum can commit.",
      .demo = 20},
-    {.names = {"split vote", "split-vote"},
+    {.names = {"split vote"},
      .brief = "an election in which no candidate gets a quorum",
      .meaning =
 	 "In a split vote, several candidates divide the votes of a term, and none gets a quorum. "
@@ -122,7 +122,7 @@ static const struct word words[] = {
 		"writes again when it replays its WAL. The simulator batches writes only if you "
 		"change the backend-batch-interval setting from its default of 0.",
      .demo = 30},
-    {.names = {"lag", "catch-up", "catch up"},
+    {.names = {"lag", "catch-up"},
      .brief = "how far a member or a watcher is behind",
      .meaning = "A member's lag is the number of committed entries that it has not yet applied. A "
 		"watcher's lag is the number of changes that it has not yet received.",

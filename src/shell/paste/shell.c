@@ -114,11 +114,10 @@ static bool read_output(struct reading *r, char digit)
 	if (!take_target(r, &target))
 		return false;
 	if (!bytes_is(target, "/dev/null"))
-		return pasted_refuse(
-		    r, "> %.*s is not supported, because it writes a host file: %s", (int)target.n,
-		    target.p,
-		    command_mode() == IN_CONNECT ? "redirect the output of etcdscope itself"
-						 : "use `save FILE` or `export FILE`");
+		return pasted_refuse(r,
+				     "> %.*s is not supported, because it writes a host file: "
+				     "redirect the output of etcdscope itself",
+				     (int)target.n, target.p);
 	r->silent = r->silent || digit != '2';
 	if (digit == '2' || digit == '&')
 		r->errors = ERRORS_DROPPED;

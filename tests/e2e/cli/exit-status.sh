@@ -48,6 +48,7 @@ usage "--record is not an option of repl: it applies to serve; $advice" repl --r
 usage '--verify is not an option of etcdscope without a mode: it applies to run, run --endpoints' --verify
 usage 'repl continues one script; to run several: etcdscope run FILE...' repl x y
 usage 'expected one script; to run several: etcdscope run FILE...' a b
+usage 'verify is an option of run: etcdscope run --verify FILE...' verify a
 usage 'demo takes one number, name or file: etcdscope demo 1' demo 1 2
 usage 'invalid argument 5: sim takes only options, such as --seeds=A..B' sim 5
 usage '--restore is not an option of run: it applies to demo, repl' run --restore x

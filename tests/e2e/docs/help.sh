@@ -25,6 +25,8 @@ done
 [ "$(grep -c '^Usage:' "$TMPDIR/commands")" -ge 100 ] || fail 'the commands of help all were not found'
 grep -v '^Example:' "$TMPDIR/commands" | grep '.\{81\}' && fail 'the help of a command is wider than the screen'
 say 'help par' | grep -q '^Usage: partition ' || fail "help par does not abbreviate partition: $(say 'help par')"
+say 'help split-brain' | grep -q '^check-quorum' || fail 'help does not find a term with a hyphen'
+say 'help slow disk' | grep -q 'disk S1 --delay' || fail 'help slow disk does not name the command'
 say 'help raft mvcc' | grep -q 'expected one' || fail 'help accepts two topics'
 say 'help deadline exceeded' | grep -q '`why`' || fail 'help does not pass an error message on to why'
 say 'next step' | grep -q '^next with an argument' || fail 'the error of next step also blames plain next'

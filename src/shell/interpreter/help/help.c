@@ -226,11 +226,13 @@ static void help_command(struct command_table table, struct bytes name, struct b
 		      "Usage: one of these commands; `help COMMAND` describes each\n"))
 		return;
 	const struct command_row *r = command_find_in(table, words, n, &used, &err);
-	const char *advice = n == 1 ? command_advice(table, words[0]) : NULL;
+	const char *advice = command_advice(table, words[0]);
 
 	if (r)
 		put_row_in_mode(out, r, version);
-	else if (advice || names_command(table, words[0]) || !help_search(table, name, out))
+	else if (advice)
+		buf_printf(out, "unknown topic: %s\n", advice);
+	else if (names_command(table, words[0]) || !help_search(table, name, out))
 		buf_printf(out, "%s\n",
 			   n > 1 && !names_command(table, words[0])
 			       ? "unknown topic: expected one command, term or setting\n"
