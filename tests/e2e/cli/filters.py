@@ -27,11 +27,11 @@ def expression(operator, depth=0):
         else:
             piece = rng.choice(LETTERS + CLASSES + ["."] * 3)
         if rng.random() < 0.3:
-            piece += rng.choice(["*", operator("+"), operator("?"), operator("{") + rng.choice(["2", "1,2"]) + operator("}")])
+            piece += rng.choice(["*", operator("+"), operator("?"), operator("{") + rng.choice(["2", "1,2", ",2"]) + operator("}")])
         pieces.append(piece)
     text = "".join(pieces)
     if depth == 0:
-        text = rng.choice([""] * 6 + ["^", "\\b", "\\<"]) + text + rng.choice([""] * 6 + ["$"])
+        text = rng.choice([""] * 6 + ["^", "\\b", "\\<"]) + text + rng.choice([""] * 6 + ["$", "\\b"])
     return text + operator("|") + expression(operator, depth) if rng.random() < 0.15 else text
 
 

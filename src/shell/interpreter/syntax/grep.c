@@ -18,6 +18,8 @@
 #define REG_ENHANCED 0
 #endif
 
+/* In musl, both ends of a line are word boundaries.  \b can be rewritten, but \B cannot. */
+#define ESCAPED_LETTERS (REG_STARTEND ? "wWsSbB" : "wWsSb")
 #define BASIC_SPECIALS "\\.[*^$"
 
 /* regcomp and regexec can take exponential time for back-references and nested repeats. */
@@ -66,7 +68,7 @@ static bool is_supported(const char *pattern, bool extended)
 		const char *c = pattern + escaped;
 		bool is_operator = *c == '*' ? !escaped : escaped != extended;
 
-		if ((escaped && isalnum((unsigned char)*c) && !strchr("wWsSbB", *c)) ||
+		if ((escaped && isalnum((unsigned char)*c) && !strchr(ESCAPED_LETTERS, *c)) ||
 		    (n > 4 && c[1] == ':' && c[n - 2] == ':') ||
 		    (is_operator && *c == '{' && (follows_group || !is_small_interval(c + 1))))
 			return false;
@@ -74,6 +76,21 @@ static bool is_supported(const char *pattern, bool extended)
 		follows_group = is_operator && strchr("*+?})", *c);
 	}
 	return repeats <= REPEATS_MAX;
+}
+
+/* Writes \b and {,N} so that every C library reads them as GNU grep does. */
+static void put_portable(struct buf *out, const char *pattern, bool extended)
+{
+	const char *interval = extended ? "{," : "\\{,";
+
+	for (size_t n; *pattern; pattern += n) {
+		n = token_length(pattern);
+		if (n == 2 && pattern[0] == '\\' && pattern[1] == 'b')
+			buf_puts(out, extended ? "(\\<|\\>)" : "\\(\\<\\|\\>\\)");
+		else
+			buf_add(out, pattern, n);
+		buf_puts(out, bytes_starts(bytes_of(pattern), bytes_of(interval)) ? "0" : "");
+	}
 }
 
 /* Copies text to `room`.  NUL and invalid UTF-8 would end a search, so they become \1. */
@@ -148,7 +165,7 @@ static bool compile(struct matcher *m, const struct grep *g, const char *express
 /* If it returns true, free *m with matcher_free. */
 static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes pattern)
 {
-	struct buf expression = {0};
+	struct buf expression = {0}, portable = {0};
 
 	*m = (struct matcher){.literal = pattern.n ? pattern : BYTES("")};
 	if (memchr(m->literal.p, '\n', pattern.n))
@@ -163,8 +180,13 @@ static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes p
 	}
 	bool valid = pattern.n <= REGEX_BYTES_MAX && utf8_valid(pattern) &&
 		     strlen(buf_str(&expression)) == expression.n &&
-		     is_supported(expression.p, g->extended) && compile(m, g, expression.p);
+		     is_supported(expression.p, g->extended);
+
+	if (valid)
+		put_portable(&portable, expression.p, g->extended);
+	valid = valid && compile(m, g, buf_str(&portable));
 	buf_free(&expression);
+	buf_free(&portable);
 	return valid;
 }
 
@@ -253,9 +275,10 @@ bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words
 		buf_printf(err,
 			   "grep: invalid or unsupported pattern: close each [ ( and {, or use -F "
 			   "for literal text. "
-			   "The limits are one line, %d bytes, %d repeats, and no \\1, \\d or {} "
+			   "The limits are one line, %d bytes, %d repeats, and no \\1, %s\\d or {} "
 			   "after a group",
-			   REGEX_BYTES_MAX, REPEATS_MAX);
+			   REGEX_BYTES_MAX, REPEATS_MAX,
+			   strchr(ESCAPED_LETTERS, 'B') ? "" : "\\B, ");
 		return false;
 	}
 	matcher_free(&m);
