@@ -133,16 +133,17 @@ static void quote_words(struct migration *m, struct bytes command)
 	}
 }
 
-/* Returns the command's filters, with the space before them, if they are now rejected. */
+/* Returns the command's filters, with the space before them, if they are now rejected or end it. */
 static struct bytes rejected_filters(struct command_line *l, struct bytes command)
 {
 	struct buf ignored = {0};
 
 	l->cut.filters = BYTES("");
-	bool is_rejected = command_line_peek(l, command)
-			       ? !command_line_check_filters(l, &ignored)
-			       : bytes_starts(l->cut.filters, BYTES("|")) &&
-				     bytes_find(l->cut.filters, BYTES("grep "));
+	bool is_rejected =
+	    command_line_peek(l, command)
+		? !command_line_check_filters(l, &ignored) || command_line_is_ended_by_head(l)
+		: bytes_starts(l->cut.filters, BYTES("|")) &&
+		      bytes_find(l->cut.filters, BYTES("grep "));
 	struct bytes filters = without_trailing_blanks(l->cut.filters);
 
 	buf_free(&ignored);

@@ -20,6 +20,7 @@ enum exit_status {
 /* Where the job that runs now prints. */
 struct buf *command_out(struct shell *s);
 
+#define WATCH_RANGE_IS_EMPTY "mvcc: watcher range is empty"
 /* What a watcher was told, as a line: "w1: PUT a 1 (create 2 mod 2 version 1 lease 0)". */
 void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv);
 /* Returns NULL for a watcher in the default format without filters.  Valid until the next one starts. */
@@ -27,6 +28,8 @@ struct watch_format *watch_format_of(const struct shell *s, uint32_t watcher);
 /* Passes the text of `out` from offset `from` on through the watcher's filters, if it has any. */
 void watch_filter(struct shell *s, uint32_t watcher, struct buf *out, struct output_parts *parts,
 		  size_t from);
+/* Cancels a watcher, or all those of the `watch -i` whose first one it is. */
+void watch_end_command(struct shell *s, uint32_t first);
 
 /* Prints "Error: " and the text, and ends the job.  The text is kept for `why`.  STATUS_BAD_ARGS,
  * STATUS_INVALID_INPUT and STATUS_BAD_FEATURE reject the arguments (shell_try): a command that may

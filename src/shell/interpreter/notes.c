@@ -69,8 +69,7 @@ static void put_note(struct buf *out, struct output_marker *marker, const struct
 			   n->count == 1 ? "event" : "events");
 	else
 		buf_printf(out, "canceled: %s (compact_revision %" PRId64 ")",
-			   n->reason == ERR_NONE ? "mvcc: watcher range is empty"
-						 : error_text(n->reason),
+			   n->reason == ERR_NONE ? WATCH_RANGE_IS_EMPTY : error_text(n->reason),
 			   n->revision);
 	buf_putc(out, '\n');
 	output_mark_field(marker, out->n,
@@ -113,14 +112,30 @@ struct watch_format *watch_format_of(const struct shell *s, uint32_t watcher)
 	return i < s->watch_formats.n && v[i].watcher == watcher ? &v[i] : NULL;
 }
 
+static struct watch_format *filters_of(const struct shell *s, uint32_t watcher)
+{
+	const struct watch_client *c = world_watch(s->w, watcher);
+
+	return watch_format_of(s, c && c->session ? c->session : watcher);
+}
+
 void watch_filter(struct shell *s, uint32_t watcher, struct buf *out, struct output_parts *parts,
 		  size_t from)
 {
-	const struct watch_client *c = world_watch(s->w, watcher);
-	struct watch_format *f = watch_format_of(s, c && c->session ? c->session : watcher);
+	struct watch_format *f = filters_of(s, watcher);
 
 	if (f)
 		pipes_filter(out, parts, from, f->pipes, f->npipes, false);
+}
+
+void watch_end_command(struct shell *s, uint32_t first)
+{
+	for (size_t i = 0; i < s->w->watches.n; i++) {
+		const struct watch_client *c = &s->w->watches.v[i];
+
+		if ((c->number == first || c->session == first) && !c->gone)
+			sim_unwatch(s->w, c->number);
+	}
 }
 
 /* The events of a response are adjacent notes; the first one prints them all. */
@@ -191,9 +206,17 @@ static void print_note(struct shell *s, const struct watch_note *n)
 	end_line(&s->out);
 	size_t from = s->out.n;
 	put_in_watch_format(s, &s->out, &s->parts, n);
-	if (s->watch_formats.n)
+	const struct watch_format *f = s->watch_formats.n ? filters_of(s, n->watcher) : NULL;
+	bool is_broken =
+	    f && n->kind == NOTE_EVENT &&
+	    pipes_are_broken_by(f->pipes, f->npipes,
+				(struct bytes){buf_str(&s->out) + from, s->out.n - from});
+
+	if (f)
 		watch_filter(s, n->watcher, &s->out, &s->parts, from);
-	if (n->kind == NOTE_EVENT)
+	if (is_broken)
+		watch_end_command(s, (uint32_t)f->watcher);
+	else if (n->kind == NOTE_EVENT)
 		run_on_event(s, n);
 	if (n->kind == NOTE_CANCELED) {
 		accounting_note_cancellation(s, n->watcher, n->reason);

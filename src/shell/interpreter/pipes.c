@@ -113,6 +113,29 @@ static struct buf feed(struct bytes in, struct buf *errors, struct pipe *p, bool
 	return out;
 }
 
+bool pipes_are_broken_by(const struct pipe *pipes, size_t n, struct bytes text)
+{
+	struct pipe copies[PIPES_MAX];
+	struct buf passed = {0}, ignored = {0};
+	bool is_broken = false;
+
+	while (n && !pipe_can_break(&pipes[n - 1]))
+		n--;
+	pipes_copy(copies, pipes, n);
+	for (size_t i = 0; i < n; i++) {
+		struct buf next = feed(text, &ignored, &copies[i], false);
+
+		is_broken |= pipe_can_break(&pipes[i]) && next.n < text.n;
+		buf_free(&passed);
+		passed = next;
+		text = buf_bytes(&passed);
+	}
+	pipes_free(copies, n);
+	buf_free(&passed);
+	buf_free(&ignored);
+	return is_broken;
+}
+
 /* Appends the result, whose lines get the kinds of the input's equal lines. */
 static void put_with_kinds(struct buf *b, struct output_parts *parts, struct bytes result,
 			   struct output in)

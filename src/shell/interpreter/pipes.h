@@ -13,6 +13,9 @@ void pipes_filter(struct buf *b, struct output_parts *parts, size_t from, struct
 /* The same for the whole output of a parsed line, whose filters stay as they are.  parts may be NULL. */
 void pipes_filter_all(struct buf *b, struct output_parts *parts, size_t from,
 		      const struct words *line);
+/* Returns true if `text`, as the filters' next input, would reach a head that has printed all its lines.  In
+ * a shell, SIGPIPE then ends the command. */
+bool pipes_are_broken_by(const struct pipe *pipes, size_t n, struct bytes text);
 /* Copies n filters with their state.  Both copies refer to the same patterns. */
 void pipes_copy(struct pipe *to, const struct pipe *from, size_t n);
 void pipes_free(struct pipe *pipes, size_t n);

@@ -139,6 +139,11 @@ static void resume(struct shell *s, struct job *j)
 	j->resume(s, j);
 	if (j->wait == WAIT_TO_BEGIN)
 		begin_again(s, j);
+	/* A lock or a campaign prints only once, and so outlives head. */
+	if (j->npipes && j->row->stream && !j->filter_watcher && !j->interrupted && !j->after &&
+	    j->wait != WAIT_CALLS &&
+	    pipes_are_broken_by(j->pipes, j->npipes, buf_bytes(command_out(s))))
+		command_end(j);
 }
 
 /* Resumes a job that is not the command under way: what it prints goes below, as "rN: " lines. */

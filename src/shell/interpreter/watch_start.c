@@ -47,9 +47,15 @@ bool watch_created(struct shell *s, struct job *j)
 		struct watch_note n = {.watcher = c->number, .kind = NOTE_CANCELED};
 		size_t from = command_out(s)->n;
 
-		print_watch_note(command_out(s), &n, false);
+		if (watch_prints_as_etcdctl(s, j))
+			print_watch(command_out(s),
+				    &(struct watch_output){.canceled = WATCH_RANGE_IS_EMPTY},
+				    &(struct print_options){.version = s->w->cfg.etcd_version});
+		else
+			print_watch_note(command_out(s), &n, false);
 		command_mark(s, from, OUTPUT_DIAGNOSTIC);
 		sim_unwatch(s->w, c->number);
+		return false;
 	}
 	return there;
 }

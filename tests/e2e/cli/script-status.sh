@@ -67,6 +67,21 @@ gives 0 'kill S9 2>&1 | wc -l' '| 1'
 gives 0 'kill S9 || true' 'get a --rev=99 2>&1 | wc -l'
 gives 128 'partition S9 || exit'
 gives 1 'wait -1 || exit'
+# As etcdctl 3.5.16 does.
+for empty in 'watch b a' 'watch a a' 'set watch-output etcdctl; watch b a'; do
+	gives 5 "$empty; exit"
+done
+has out 'watch was canceled (mvcc: watcher range is empty)'
+modes='run transcript repl'
+for fails in 'goto 99' 'branch none' 'back 1 2 3'; do
+	gives 7 'set history on' "$fails || exit 7"
+	gives 0 'set history on' "$fails && exit 7 || true"
+done
+gives 7 'set history on' 'get a --rev=99' 'put a 1' 'back && exit 7'
+gives 7 'get a --rev=99; say Look && exit 7'
+feed run undo
+has err 'undo requires history'
+modes=$all
 for host in 'kill -9 $(pidof etcd)' 'sudo kill `pidof etcd`' 'diff a b >out' 'watch -n1 date >log'; do
 	modes='run repl' gives 0 '$ etcdctl put a 1' "\$ $host" '$ etcdctl put b 1'
 	is "the writes around $host" "$(grep -c OK out)" 2

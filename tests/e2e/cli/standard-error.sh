@@ -97,6 +97,30 @@ done
 feed repl 'watch --help | tail -1'
 is 'the help of a stream' "$status $(wc -l <out)" '0 1'
 
+# With etcdctl 3.5.16 in bash, the first line that head does not read ends the command.
+leaves() # WATCHERS LINE...
+{
+	expected=$1
+	shift
+	feed repl "$@" jobs
+	is "the watchers after: $*" "$(grep -c '^w[12] ' out)" "$expected"
+}
+leaves 0 'watch a | head -1' 'watch a | head -1 | cat' 'put a 1'
+leaves 1 'watch a | grep PUT | head -1' 'put a 1' 'del a'
+leaves 0 'watch a | grep PUT | head -1' 'put a 1' 'del a' 'put a 2'
+leaves 1 'watch a | head -1' 'put a 1' back
+leaves 0 'watch -i | head -1' 'watch a' 'watch b' end 'put b 1'
+leaves 1 'watch a >/dev/null' 'put a 1'
+for end in '' '&'; do
+	feed repl 'lease grant 9' "lease keep-alive 1 | head -1 $end" 'wait 20' 'lease timetolive 1'
+	is "a keep-alive into head $end" "$(tail -n +3 out)" 'lease 0000000000000001 already expired'
+done
+# Release 1.0.20 ignored the filter.
+printf '%s\n' 'lease grant 9' 'lease keep-alive 1 | head -1 &' 'watch a | head -1' 'put a 1' 'wait 20' 'unwatch w1' 'lease timetolive 1' \
+	'# recorded by etcdscope 1.0.20' >old.scope
+try run old.scope
+is 'streams of 1.0.20 into head' "$status $(grep -c remaining out)" '0 1'
+
 # Going back restores a filter's state.
 feed repl 'watch a | head -4' 'put a 1' 'put a 2' 'back >/dev/null' 'put a 3' 'put a 4'
 is 'head after going back' "$(tr '\n' ' ' <out)" 'OK PUT a 1 OK PUT OK PUT OK '

@@ -31,9 +31,7 @@ static void refuse(struct shell *s, struct bytes line, const char *why)
 /* etcdctl ends, and its watchers with it. */
 static void leave(struct shell *s, struct job *j, const char *why)
 {
-	for (size_t i = 0; i < s->w->watches.n; i++)
-		if (s->w->watches.v[i].session == (uint32_t)j->id && !s->w->watches.v[i].gone)
-			sim_unwatch(s->w, s->w->watches.v[i].number);
+	watch_end_command(s, (uint32_t)j->id);
 	command_fail(s, j, STATUS_BAD_ARGS, "%s", why);
 }
 

@@ -177,6 +177,14 @@ static bool prints_without_end(const struct command_line *l)
 	       (row->subject == SUBJECT_WATCH || row->subject == SUBJECT_LEASE);
 }
 
+bool command_line_is_ended_by_head(const struct command_line *l)
+{
+	for (size_t i = 0; i < l->cut.npipes; i++)
+		if (pipe_can_break(&l->cut.pipes[i]))
+			return prints_without_end(l);
+	return false;
+}
+
 bool command_line_check_filters(const struct command_line *l, struct buf *err)
 {
 	for (size_t i = 0; i < l->cut.npipes; i++) {

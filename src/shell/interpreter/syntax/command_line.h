@@ -28,6 +28,8 @@ const struct command_row *command_row_of(struct bytes text);
 /* Returns false, with a message in err, if the line's command cannot take its filters, as in
  * `watch k | wc -l`.  l->row must be set.  command_line_read calls it; command_line_peek does not. */
 bool command_line_check_filters(const struct command_line *l, struct buf *err);
+/* Returns true for a watch or a keep-alive that is piped into head.  l->row must be set. */
+bool command_line_is_ended_by_head(const struct command_line *l);
 /* Appends a warning if etcdctl would accept the line but ignore a part of it. */
 void command_line_warn(const struct command_line *l, struct buf *out);
 /* Returns true if an argument begins with `prefix`. */
