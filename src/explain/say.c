@@ -30,16 +30,15 @@ void say_quoted(struct buf *out, const char *label, struct bytes text)
 }
 
 /* Commands are not wrapped, because they are copied into a shell. */
-static void say_command(struct buf *out, const char *label, const char *program,
-			const char *command)
+static void say_command(struct buf *out, const char *label, const char *command)
 {
-	buf_printf(out, "  %-*s%s%s\n", LABEL - 2, label, program, command);
+	buf_printf(out, "  %-*s%s\n", LABEL - 2, label, command);
 }
 
 static void say_checks(struct buf *out, const char *const *commands, size_t capacity)
 {
 	for (size_t i = 0; i < capacity && commands[i]; i++)
-		say_command(out, i ? "" : "Check", "", commands[i]);
+		say_command(out, i ? "" : "Check", commands[i]);
 }
 
 void say_topic(struct buf *out, enum topic topic)
@@ -84,7 +83,7 @@ static void say_possible(struct buf *out, const struct known_error *e,
 	say_wrapped(out, causes.p, 2);
 	buf_free(&causes);
 	if (check)
-		say_command(out, "Check", "", check);
+		say_command(out, "Check", check);
 	if (!e->fix)
 		return;
 	if (evidence->is_inferred || (evidence->is_abbreviated && !strpbrk(e->patterns[0], "<{'")))

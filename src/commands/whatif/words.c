@@ -36,12 +36,6 @@ static void name_lease_event(struct whatif_moment *m, const struct trace_lease *
 	buf_puts(&m->brief, l->news == LEASE_EXPIRED ? "expiry" : "renewal");
 }
 
-static void name_simple_event(struct whatif_moment *m, const char *action, const char *brief)
-{
-	buf_puts(&m->action, action);
-	buf_puts(&m->brief, brief);
-}
-
 static void name_action(struct whatif_moment *m, const struct trace_record *r,
 			const struct facts *f)
 {
@@ -92,7 +86,7 @@ static void name_action(struct whatif_moment *m, const struct trace_record *r,
 		name_lease_event(m, &r->lease);
 		break;
 	case TRACE_ROLE:
-		name_simple_event(m, "changes its role", "");
+		buf_puts(&m->action, "changes its role");
 		break;
 	case TRACE_WATCH:
 		buf_printf(&m->action, "serves w%" PRIu32, r->watch.watcher);

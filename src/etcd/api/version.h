@@ -87,7 +87,6 @@ enum etcd_behavior {
 	ETCDCTL_DEFRAG_HAS_DURATION    = IN(0,  0,  1),
 	ETCDCTL_ADD_NAMES_LEARNER      = IN(0,  0,  1),
 	ETCDCTL_ROOT_ROLE_OPEN_ENDED   = IN(0,  0,  1),
-	ETCDCTL_COBRA_USAGE            = IN(0,  0,  1), /* two-space help, a flag error once */
 	ETCDCTL_API_VARIABLE_UNKNOWN   = IN(0,  0,  1), /* ETCDCTL_API causes a warning */
 	ETCDCTL_SAVE_NAMES_ARGUMENT    = IN(0,  0,  1), /* in its usage error */
 	ETCDUTL_EXISTS                 = IN(0,  1,  1), /* else the name stands for etcdctl */

@@ -28,7 +28,6 @@ const char *raft_error_text(enum raft_error e);
 
 enum read_only_option { READ_ONLY_SAFE, READ_ONLY_LEASE_BASED };
 
-enum { RAFT_NO_LIMIT = -1 };
 #define RAFT_APPEND_THREAD UINT64_MAX
 #define RAFT_APPLY_THREAD (UINT64_MAX - 1)
 

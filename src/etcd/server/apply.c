@@ -387,7 +387,7 @@ static bool goes_another_way(struct member *m, const struct proposal *p, enum er
 	if (p->req->kind != REQ_TXN || !server_is_heard(m) || e == ERR_CORRUPT || e == ERR_NO_SPACE)
 		return false;
 	return (m->unguarded || !server_check_entry(m, p, false)) &&
-	       !server_refuse_txn(m, &p->req->txn, false);
+	       !server_refuse_txn(m, &p->req->txn);
 }
 
 /* All members work out the answer to a request, and all but one for nobody. */

@@ -41,8 +41,8 @@ struct response *server_apply_range(struct member *m, const struct range_request
 				    int64_t header_rev);
 struct response *server_apply_txn(struct member *m, const struct txn_request *t,
 				  struct row_memo *memo);
-/* Why a transaction that writes is refused when it is applied. */
-enum error server_refuse_txn(struct member *m, const struct txn_request *t, bool heard);
+/* Why a transaction that writes is refused by a member at which nobody waits for it. */
+enum error server_refuse_txn(struct member *m, const struct txn_request *t);
 /* Does anybody here wait for what is being worked out?  Where nobody does etcd strikes the reads
  * out of a transaction that writes, and so also what they would have been refused for: then this
  * member goes another way than the one that was asked (etcd: apply.go, removeNeedlessRangeReqs;

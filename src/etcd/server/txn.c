@@ -117,12 +117,12 @@ static enum error refuse(const struct member *m, const struct plan *p, bool writ
 	return heard ? check_plan(m, p, false) : check_inner_ranges(m, p);
 }
 
-enum error server_refuse_txn(struct member *m, const struct txn_request *t, bool heard)
+enum error server_refuse_txn(struct member *m, const struct txn_request *t)
 {
 	struct plan p;
 
 	make_plan(m, t, &p);
-	enum error e = refuse(m, &p, true, heard);
+	enum error e = refuse(m, &p, true, false);
 	free_plan(&p);
 	return e;
 }

@@ -197,7 +197,6 @@ static struct kube_sandbox *add_sandbox(struct process *p, const struct object *
 	vec_push(
 	    &m->sandboxes,
 	    (struct kube_sandbox){.key = pod->key,
-				  .ns = pod->ns,
 				  .pod = pod->name,
 				  .uid = pod->uid,
 				  .image = tree_text(pod->tree, "spec.containers.0.image"),

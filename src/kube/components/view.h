@@ -81,7 +81,7 @@ enum kube_sandbox_state { KUBE_STARTING, KUBE_RUNNING, KUBE_STOPPING, KUBE_STOPP
 
 /* The containers of one Pod on a machine, whatever etcd says of them. */
 struct kube_sandbox {
-	const char *ns, *pod, *uid;
+	const char *pod, *uid;
 	const char *key;   /* "NS/POD" */
 	const char *image; /* of the first container */
 	enum kube_sandbox_state state;

@@ -135,7 +135,6 @@ struct past_writes {
 /* The latest time that a stream was opened again at another address. */
 struct stream_move {
 	uint8_t from; /* 0: it has never moved */
-	int64_t ms;
 	uint64_t event;
 };
 

@@ -235,9 +235,9 @@ static void pass_time(struct planner *p, int64_t until)
 
 /* --- the store, watches and leases */
 
-static int beat_frames(const struct planner *p, bool is_subject)
+static int beat_frames(const struct planner *p)
 {
-	return is_subject && !p->follows_raft ? SUBJECT_BEAT : SIDE_BEAT;
+	return p->follows_raft ? SIDE_BEAT : SUBJECT_BEAT;
 }
 
 /* The events of one revision move to all their watchers together. */
@@ -266,7 +266,7 @@ static void plan_lookup(struct planner *p, size_t i)
 	    p->end->call->id != reply->reply.call || (response->error && !p->end->touch.rejected))
 		return;
 	tell(p, i);
-	play_beat(p, (struct beat){.kind = BEAT_LOOKUP}, beat_frames(p, true) * 3 / 2);
+	play_beat(p, (struct beat){.kind = BEAT_LOOKUP}, beat_frames(p) * 3 / 2);
 }
 
 static void plan_client_message(struct planner *p, size_t i)
@@ -282,7 +282,7 @@ static void plan_client_message(struct planner *p, size_t i)
 		play_beat(
 		    p,
 		    (struct beat){.kind = BEAT_KEEP_ALIVE, .lease = r->request.req->keep_alive.id},
-		    beat_frames(p, true));
+		    beat_frames(p));
 	} else if (p->end->kube) { /* the writer's lane gets a cell */
 		tell(p, i);
 		hold(p, HOLD);
@@ -305,7 +305,7 @@ static bool plan_apply(struct planner *p, const struct trace_record *r)
 	if (!q || r->member != scene_member(p->end))
 		return false;
 	if (q->kind == REQ_COMPACTION && p->end->touch.nrows) {
-		play_beat(p, (struct beat){.kind = BEAT_COMPACTION}, 2 * beat_frames(p, true));
+		play_beat(p, (struct beat){.kind = BEAT_COMPACTION}, 2 * beat_frames(p));
 		return true;
 	}
 	if (r->apply.revision_after == r->apply.revision_before)

@@ -69,7 +69,7 @@ void connection_give_up(struct world *w, unsigned member)
 
 void connection_note_move(const struct world *w, struct client_connection *c, unsigned from)
 {
-	c->moved = (struct stream_move){.from = (uint8_t)from, .ms = w->now_ms, .event = w->events};
+	c->moved = (struct stream_move){.from = (uint8_t)from, .event = w->events};
 }
 
 bool connection_lacks_leader(const struct world *w, const struct member *m)

@@ -345,8 +345,7 @@ void observe_reply(struct world *w, struct call *c)
 			 .client = c->client,
 			 .via_api_server = c->via_api_server,
 			 .command = c->command,
-			 .ending = (uint8_t)c->ending,
-			 .obstacle = c->obstacle});
+			 .ending = (uint8_t)c->ending});
 }
 
 void observe_event(struct world *w, const struct watch_client *c, const struct event *e,

@@ -108,9 +108,8 @@ struct trace_reply {
 	const struct response *response;
 	const char *client;
 	uint32_t command;
-	uint8_t ending;		  /* enum call_ending */
-	bool via_api_server;	  /* see struct call */
-	struct obstacle obstacle; /* of a call that timed out or lost its connection */
+	uint8_t ending;	     /* enum call_ending */
+	bool via_api_server; /* see struct call */
 };
 
 struct trace_entries {
