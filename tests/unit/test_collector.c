@@ -232,8 +232,7 @@ static void a_kept_tombstone_still_knows_its_generation(void **state)
 		write_key(m, BYTES("other"), false);
 	collector_run();
 	assert_true(mvcc_index_seek(m, BYTES("k"), &view));
-	assert_int_equal(view.generations[0].created.main, 2);
-	assert_int_equal(view.generations[0].version, 2);
+	assert_int_equal(view.generations[0].created, 2);
 }
 
 static void a_deferred_hash_is_that_of_the_store_before_its_compaction(void **state)

@@ -58,7 +58,8 @@ static void expect_same_key(const struct mvcc *a, const struct mvcc *b, uint64_t
 	assert_true(mvcc_index_at(a, i, &x));
 	assert_true(mvcc_index_at(b, i, &y));
 	assert_true(bytes_eq(x.key, y.key) && bytes_eq(row_value(x.latest), row_value(y.latest)));
-	assert_int_equal(revision_cmp(x.modified, y.modified), 0);
+	assert_int_equal(x.latest->main, y.latest->main);
+	assert_int_equal(row_sub(x.latest), row_sub(y.latest));
 	assert_int_equal(x.ngenerations, y.ngenerations);
 	assert_ptr_equal(mvcc_get(a, x.key, 0), row_is_tombstone(x.latest) ? NULL : x.latest);
 }

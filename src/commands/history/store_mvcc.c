@@ -34,12 +34,11 @@ static void list(const struct store *s, struct key_range range, int64_t rev, cha
 
 static const struct change *newest(const struct store *s, struct bytes key, int64_t rev)
 {
-	struct key_index_view view;
-	const struct row *r =
-	    mvcc_index_seek(s->data, key, &view) && bytes_eq(view.key, key) ? view.latest : NULL;
+	const struct mvcc *store = s->data;
+	const struct row *r = store_index_find(&store->index, key);
 
 	while (r && r->main > rev)
-		r = mvcc_row_before(s->data, r);
+		r = mvcc_row_before(store, r);
 	return change_of(r);
 }
 

@@ -196,7 +196,7 @@ static void put_key(struct tables *t, const struct key_index_view *k)
 	store_put_generations(&b, k, t->key_create - t->generations - 1);
 	text_row_key(&t->line, t->x, t->generations - t->x - 2, k->key);
 	text_row_printf(&t->line, t->generations, "%s", buf_str(&b));
-	if (k->latest && !row_is_tombstone(k->latest)) {
+	if (!row_is_tombstone(k->latest)) {
 		text_row_printf(&t->line, t->key_create, "%6" PRId64, row_create(k->latest));
 		text_row_printf(&t->line, t->key_version, "%7u", k->latest->version);
 	}

@@ -150,14 +150,14 @@ static bool put_deleted(struct buf *out, const struct question *q, struct key_ra
 
 	if (!mvcc_index_seek(store, r.key, &view) || !key_range_has(r, view.key))
 		return false;
-	int64_t changed = view.modified.main, created = view.generations[0].created.main;
+	int64_t changed = view.latest->main, created = view.generations[0].created;
 	why_put_key(out, view.key);
 	if (created > rev) {
 		buf_printf(out, " was created at revision %" PRId64 ", after %" PRId64 ".", created,
 			   rev);
 		return true;
 	}
-	if (!view.latest || !row_is_tombstone(view.latest) || changed > rev) {
+	if (!row_is_tombstone(view.latest) || changed > rev) {
 		buf_printf(out,
 			   " did not exist at revision %" PRId64
 			   ": it had been deleted, and was created again later.",
@@ -187,8 +187,8 @@ static struct range_sample sample_range(const struct mvcc *store, struct key_ran
 		sample.is_partial = n == SEARCH_MAX;
 		if (sample.is_partial)
 			break;
-		sample.live += view.latest && !row_is_tombstone(view.latest);
-		if (view.latest && (!sample.newest || view.latest->main > sample.newest->main))
+		sample.live += !row_is_tombstone(view.latest);
+		if (!sample.newest || view.latest->main > sample.newest->main)
 			sample.newest = view.latest;
 		found = mvcc_index_next(store, view.key, &view);
 	}

@@ -32,14 +32,6 @@ static bool is_corrupt(const struct source *s, const struct row *row)
 					    sizeof revision, compare_revisions);
 }
 
-/* The key's newest row, which may be a deletion; NULL: it has none. */
-static const struct row *newest_row(const struct mvcc *store, struct bytes key)
-{
-	struct key_index_view view;
-
-	return mvcc_index_seek(store, key, &view) && bytes_eq(view.key, key) ? view.latest : NULL;
-}
-
 /* A put that kept a lease from before the WAL has that of the stored key, which may be NULL. */
 static int64_t lease_after(const struct key_value *kv, const struct row *live)
 {
@@ -83,7 +75,7 @@ struct key_patch {
 static struct key_patch plan_key(const struct mvcc *store, const struct wal_history *h,
 				 const struct wal_change *c, uint64_t after)
 {
-	const struct row *newest = newest_row(store, wal_change_key(h, c));
+	const struct row *newest = store_index_find(&store->index, wal_change_key(h, c));
 	const struct row *live = mvcc_get(store, wal_change_key(h, c), 0);
 	bool has_corrupt_row = newest && is_corrupt(h->source, newest);
 	bool has_skipped = false;

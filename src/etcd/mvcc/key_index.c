@@ -14,11 +14,7 @@ static size_t collect(const struct mvcc *m, struct key_index_view *v, const stru
 	size_t first = VIEW_REVISIONS;
 	const struct row *next = NULL, *r = v->latest;
 
-	for (; r && !row_hidden(m, r, next); next = r, r = row_prev(r)) {
-		if (first == 0) {
-			v->more = true;
-			break;
-		}
+	for (; first && r && !row_hidden(m, r, next); next = r, r = row_prev(r)) {
 		rows[--first] = r;
 		v->revisions[first] = (struct revision){r->main, row_sub(r)};
 	}
@@ -38,17 +34,10 @@ static size_t generation_start(const struct row *const *rows, size_t first, size
 static struct generation generation_of(const struct key_index_view *v,
 				       const struct row *const *rows, size_t from, size_t to)
 {
-	const struct row *last = rows[to - 1], *live = last;
-	struct generation g = {.nrevs = (uint32_t)(to - from), .revs = v->revisions + from};
+	const struct row *last = rows[to - 1];
+	const struct row *live = row_is_tombstone(last) && row_prev(last) ? row_prev(last) : last;
 
-	if (row_is_tombstone(last) && row_prev(last))
-		live = row_prev(last);
-	g.version = live->version + (live != last);
-	g.created.main = row_create(live);
-	for (size_t i = from; i < to && rows[i]->main <= row_create(live); i++)
-		if (rows[i]->main == row_create(live) && !row_is_tombstone(rows[i]))
-			g.created.sub = row_sub(rows[i]);
-	return g;
+	return (struct generation){row_create(live), (uint32_t)(to - from), v->revisions + from};
 }
 
 static void reverse(struct generation *g, size_t n)
@@ -66,17 +55,11 @@ static void view_fill(const struct mvcc *m, const struct row *latest, struct key
 
 	v->latest = latest;
 	v->key = row_key(latest);
-	v->modified = (struct revision){latest->main, row_sub(latest)};
-	v->more = false;
 	v->ngenerations = 0;
 	size_t first = collect(m, v, rows);
 	if (row_is_tombstone(latest))
 		v->generations[v->ngenerations++] = (struct generation){0};
-	for (size_t end = VIEW_REVISIONS; end > first;) {
-		if (v->ngenerations == VIEW_GENERATIONS) {
-			v->more = true;
-			break;
-		}
+	for (size_t end = VIEW_REVISIONS; end > first && v->ngenerations < VIEW_GENERATIONS;) {
 		size_t start = generation_start(rows, first, end);
 		v->generations[v->ngenerations++] = generation_of(v, rows, start, end);
 		end = start;
@@ -127,7 +110,7 @@ int64_t mvcc_live_size(const struct mvcc *m, uint64_t max_keys)
 	if (mvcc_row_count(m) == (uint64_t)m->live_keys)
 		return m->size;
 	for (uint64_t i = 0; i < max_keys && mvcc_index_at(m, i, &view); i++)
-		if (view.latest && !row_is_tombstone(view.latest))
+		if (!row_is_tombstone(view.latest))
 			size += row_size(view.latest);
 	return size;
 }

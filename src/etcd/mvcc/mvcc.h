@@ -21,21 +21,17 @@
 
 /* One life of a key: from the put that created it to the tombstone that ends it. */
 struct generation {
-	struct revision created;     /* sub: 0 if a compaction took the row that created it */
+	int64_t created;	     /* the revision of that put, even if it has been compacted */
 	uint32_t nrevs;		     /* 0: the empty generation after a tombstone */
-	uint64_t version;	     /* writes since its creation, also those compacted away */
 	const struct revision *revs; /* ascending; in the view */
 };
 
 enum { VIEW_GENERATIONS = 64, VIEW_REVISIONS = 256 };
 
-/* The generations of one key, as the panes show them: {2 3 4t} {5}.  Points into itself: do
- * not copy. */
+/* The generations of one key, as the panes show them: {2 3 4t} {5}.  It has the newest ones that
+ * fit.  Points into itself: do not copy. */
 struct key_index_view {
 	struct bytes key;
-	struct revision modified;
-	bool more; /* there is more than the newest 64 generations or 256 revisions, which is what
-		      is here */
 	size_t ngenerations;
 	struct generation generations[VIEW_GENERATIONS]; /* the last is the present one */
 	struct revision revisions[VIEW_REVISIONS];

@@ -38,12 +38,10 @@ static struct interest interest_of(struct shell *shell, const struct parsed *p)
 
 static int64_t replaced_at(const struct mvcc *store, const struct row *row)
 {
-	struct key_index_view index;
 	int64_t revision = 0;
 
-	mvcc_index_seek(store, row_key(row), &index);
-	for (const struct row *r = index.latest; r && r->main > row->main;
-	     r = mvcc_row_before(store, r))
+	for (const struct row *r = store_index_find(&store->index, row_key(row));
+	     r && r->main > row->main; r = mvcc_row_before(store, r))
 		revision = r->main;
 	return revision;
 }

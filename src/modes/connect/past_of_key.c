@@ -41,12 +41,8 @@ static void add(struct search *s, const struct row *row)
 
 static void add_observed(struct search *s, const struct observation *o)
 {
-	struct key_index_view index;
-
-	if (!mvcc_index_seek(&o->store, s->key, &index) || !bytes_eq(index.key, s->key))
-		return;
-	for (const struct row *row = index.latest; row && observation_has_value(o, row);
-	     row = mvcc_row_before(&o->store, row)) {
+	for (const struct row *row = store_index_find(&o->store.index, s->key);
+	     row && observation_has_value(o, row); row = mvcc_row_before(&o->store, row)) {
 		vec_push(&s->rows, row);
 		s->before = row->main;
 	}

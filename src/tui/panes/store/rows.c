@@ -131,15 +131,16 @@ static void add_probed_keys(struct store_rows *keys, const struct scene *s, int 
 {
 	const struct exercise *e = player_exercise(s->p);
 	struct command_line l = {0};
-	struct key_index_view view;
 
 	for (size_t i = 0; e && i < e->conditions.n && keys->n < most; i++) {
 		const struct exercise_condition *c = &e->conditions.v[i];
 
-		if (c->only_reads && command_line_peek(&l, e->commands.v[c->commands.first].text) &&
-		    l.nargs && mvcc_index_seek(store_of(s), l.args[0], &view) &&
-		    bytes_eq(view.key, l.args[0]) && view.latest)
-			add_key(keys, view.latest);
+		if (!c->only_reads ||
+		    !command_line_peek(&l, e->commands.v[c->commands.first].text) || !l.nargs)
+			continue;
+		const struct row *newest = store_index_find(&store_of(s)->index, l.args[0]);
+		if (newest)
+			add_key(keys, newest);
 	}
 	command_line_free(&l);
 }
@@ -200,13 +201,12 @@ void store_put_fields(struct buf *out, const struct row *row)
 void store_rows_of_key(struct store_rows *rows, const struct scene *s, struct bytes key, int most)
 {
 	const struct mvcc *store = store_of(s);
-	struct key_index_view view;
+	const struct row *row = store_index_find(&store->index, key);
 
 	*rows = (struct store_rows){0};
-	if (!mvcc_index_seek(store, key, &view) || !bytes_eq(view.key, key))
+	if (!row)
 		return;
-	for (const struct row *row = view.latest; row && rows->n < min_int(most, STORE_ROWS_MAX);
-	     row = mvcc_row_before(store, row))
+	for (; row && rows->n < min_int(most, STORE_ROWS_MAX); row = mvcc_row_before(store, row))
 		insert(rows, row);
 	rows->prefix = key_prefix(key);
 }
