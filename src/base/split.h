@@ -20,4 +20,13 @@ static inline bool bytes_split(struct bytes *rest, char separator, struct bytes 
 	return true;
 }
 
+/* As bytes_split, but returns the part, which is empty if *rest was. */
+static inline struct bytes bytes_take(struct bytes *rest, char separator)
+{
+	struct bytes part = *rest;
+
+	bytes_split(rest, separator, &part);
+	return part;
+}
+
 #endif

@@ -1,6 +1,7 @@
 #include "explain/error_log.h"
 
 #include "base/plural.h"
+#include "base/split.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "explain/find.h"
@@ -584,13 +585,9 @@ bool error_text_explain_with(struct pattern_index *index, struct bytes text, str
 	struct error_log *l = error_log_new(index);
 	size_t timestamps = 0;
 
-	for (size_t i = 0; i < text.n;) {
-		const char *end = memchr(text.p + i, '\n', text.n - i);
-		size_t n = end ? (size_t)(end - (text.p + i)) : text.n - i;
-		struct bytes line = {text.p + i, n};
+	for (struct bytes rest = text, line; bytes_split(&rest, '\n', &line);) {
 		error_log_line(l, line);
 		timestamps += log_line_time(line).n > 0;
-		i += n + 1;
 	}
 	/* Separate log records are not joined: a pattern could match across them. */
 	bool known = l->findings.n || timestamps > 1 ? error_log_explain(l, out, program)

@@ -1,5 +1,6 @@
 /* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member.  `resume` takes
  * a watcher or a member. */
+#include "base/split.h"
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/kube.h"
@@ -79,7 +80,7 @@ const struct command_row cmd_resume_member = {
 
 static bool names_process(const struct world *w, struct bytes list)
 {
-	struct bytes name = name_list_next(&list);
+	struct bytes name = bytes_take(&list, ',');
 
 	return command_member(w, name) || bytes_is(name, "leader") ||
 	       kube_target_named(w, name).index;

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "base/split.h"
 #include "shell/interpreter/screen_setting.h"
 #include "commands/simulator/name_list.h"
 #include "kube/components/view.h"
@@ -296,7 +297,7 @@ bool kube_read_targets(struct shell *s, struct job *j, const struct parsed *p,
 			continue;
 		}
 		while (list.n)
-			if (!read_target(s, j, name_list_next(&list), fault, members))
+			if (!read_target(s, j, bytes_take(&list, ','), fault, members))
 				return false;
 	}
 	return follower_is_distinct(s, j, p->args.v, p->args.n);
@@ -305,8 +306,7 @@ bool kube_read_targets(struct shell *s, struct job *j, const struct parsed *p,
 void kube_strike_targets(struct shell *s, const struct parsed *p, enum kube_fault fault)
 {
 	for (size_t i = 0; i < p->args.n; i++) {
-		for (struct bytes list = p->args.v[i]; list.n;) {
-			struct bytes name = name_list_next(&list);
+		for (struct bytes list = p->args.v[i], name; bytes_split(&list, ',', &name);) {
 			struct kube_target t = kube_target_named(s->w, name);
 			if (t.index && !command_member(s->w, name))
 				kube_inflict(s->w, t, fault);

@@ -1,13 +1,6 @@
 #include "commands/simulator/name_list.h"
 
-struct bytes name_list_next(struct bytes *list)
-{
-	const char *comma = memchr(list->p, ',', list->n);
-	struct bytes name = {list->p, comma ? (size_t)(comma - list->p) : list->n};
-
-	*list = comma ? (struct bytes){comma + 1, list->n - name.n - 1} : BYTES("");
-	return name;
-}
+#include "base/split.h"
 
 bool follower_is_distinct(struct shell *s, struct job *j, const struct bytes *lists, size_t n)
 {
@@ -16,8 +9,7 @@ bool follower_is_distinct(struct shell *s, struct job *j, const struct bytes *li
 	bool by_role = false;
 
 	for (size_t i = 0; follower && i < n; i++) {
-		for (struct bytes list = lists[i]; list.n;) {
-			struct bytes name = name_list_next(&list);
+		for (struct bytes list = lists[i], name; bytes_split(&list, ',', &name);) {
 			by_role |= bytes_is(name, "follower");
 			mentions += command_member(s->w, name) == follower;
 		}

@@ -4,8 +4,6 @@
 
 #include "shell/interpreter/command.h"
 
-/* Removes the first name from a list that is not empty, and returns it. */
-struct bytes name_list_next(struct bytes *list);
 /* Checks n lists.  Fails the job and returns false if they contain
  * `follower` and another name of the same member. */
 bool follower_is_distinct(struct shell *s, struct job *j, const struct bytes *lists, size_t n);

@@ -1,5 +1,6 @@
 /* The client of a command: what its global flags say (etcd: global.go, mustClientFromCmd), and its
  * login. */
+#include "base/split.h"
 #include "shell/interpreter/login.h"
 #include "sim/cluster/client/endpoint.h"
 
@@ -31,9 +32,7 @@ static bool reject_endpoint(struct shell *s, struct job *j, struct bytes name)
 static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 {
 	j->nshown = 0;
-	while (list.n) {
-		const char *comma = memchr(list.p, ',', list.n);
-		struct bytes one = {list.p, comma ? (size_t)(comma - list.p) : list.n};
+	for (struct bytes one; bytes_split(&list, ',', &one);) {
 		unsigned member = command_member(s->w, one);
 		char resolved[64];
 
@@ -55,8 +54,6 @@ static bool read_endpoints(struct shell *s, struct job *j, struct bytes list)
 		}
 		j->endpoints[j->nshown] = (uint8_t)member;
 		j->shown[j->nshown++] = command_keep(s, one);
-		list = comma ? (struct bytes){comma + 1, (size_t)(list.p + list.n - comma - 1)}
-			     : (struct bytes){0};
 	}
 	return true;
 }

@@ -1,25 +1,15 @@
 #include "commands/etcdctl/auth/password.h"
 
+#include "base/blanks.h"
+#include "base/split.h"
 #include "shell/interpreter/syntax/words.h"
-
-/* The next line, which is taken off the front. */
-static struct bytes take_line(struct bytes *rest)
-{
-	const char *nl = rest->n ? memchr(rest->p, '\n', rest->n) : NULL;
-	struct bytes line = {rest->p, nl ? (size_t)(nl - rest->p) : rest->n};
-	size_t n = line.n + (nl != NULL);
-
-	*rest = (struct bytes){rest->p + n, rest->n - n};
-	return line;
-}
 
 /* fmt.Scanf("%s") */
 static struct bytes first_word(struct bytes line)
 {
 	size_t n = 0;
 
-	while (line.n && (*line.p == ' ' || *line.p == '\t'))
-		line = (struct bytes){line.p + 1, line.n - 1};
+	line = without_leading_blanks(line);
 	while (n < line.n && line.p[n] != ' ' && line.p[n] != '\t')
 		n++;
 	return (struct bytes){line.p, n};
@@ -36,12 +26,12 @@ static void ask(struct shell *s, const struct parsed *p, const char *before, con
 static bool ask_twice(struct shell *s, struct job *j, const struct parsed *p, struct bytes lines,
 		      struct bytes *password)
 {
-	*password = take_line(&lines);
+	*password = bytes_take(&lines, '\n');
 	ask(s, p, "Password of ", ": \n");
 	if (!password->n)
 		return command_refuse(s, j, "empty password");
 	ask(s, p, "Type password of ", " again for confirmation: \n");
-	if (bytes_eq(*password, take_line(&lines)))
+	if (bytes_eq(*password, bytes_take(&lines, '\n')))
 		return true;
 	return command_refuse(s, j, "given passwords are different");
 }
@@ -57,7 +47,7 @@ bool password_read(struct shell *s, struct job *j, const struct parsed *p, unsig
 	if (n == 2)
 		ok = ask_twice(s, j, p, lines, &password);
 	else
-		password = n ? first_word(take_line(&lines)) : (struct bytes){0};
+		password = n ? first_word(bytes_take(&lines, '\n')) : (struct bytes){0};
 	if (ok)
 		j->kept = command_keep(s, password);
 	buf_free(&text);

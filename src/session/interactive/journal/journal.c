@@ -22,6 +22,7 @@
 #include "base/os/file_lock.h"
 #include "base/os/program.h"
 #include "base/os/write_all.h"
+#include "base/split.h"
 #include "session/interactive/files.h"
 
 struct journal {
@@ -226,14 +227,11 @@ void journal_script(struct journal *j, struct bytes text, struct buf *err)
 	if (!j)
 		return;
 	fresh_line(j);
-	while (text.n) {
-		const char *newline = memchr(text.p, '\n', text.n);
-		size_t n = newline ? (size_t)(newline - text.p) : text.n;
-		buf_puts(&j->line, newline ? "| " : "\\ ");
-		buf_add(&j->line, text.p, n);
+	for (struct bytes rest = text, line; bytes_split(&rest, '\n', &line);) {
+		bool is_complete = line.p + line.n < text.p + text.n;
+		buf_puts(&j->line, is_complete ? "| " : "\\ ");
+		buf_put_bytes(&j->line, line);
 		buf_putc(&j->line, '\n');
-		n += newline != NULL;
-		text = (struct bytes){text.p + n, text.n - n};
 	}
 	put(j, err);
 }

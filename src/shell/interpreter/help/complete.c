@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/split.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/table.h"
@@ -382,15 +383,12 @@ static struct bytes argument(const struct command_row *row, size_t i)
 	struct bytes rest = bytes_of(row->arguments ? row->arguments : ""), last = {0};
 
 	for (size_t k = 0; rest.n; k++) {
-		const char *blank = memchr(rest.p, ' ', rest.n);
-		size_t n = blank ? (size_t)(blank - rest.p) : rest.n;
-		struct bytes one = {rest.p, n};
+		struct bytes one = bytes_take(&rest, ' ');
 		if (bytes_is(one, "..."))
 			return last;
 		if (k == i)
 			return one;
 		last = one;
-		rest = blank ? (struct bytes){blank + 1, rest.n - n - 1} : (struct bytes){0};
 	}
 	return (struct bytes){0};
 }
