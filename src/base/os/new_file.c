@@ -4,18 +4,13 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "base/os/write_all.h"
+
 /* Returns 0 or the errno of the failure. */
 static int write_and_close(int fd, struct bytes content)
 {
-	int error = 0;
+	int error = write_all_bytes(fd, content) ? 0 : errno;
 
-	for (size_t done = 0; done < content.n && !error;) {
-		ssize_t n = write(fd, content.p + done, content.n - done);
-		if (n >= 0)
-			done += (size_t)n;
-		else if (errno != EINTR)
-			error = errno;
-	}
 	if (!error && fsync(fd) < 0 && errno != EINVAL)
 		error = errno;
 	return close(fd) < 0 && !error ? errno : error;

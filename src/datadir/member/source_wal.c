@@ -8,13 +8,7 @@
 
 static bool database_lists(const struct membership *cluster, uint64_t member)
 {
-	for (size_t i = 0; i < cluster->n; i++)
-		if (cluster->members[i].id == member)
-			return true;
-	for (size_t i = 0; i < cluster->nremoved; i++)
-		if (cluster->removed[i] == member)
-			return true;
-	return false;
+	return membership_find(cluster, member) || membership_is_removed(cluster, member);
 }
 
 /* Its data is the v2 store as JSON. */

@@ -82,14 +82,6 @@ static void check_database_age(struct source *s, uint64_t snapshot)
 		       source_applied(s), snapshot);
 }
 
-static bool lists_as_removed(const struct membership *c, uint64_t id)
-{
-	for (size_t i = 0; i < c->nremoved; i++)
-		if (c->removed[i] == id)
-			return true;
-	return false;
-}
-
 /* A restore by etcd 3.4 leaves the old lists of members in the database. */
 void verify_not_removed(struct source *s, struct source *witness)
 {
@@ -99,8 +91,8 @@ void verify_not_removed(struct source *s, struct source *witness)
 		return;
 	struct membership recovered = membership_recover(witness);
 	s->is_removed = !membership_find(&recovered, id) &&
-			(lists_as_removed(&recovered, id) ||
-			 lists_as_removed(&witness->backend.image.membership, id));
+			(membership_is_removed(&recovered, id) ||
+			 membership_is_removed(&witness->backend.image.membership, id));
 	if (s->is_removed)
 		notes_add(&s->notes,
 			  "member %" PRIx64 " has been permanently removed from the cluster, "
@@ -115,7 +107,7 @@ static bool has_only_strangers(struct source *s)
 
 	for (size_t i = 0; i < stored->n; i++)
 		if (membership_find(&recovered, stored->members[i].id) ||
-		    lists_as_removed(&recovered, stored->members[i].id))
+		    membership_is_removed(&recovered, stored->members[i].id))
 			return false;
 	return stored->n && recovered.n && source_applied(s) > recovered.n;
 }

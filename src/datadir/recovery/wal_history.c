@@ -309,13 +309,6 @@ static void number_changes(struct wal_history *h)
 	}
 }
 
-static int by_number(const void *a, const void *b)
-{
-	const uint64_t *x = a, *y = b;
-
-	return (*x > *y) - (*x < *y);
-}
-
 static void list_visible(struct wal_history *h)
 {
 	for (size_t i = h->changes.n; i-- > 0;) {
@@ -326,8 +319,7 @@ static void list_visible(struct wal_history *h)
 		if (!c->hidden)
 			vec_push(&h->visible, (uint64_t)c->key << 32 | i);
 	}
-	if (h->visible.n)
-		qsort(h->visible.v, h->visible.n, sizeof *h->visible.v, by_number);
+	ids_sort(&h->visible);
 }
 
 /* The database has every row from the first change on that it has after its compaction. */

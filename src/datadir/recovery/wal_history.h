@@ -7,6 +7,7 @@
 #ifndef RECOVERY_WAL_HISTORY_H
 #define RECOVERY_WAL_HISTORY_H
 
+#include "base/ids.h"
 #include "datadir/member/source.h"
 
 struct wal_change {
@@ -49,8 +50,7 @@ struct wal_history {
 	struct dates dates;	    /* those of the index, and of the Lease objects in the WAL */
 	struct names keys;
 	VEC(uint32_t) newest; /* for each key, the position + 1 of its last change; 0: none */
-	VEC(uint64_t)
-	visible; /* key << 32 | position of the changes that are not hidden, ascending */
+	id_list visible; /* key << 32 | position of the changes that are not hidden, ascending */
 	VEC(struct wal_range_deletion) range_deletions; /* applied, and followed by a compaction */
 	struct names bounds;
 };

@@ -38,11 +38,6 @@ static int terminal_columns(void)
 	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }
 
-static bool same_position(struct player_position a, struct player_position b)
-{
-	return a.input == b.input && a.event == b.event;
-}
-
 static void tell_answer(struct plain *t)
 {
 	if (t->asked)
@@ -221,7 +216,7 @@ static enum session_result run_line(struct conversation *c, struct bytes line)
 	session_defer_filters(t->session, NULL);
 	undone_log_end(&log, &undone);
 	t->p = session_player(t->session);
-	bool has_moved = !same_position(before, player_at(t->p));
+	bool has_moved = position_cmp(before, player_at(t->p)) != 0;
 	bool is_rejected =
 	    r == SESSION_ERROR || (!has_moved && has_error(session_output(t->session, &out)));
 	c->is_stuck =

@@ -34,11 +34,6 @@ static void do_type(struct app *a, const char *text)
 
 /* ---- typed lines ---- */
 
-static bool same_position(struct player_position a, struct player_position b)
-{
-	return a.input == b.input && a.event == b.event;
-}
-
 /* Adds the advice if both fit three rows, or two on a narrow screen, with room to wrap. */
 static void show_short_error(struct app *a, struct bytes error, const struct buf *advice)
 {
@@ -164,7 +159,7 @@ static void run_line(struct app *a, const char *line)
 	show_result(a, line && !in_block ? line : "", r, &out, &err);
 	app_show_report(a);
 	a->has_quit_in_line = a->loop.quit;
-	if (line && !in_block && !a->v.clients && same_position(start.at, player_at(a->p)) &&
+	if (line && !in_block && !a->v.clients && position_cmp(start.at, player_at(a->p)) == 0 &&
 	    a->p == player && is_rejection(r, session_output_after_steps(a->session, &out)))
 		show_rejection(a, line);
 	else if (r == SESSION_OK)

@@ -2,6 +2,8 @@
 
 #include <stdio.h>
 
+#include "kube/machinery/meta.h"
+
 static void say(struct pod_status *s, const char *prefix, const char *text)
 {
 	if (*text)
@@ -24,11 +26,6 @@ static void count_restarts(struct pod_restarts *r, const cJSON *container)
 	r->count += tree_int(container, "restartCount");
 	if (ended > r->last_us)
 		r->last_us = ended;
-}
-
-static const cJSON *condition(const cJSON *pod, const char *type)
-{
-	return tree_find(pod, "status.conditions", "type", type);
 }
 
 /* The first init container that has not finished decides.  False: all have. */
@@ -82,7 +79,8 @@ static void look_at_containers(struct pod_status *s, const cJSON *pod)
 	say(s, "", tree_text(stopped, "waiting.reason"));
 	if (running && strcmp(s->text, "Completed") == 0)
 		say(s, "",
-		    tree_is(condition(pod, "Ready"), "status", "True") ? "Running" : "NotReady");
+		    tree_is(meta_condition(pod, "Ready"), "status", "True") ? "Running"
+									    : "NotReady");
 }
 
 struct pod_status pod_status_of(const cJSON *pod)
@@ -94,10 +92,10 @@ struct pod_status pod_status_of(const cJSON *pod)
 		s.containers += tree_is(c, "restartPolicy", "Always");
 	say(&s, "", tree_text(pod, "status.phase"));
 	say(&s, "", tree_text(pod, "status.reason"));
-	if (tree_is(condition(pod, "PodScheduled"), "reason", "SchedulingGated"))
+	if (tree_is(meta_condition(pod, "PodScheduled"), "reason", "SchedulingGated"))
 		say(&s, "", "SchedulingGated");
 	if (!initializes(&s, pod, &of_sidecars) ||
-	    tree_is(condition(pod, "Initialized"), "status", "True")) {
+	    tree_is(meta_condition(pod, "Initialized"), "status", "True")) {
 		s.restarts = of_sidecars;
 		look_at_containers(&s, pod);
 	}
