@@ -24,14 +24,6 @@ static bool is_alike(const struct world *w, unsigned a, unsigned b)
 	       x->duplicate == y->duplicate && x->reorder == y->reorder;
 }
 
-static void put_end(struct buf *out, unsigned end)
-{
-	if (end == LINK_CLIENT)
-		buf_puts(out, "client");
-	else
-		buf_printf(out, "S%u", end);
-}
-
 /* "S1 <-> S2     delay 50ms   loss 20%" */
 static void put_line(struct buf *out, const struct world *w, const struct shown *l)
 {
@@ -41,9 +33,8 @@ static void put_line(struct buf *out, const struct world *w, const struct shown 
 			  (k->loss ? LINK_LOSS : 0u) | (k->duplicate ? LINK_DUPLICATE : 0u) |
 			  (k->reorder ? LINK_REORDER : 0u);
 
-	put_end(out, l->from);
-	buf_puts(out, l->both ? " <-> " : " -> ");
-	put_end(out, l->to);
+	buf_printf(out, "%s %s %s", link_end_name(l->from), l->both ? "<->" : "->",
+		   link_end_name(l->to));
 	while (out->n - from < sizeof "client <-> S1" - 1)
 		buf_putc(out, ' ');
 	if (w->cut[l->from][l->to])
@@ -52,23 +43,14 @@ static void put_line(struct buf *out, const struct world *w, const struct shown 
 	buf_putc(out, '\n');
 }
 
-static void add_end(cJSON *o, const char *name, unsigned end)
-{
-	struct buf text = {0};
-
-	put_end(&text, end);
-	cJSON_AddStringToObject(o, name, buf_str(&text));
-	buf_free(&text);
-}
-
 /* One direction, an object on a line of its own. */
 static void put_json(struct buf *out, const struct world *w, unsigned from, unsigned to)
 {
 	const struct link *k = &w->link[from][to];
 	cJSON *o = cJSON_CreateObject();
 
-	add_end(o, "from", from);
-	add_end(o, "to", to);
+	cJSON_AddStringToObject(o, "from", link_end_name(from));
+	cJSON_AddStringToObject(o, "to", link_end_name(to));
 	cJSON_AddBoolToObject(o, "cut", w->cut[from][to]);
 	cJSON_AddItemToObject(o, "delayMs",
 			      cJSON_CreateIntArray((int[]){k->delay_ms, k->delay_max_ms}, 2));

@@ -2,24 +2,14 @@
 
 #include <inttypes.h>
 
-static void put_end(struct buf *out, unsigned end)
-{
-	if (end == LINK_CLIENT)
-		buf_puts(out, " client");
-	else
-		buf_printf(out, " S%u", end);
-}
-
 void whatif_put_cuts(struct buf *out, const struct world *w)
 {
 	for (unsigned from = 0; from <= w->nmembers; from++)
 		for (unsigned to = 0; to <= w->nmembers; to++) {
 			if (!w->cut[from][to] || (w->cut[to][from] && to <= from))
 				continue;
-			buf_puts(out, "cut");
-			put_end(out, from);
-			put_end(out, to);
-			buf_puts(out, w->cut[to][from] ? "\n" : " --oneway\n");
+			buf_printf(out, "cut %s %s%s\n", link_end_name(from), link_end_name(to),
+				   w->cut[to][from] ? "" : " --oneway");
 		}
 }
 

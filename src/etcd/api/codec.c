@@ -169,14 +169,18 @@ size_t schema_size(const struct schema *s, const void *from)
 
 static void put_value(struct buf *out, const struct field *f, const void *value, size_t i)
 {
-	if (f->type < FIELD_BYTES) {
+	if (f->type < FIELD_BYTES)
 		pb_put_number(out, f->number, field_number(f, value));
-	} else if (f->type < FIELD_MESSAGE) {
+	else if (f->type < FIELD_MESSAGE)
 		pb_put_bytes(out, f->number, field_bytes(f, value, i));
-	} else {
-		pb_put_length(out, f->number, schema_size(f->message, value));
-		schema_encode(out, f->message, value);
-	}
+	else
+		schema_put_field(out, f->number, f->message, value);
+}
+
+void schema_put_field(struct buf *out, unsigned number, const struct schema *s, const void *from)
+{
+	pb_put_length(out, number, schema_size(s, from));
+	schema_encode(out, s, from);
 }
 
 void schema_encode(struct buf *out, const struct schema *s, const void *from)

@@ -42,12 +42,6 @@ size_t request_size(const struct request *r)
 	return n + (s->entry ? message_size(s->entry, s, r) : 0);
 }
 
-static void put_message(struct buf *out, unsigned number, const struct schema *s, const void *from)
-{
-	pb_put_length(out, number, schema_size(s, from));
-	schema_encode(out, s, from);
-}
-
 void member_urls_put_json(struct buf *out, const char *urls)
 {
 	buf_putc(out, '[');
@@ -90,10 +84,10 @@ void request_encode(struct buf *out, const struct request *r, uint64_t id, uint6
 		return;
 	}
 	if (s->entry && s->entry < HEADER)
-		put_message(out, s->entry, s, r);
-	put_message(out, HEADER, &header_schema, &h);
+		schema_put_field(out, s->entry, s, r);
+	schema_put_field(out, HEADER, &header_schema, &h);
 	if (s->entry > HEADER)
-		put_message(out, s->entry, s, r);
+		schema_put_field(out, s->entry, s, r);
 }
 
 static enum request_kind kind_of(uint64_t number)

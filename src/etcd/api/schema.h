@@ -115,6 +115,8 @@ const void *schema_show(const struct schema *s, const void *from, struct schema_
 /* The protobuf of a message: its length, and itself. */
 size_t schema_size(const struct schema *s, const void *from);
 void schema_encode(struct buf *out, const struct schema *s, const void *from);
+/* Appends a message as the field `number` of another. */
+void schema_put_field(struct buf *out, unsigned number, const struct schema *s, const void *from);
 /* Reads a message into a struct, zeroed but for the kind of a request or response.  Bytes point
  * into `in`; the rest of what it points to is made in the heap, and not much longer than `in` is.
  * A text that is absent is "", other fields stay zero; those that no row has are passed over.

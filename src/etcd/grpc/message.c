@@ -70,14 +70,6 @@ bool rpc_decode(const struct schema *s, struct bytes in, void *to, struct heap *
 	return false;
 }
 
-/* Appends a message as a field of another. */
-static void rpc_put_message(struct buf *out, unsigned field, const struct schema *s,
-			    const void *from)
-{
-	pb_put_length(out, field, schema_size(s, from));
-	schema_encode(out, s, from);
-}
-
 /* ---- peer URLs: a list on the wire, one text with commas in a member ---- */
 
 enum { ADD_URLS = 1, UPDATE_URLS = 2, MEMBER_URLS = 3 };
@@ -138,7 +130,7 @@ void rpc_encode_response(struct buf *out, const struct response *r)
 		schema_encode(out, schema_response(r->kind), r);
 		return;
 	}
-	rpc_put_message(out, field++, &schema_header, &r->header);
+	schema_put_field(out, field++, &schema_header, &r->header);
 	if (r->kind == REQ_MEMBER_ADD)
 		put_member(out, field++, *r->member_list.added);
 	for (size_t i = 0; i < r->member_list.n; i++)

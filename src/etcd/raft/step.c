@@ -7,22 +7,15 @@
  */
 #include "etcd/raft/raft_private.h"
 
-static void log_vote_request(const struct raft *r, const struct message *m, const char *what)
+/* `verb` is "cast" or "rejected", and `preposition` is "for" or "from". */
+static void log_vote(const struct raft *r, const struct message *m, const char *verb,
+		     const char *preposition)
 {
 	LOG_LINE(&r->logger, LOG_INFO,
-		 ID64 " [logterm: " U64 ", index: " U64 ", vote: " ID64 "] %s %s from " ID64
+		 ID64 " [logterm: " U64 ", index: " U64 ", vote: " ID64 "] %s %s %s " ID64
 		      " [logterm: " U64 ", index: " U64 "] at term " U64,
-		 r->cfg.id, log_last_term(&r->log), log_last_index(&r->log), r->vote, what,
-		 message_type_name(m->type), m->from, m->log_term, m->index, r->term);
-}
-
-static void log_vote_cast(const struct raft *r, const struct message *m)
-{
-	LOG_LINE(&r->logger, LOG_INFO,
-		 ID64 " [logterm: " U64 ", index: " U64 ", vote: " ID64 "] cast %s for " ID64
-		      " [logterm: " U64 ", index: " U64 "] at term " U64,
-		 r->cfg.id, log_last_term(&r->log), log_last_index(&r->log), r->vote,
-		 message_type_name(m->type), m->from, m->log_term, m->index, r->term);
+		 r->cfg.id, log_last_term(&r->log), log_last_index(&r->log), r->vote, verb,
+		 message_type_name(m->type), preposition, m->from, m->log_term, m->index, r->term);
 }
 
 /* Does a living leader speak against this vote?  (Raft dissertation, section 4.2.3) */
@@ -67,7 +60,7 @@ static void meet_lower_term(struct raft *r, const struct message *m)
 		 * down. */
 		raft_message(r, MSG_APP_RESP, m->from);
 	} else if (m->type == MSG_PRE_VOTE) {
-		log_vote_request(r, m, "rejected");
+		log_vote(r, m, "rejected", "from");
 		raft_message(r, MSG_PRE_VOTE_RESP, m->from)->reject = true;
 	} else if (m->type == MSG_STORAGE_APPEND_RESP) {
 		/* Written, but perhaps overwritten since; a snapshot is not overwritten. */
@@ -117,11 +110,11 @@ static void step_vote(struct raft *r, const struct message *m)
 	enum message_type answer = pre ? MSG_PRE_VOTE_RESP : MSG_VOTE_RESP;
 
 	if (!has_vote_for(r, m) || !accepts_log(r, m)) {
-		log_vote_request(r, m, "rejected");
+		log_vote(r, m, "rejected", "from");
 		raft_message(r, answer, m->from)->reject = true;
 		return;
 	}
-	log_vote_cast(r, m);
+	log_vote(r, m, "cast", "for");
 	raft_message(r, answer, m->from)->term = m->term;
 	if (!pre) {
 		r->election_elapsed = 0;

@@ -5,10 +5,8 @@
 
 static void print_end(struct buf *out, uint8_t end)
 {
-	if (end == LINK_CLIENT)
-		buf_puts(out, " client");
-	else if (end != LINK_MEMBERS)
-		buf_printf(out, " S%u", end);
+	if (end != LINK_MEMBERS)
+		buf_printf(out, " %s", link_end_name(end));
 }
 
 /* " S1 S2 delay 20-80ms loss 5%" */

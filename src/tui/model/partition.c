@@ -20,7 +20,6 @@ void cut_put(struct buf *out, enum cut_direction direction, unsigned a, unsigned
 	bool is_reversed = direction == CUT_BOTH ? b == LINK_CLIENT : direction == CUT_BACKWARD;
 	unsigned from = is_reversed ? b : a, to = is_reversed ? a : b;
 
-	buf_printf(out, "%s%s%s", from == LINK_CLIENT ? "client" : address_name(from),
-		   direction == CUT_BOTH ? "-" : "→",
-		   to == LINK_CLIENT ? "client" : address_name(to));
+	buf_printf(out, "%s%s%s", link_end_name(from), direction == CUT_BOTH ? "-" : "→",
+		   link_end_name(to));
 }

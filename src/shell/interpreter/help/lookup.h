@@ -13,6 +13,8 @@ struct command_table {
 };
 
 struct command_table command_table_registered(void);
+/* Returns true if the table has a command with exactly this name that the current mode accepts. */
+bool command_table_offers(struct command_table table, const char *name);
 /* Returns the command that the first words name or abbreviate, and sets *used to their number.  If
  * there is none, returns NULL with a message in `err`. */
 const struct command_row *command_find_in(struct command_table table, const struct bytes *words,

@@ -38,19 +38,11 @@ static const char *group_title(enum command_group group)
 	return titles[group];
 }
 
-static bool is_available(struct command_table table, const char *name)
-{
-	for (size_t i = 0; i < table.n; i++)
-		if (strcmp(table.rows[i]->name, name) == 0)
-			return command_is_available(table.rows[i]);
-	return false;
-}
-
 void help_overview(struct command_table table, struct buf *out)
 {
 	buf_puts(out, "Common commands\n");
 	for (size_t i = 0; i < sizeof common / sizeof *common; i++)
-		if (is_available(table, common[i].command))
+		if (command_table_offers(table, common[i].command))
 			buf_printf(out, "  %-16s %s\n", common[i].example, common[i].effect);
 	if (command_mode() == IN_CONNECT)
 		buf_puts(out,

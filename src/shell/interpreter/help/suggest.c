@@ -46,7 +46,7 @@ static const struct {
      "put YAML after `kubectl apply -f -` or `kube encryption -f -`, and finish with `end`"},
 };
 
-static bool has_command(struct command_table table, const char *name)
+bool command_table_offers(struct command_table table, const char *name)
 {
 	for (size_t i = 0; i < table.n; i++)
 		if (strcmp(table.rows[i]->name, name) == 0)
@@ -58,7 +58,7 @@ const char *command_advice(struct command_table table, struct bytes word)
 {
 	for (size_t i = 0; i < sizeof familiar / sizeof *familiar; i++)
 		if (choice_index(familiar[i].words, word) >= 0 &&
-		    has_command(table, familiar[i].command))
+		    command_table_offers(table, familiar[i].command))
 			return familiar[i].advice;
 	return NULL;
 }

@@ -18,6 +18,11 @@ const char *address_name(unsigned address)
 	return address_is_endpoint(address) ? endpoints[address].name : members[address];
 }
 
+const char *link_end_name(unsigned end)
+{
+	return end ? address_name(end) : "client";
+}
+
 const char *address_url(unsigned address)
 {
 	return endpoints[address].url;

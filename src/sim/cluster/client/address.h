@@ -24,6 +24,8 @@ static inline bool address_is_endpoint(unsigned address)
 
 /* Returns "S1", "P1", ...; "" for 0.  The string is static. */
 const char *address_name(unsigned address);
+/* The same for an end of a link, where 0 is "client". */
+const char *link_end_name(unsigned end);
 /* Returns the static client URL of an endpoint that is not a member. */
 const char *address_url(unsigned address);
 /* Returns the endpoint with this name, URL or HOST:PORT, whether it is started or not; 0 if none. */
