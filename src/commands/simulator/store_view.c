@@ -52,7 +52,8 @@ void store_put_numbers(struct buf *out, const struct mvcc *m, int columns)
 	buf_free(&b);
 }
 
-void store_put_generations(struct buf *out, const struct key_index_view *k, int columns)
+/* Appends "{2 3 4t} {5}", with as many of the newest revisions as fit in the columns. */
+static void store_put_generations(struct buf *out, const struct key_index_view *k, int columns)
 {
 	size_t first = 0;
 	struct buf b = {0};

@@ -10,7 +10,5 @@
 void print_store_view(struct buf *out, const struct world *w, int columns, int rows);
 /* Appends "revision 4   keys 1   rows 3 ...", or a shorter form that fits in the columns. */
 void store_put_numbers(struct buf *out, const struct mvcc *m, int columns);
-/* Appends "{2 3 4t} {5}", with as many of the newest revisions as fit in the columns. */
-void store_put_generations(struct buf *out, const struct key_index_view *k, int columns);
 
 #endif

@@ -341,9 +341,8 @@ void server_fsync(struct member *m, struct server_env *env)
 	after_write(m, env);
 }
 
-size_t server_send(struct member *m, struct server_env *env)
+size_t server_send(struct member *m)
 {
-	(void)env;
 	m->cycle.sent = true;
 	return m->cycle.messages.n;
 }

@@ -418,7 +418,7 @@ bool server_propose(struct member *m, struct server_env *env, const struct propo
 void server_append(struct member *m, struct server_env *env);
 void server_fsync(struct member *m, struct server_env *env);
 /* Takes the messages to send, filtered as etcd does; the caller sends them before the next call. */
-size_t server_send(struct member *m, struct server_env *env);
+size_t server_send(struct member *m);
 /* After the messages were taken: goes on with the cycle. */
 void server_sent(struct member *m, struct server_env *env);
 enum apply_result {

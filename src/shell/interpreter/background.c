@@ -152,7 +152,8 @@ void background_reject(struct shell *s, struct job *j, struct bytes name)
 	buf_free(&list);
 }
 
-void background_reject_watcher(struct shell *s, struct job *j, struct bytes name)
+/* Fails the job because no such watcher exists, and names those that do. */
+static void background_reject_watcher(struct shell *s, struct job *j, struct bytes name)
 {
 	struct buf list = {0};
 	size_t count = 0;

@@ -16,7 +16,5 @@ const struct job *background_find(const struct shell *s, uint64_t number);
 void background_list(const struct shell *s, struct buf *out);
 /* Fails the job because no such command is running, and names those that are. */
 void background_reject(struct shell *s, struct job *j, struct bytes name);
-/* Fails the job because no such watcher exists, and names those that do. */
-void background_reject_watcher(struct shell *s, struct job *j, struct bytes name);
 
 #endif

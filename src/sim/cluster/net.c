@@ -272,7 +272,7 @@ static void send(struct world *w, struct member *m, const struct message *msg)
 void net_send_ready(struct world *w, struct member *m)
 {
 	struct server_env env = sim_env(w);
-	size_t n = server_send(m, &env);
+	size_t n = server_send(m);
 
 	for (size_t i = 0; i < n; i++)
 		send(w, m, &m->cycle.messages.v[i]);

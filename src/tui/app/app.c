@@ -238,7 +238,8 @@ static void show_whatif_work(void *arg, bool first)
 
 /* ---- keys ---- */
 
-void app_play(struct app *a)
+/* The next step, if the script plays by itself and it is due. */
+static void app_play(struct app *a)
 {
 	if (!a->v.playing) {
 		app_stop_clock(a);

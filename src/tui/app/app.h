@@ -99,8 +99,6 @@ int app_key_delay_ms(const struct app *a, uint32_t key);
 bool app_begin_word(struct app *a, uint32_t first, uint32_t second);
 /* Does the key do more there than to write into the line under edit? */
 bool app_key_means(const struct app *a, uint32_t key);
-/* The next step, if the script plays by itself and it is due. */
-void app_play(struct app *a);
 /* Runs the command that a key or click is bound to. */
 void app_run_binding(struct app *a, const char *command);
 /* Ends the screen; if work would be lost, only when called a second time. */

@@ -22,7 +22,8 @@ static bool has_selected_row(const struct scene *s, const struct watch_client *k
 	return false;
 }
 
-bool marks_member(const struct scene *s, unsigned member)
+/* No member is marked while there is a selection or an animation. */
+static bool marks_member(const struct scene *s, unsigned member)
 {
 	static const enum effect_kind kinds[] = {EFFECT_ELECTION, EFFECT_EXIT, EFFECT_START,
 						 EFFECT_OTHER_FAULT};
@@ -82,7 +83,7 @@ bool marks_lease(const struct scene *s, int64_t id)
 	return id == s->touch.lease || (!s->selection.kind && has_just_got_a_lock(s, id));
 }
 
-bool marks_key(const struct scene *s, struct bytes key)
+static bool marks_key(const struct scene *s, struct bytes key)
 {
 	for (size_t i = 0; i < s->touch.nrows; i++)
 		if (bytes_eq(row_key(s->touch.rows[i].row), key))

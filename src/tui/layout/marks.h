@@ -12,12 +12,9 @@ static inline int64_t scene_selected(const struct scene *s, enum selection_kind 
 	return s->selection.kind == kind ? s->selection.id : 0;
 }
 
-/* These return true if the item is marked.  No member is marked while there is a selection or an
- * animation. */
-bool marks_member(const struct scene *s, unsigned member);
+/* These return true if the item is marked. */
 bool marks_watcher(const struct scene *s, const struct watch_client *k);
 bool marks_lease(const struct scene *s, int64_t id);
-bool marks_key(const struct scene *s, struct bytes key);
 /* Returns true if the member, watcher, lease or key is marked; false for any other kind. */
 bool marks_thing(const struct scene *s, struct selection thing);
 /* Returns true if the event e, which watcher k has received, is marked. */
