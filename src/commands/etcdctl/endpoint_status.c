@@ -3,7 +3,6 @@
 #include "commands/etcdctl/endpoints.h"
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
-#include "base/go/number.h"
 #include "shell/interpreter/login.h"
 
 enum { EP_CLUSTER, EP_REV };

@@ -5,7 +5,6 @@
 #include "commands/faults/faults.h"
 #include "commands/simulator/kube.h"
 #include "commands/faults/arguments.h"
-#include "commands/simulator/name_list.h"
 #include "commands/simulator/rows.h"
 
 /* Whether the member can be paused, or resumed.  If not, the job has failed. */

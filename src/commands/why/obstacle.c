@@ -2,7 +2,6 @@
 #include "base/plural.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
-#include "sim/cluster/client/obstacle.h"
 
 static const char *end_name(unsigned address)
 {

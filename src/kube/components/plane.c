@@ -2,13 +2,11 @@
  * go to its API servers.  Also kubectl's way in.
  */
 #include "kube/apiserver/apiserver.h"
-#include "kube/components/control.h"
 #include "kube/components/kube.h"
 #include "kube/components/programs.h"
 #include "kube/components/view.h"
 #include "kube/machinery/audit.h"
 #include "kube/machinery/http.h"
-#include "kube/machinery/process.h"
 
 static struct plane *find(const struct world *w)
 {

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include "base/os/signals.h"
-#include "base/text.h"
 
 enum {
 	CTRL_C = 3,

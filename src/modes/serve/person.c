@@ -12,7 +12,6 @@
 #include "commands/faults/faults.h"
 #include "commands/whatif/command.h"
 #include "modes/serve/control/cut.h"
-#include "modes/serve/exchange.h"
 #include "session/interactive/rows.h"
 #include "shell/interpreter/pipes.h"
 

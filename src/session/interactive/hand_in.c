@@ -7,7 +7,6 @@
 #include "session/interactive/session_state.h"
 #include "session/interactive/solutions.h"
 #include "session/exercise/grade.h"
-#include "session/exercise/open.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 

@@ -10,9 +10,7 @@
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/watch_start.h"
 #include "base/go/number.h"
-#include "base/go/quote.h"
 #include "sim/cluster/client/endpoint.h"
-#include "shell/interpreter/background.h"
 #include "shell/interpreter/help/usage.h"
 
 struct buf *command_out(struct shell *s)

@@ -10,7 +10,6 @@
 #include "base/memory/collector.h"
 #include "sim/invariants/check.h"
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/settle.h"
 
 bool rules_may_begin(const struct shell *s)
 {

@@ -9,7 +9,6 @@
  */
 #include "sim/invariants/private.h"
 
-#include "etcd/raft/conf_set.h"
 #include "etcd/wal/slot.h"
 
 #define U(x) ((unsigned long long)(x))

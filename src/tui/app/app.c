@@ -15,7 +15,6 @@
 #include "base/split.h"
 #include "base/text.h"
 #include "shell/interpreter/table.h"
-#include "session/interactive/host.h"
 #include "tui/screen/export.h"
 #include "base/os/signals.h"
 #include "session/player/long_runs.h"

@@ -2,7 +2,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/split.h"
 #include "base/text.h"
 #include "session/player/whatif.h"
 #include "shell/interpreter/syntax/command_line.h"

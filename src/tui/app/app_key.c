@@ -8,7 +8,6 @@
 #include "session/script/rows.h"
 #include "shell/interpreter/table.h"
 #include "tui/app/app.h"
-#include "tui/app/common.h"
 #include "tui/app/rows.h"
 #include "tui/screen/menu.h"
 #include "tui/screen/screen.h"

@@ -5,7 +5,6 @@
 #include "commands/faults/faults.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
-#include "tui/screen/screen.h"
 #include "tui/screen/stops.h"
 #include "session/interactive/course.h"
 #include "session/interactive/demos.h"

@@ -6,7 +6,6 @@
 #include "base/os/message.h"
 #include "base/os/monotonic.h"
 #include "base/os/signals.h"
-#include "tui/app/common.h"
 
 /* ---- input for the editor ---- */
 

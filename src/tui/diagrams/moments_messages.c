@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "etcd/raft/raft.h"
 #include "sim/cluster/world.h"
 #include "tui/diagrams/moments_reader.h"
 #include "tui/model/caption/caption.h"

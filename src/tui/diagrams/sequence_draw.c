@@ -4,7 +4,6 @@
 
 #include "tui/diagrams/motion.h"
 #include "tui/diagrams/sheet.h"
-#include "tui/model/lease_life.h"
 
 enum {
 	GLYPH_LINE = 0x2502,

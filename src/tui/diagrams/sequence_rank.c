@@ -1,7 +1,6 @@
 #include "tui/diagrams/sequence_rank.h"
 
 #include "base/die.h"
-#include "etcd/raft/raft.h"
 #include "tui/layout/scene.h"
 
 struct ranker {

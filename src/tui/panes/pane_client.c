@@ -4,7 +4,6 @@
 #include "commands/simulator/rows.h"
 #include "session/player/outputs.h"
 #include "session/script/rows.h"
-#include "tui/layout/marks.h"
 #include "tui/layout/pane.h"
 #include "tui/panes/client_title.h"
 #include "tui/panes/condense.h"

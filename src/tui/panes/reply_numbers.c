@@ -1,5 +1,4 @@
 /* What a request or a step did to revision and log: `rev 3 (+1)  log 3 (+1)  term 1`. */
-#include "tui/panes/parts.h"
 #include "tui/panes/reply.h"
 
 struct numbers {

@@ -2,7 +2,6 @@
 
 #include "tui/diagrams/sequence.h"
 #include "session/interactive/demos.h"
-#include "tui/screen/animation.h"
 #include "tui/screen/screen.h"
 
 void example_free(struct example *e)

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "etcd/api/version.h"
-#include "tui/model/lease_life.h"
 #include "tui/layout/scene.h"
 #include "tui/screen/screen.h"
 #include "sim/endpoints/events/events.h"

@@ -3,7 +3,6 @@
 
 #include "modes/open/screen/private.h"
 #include "commands/history/change.h"
-#include "modes/open/commands/entry.h"
 
 enum { ROW_PLACE = 1, ROW_BAR, ROW_CHANGE, ROW_TABS, ROW_BODY };
 enum { COLUMNS_MIN = 40, ROWS_MIN = 12 };

@@ -1,7 +1,6 @@
 /* A list of keys or changes, and below it the value that is chosen. */
 #include "modes/open/screen/private.h"
 #include "commands/history/change.h"
-#include "shell/output/print.h"
 #include "base/go/number.h"
 #include "tui/layout/columns.h"
 #include "tui/layout/scene.h"

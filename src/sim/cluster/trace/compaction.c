@@ -1,7 +1,5 @@
 #include "sim/cluster/trace/compaction.h"
 
-#include "sim/cluster/private.h"
-
 struct compaction_sample *observe_before_compaction(struct world *w, const struct member *m)
 {
 	if (!trace_wants(w->trace, TRACE_STORY) || m->apply_head >= m->to_apply.n)

@@ -2,7 +2,6 @@
 #include "session/exercise/notes.h"
 #include "tui/panes/exercise/exercise.h"
 #include "tui/panes/exercise/goal_items.h"
-#include "tui/panes/parts.h"
 
 enum { MARK_COLUMNS = 2 };
 

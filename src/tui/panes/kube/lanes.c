@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "kube/machinery/audit.h"
-#include "tui/model/lease_life.h"
 #include "tui/model/writers.h"
 #include "tui/panes/kube/kubernetes.h"
 #include "tui/panes/store/store.h"

@@ -11,7 +11,6 @@
 #include "sim/cluster/sim.h"
 #include "tui/model/lease_life.h"
 #include "tui/model/observation.h"
-#include "tui/panes/parts.h"
 #include "tui/panes/story/event_story.h"
 #include "tui/panes/story/story_room.h"
 #include "commands/why/story/narrative.h"

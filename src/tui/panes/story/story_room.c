@@ -1,7 +1,6 @@
 #include "tui/panes/story/story_room.h"
 
 #include "commands/why/story/narrative.h"
-#include "tui/panes/parts.h"
 
 /* For a scene without a layout, and for an exercise, whose goals share the pane. */
 enum { DEFAULT_COLUMNS = 80, DEFAULT_ROWS = 3 };
