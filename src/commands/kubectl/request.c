@@ -8,12 +8,14 @@
 #include "kube/components/api.h"
 #include "kube/components/view.h"
 #include "commands/kubectl/filter.h"
+#include "commands/kubectl/flags.h"
 #include "kube/object/json.h"
 #include "kube/object/object.h"
 #include "kube/strategy/names.h"
 #include "kube/strategy/patch.h"
 #include "kube/strategy/strategy.h"
 #include "commands/kubectl/offline.h"
+#include "commands/kubectl/targets.h"
 #include "shell/interpreter/command.h"
 
 enum { LARGEST_BODY = 3 << 20 };
@@ -62,25 +64,78 @@ static bool may_be_bound(struct kubectl *k, const char *user, const char *ns)
 	       (*ns && has_objects(k, kubectl_format(k, "rolebindings/%s", ns)));
 }
 
-/* Whether the request names a role or binding that only a real cluster has.  Add-ons also create
- * theirs with the prefix "system:". */
-static bool names_default_role(struct kubectl *k, const struct kube_request *r)
+/* Objects that every real API server creates when it starts, and the simulated one does not. */
+static const struct default_objects {
+	const char *kind, *what;
+	const char *witness; /* the key of one of them, after the kind's folder */
+	const char *names;   /* that cannot be created, separated by spaces */
+	const char *prefix;  /* of other names, which add-ons may use too; NULL: none */
+} default_objects[] = {
+    {"ClusterRole", "roles and bindings", "cluster-admin", "cluster-admin admin edit view",
+     "system:"},
+    {"ClusterRoleBinding", "roles and bindings", "cluster-admin", "cluster-admin", "system:"},
+    {"Role", "roles and bindings", "kube-system/extension-apiserver-authentication-reader",
+     "extension-apiserver-authentication-reader", "system:"},
+    {"RoleBinding", "roles and bindings", "kube-system/system:controller:token-cleaner", "",
+     "system:"},
+    {"PriorityClass", "priority classes", "system-node-critical",
+     "system-node-critical system-cluster-critical", NULL},
+    {"ServiceCIDR", "service CIDRs", "kubernetes", "kubernetes", NULL},
+    {"FlowSchema", "flow schemas", "catch-all", "", ""},
+    {"PriorityLevelConfiguration", "priority levels", "catch-all", "", ""},
+    {"APIService", "API services", "v1.", "", ""},
+};
+
+/* Whether --selector demands a label that no default object has, or is invalid. */
+static bool selects_own_label(struct kubectl *k, const struct resource *resource)
+{
+	struct filter filter;
+
+	if (!filter_read(k, resource, &filter, kubectl_buf(k)))
+		return true;
+	tree_each (term, filter.labels, "matchExpressions") {
+		const char *key = tree_text(term, "key");
+		const char *domain = kubectl_format(k, "%.*s", (int)strcspn(key, "/"), key);
+
+		if (!tree_is(term, "operator", "NotIn") &&
+		    !tree_is(term, "operator", "DoesNotExist") &&
+		    !flags_list_has(
+			"kubernetes.io rbac.authorization.k8s.io kube-aggregator.kubernetes.io",
+			bytes_of(domain)))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a real cluster's response would depend on these objects.  A restored etcd may have them. */
+static bool concerns(struct kubectl *k, const struct kube_request *r,
+		     const struct default_objects *d)
 {
 	const char *name = r->name ? r->name : tree_text(r->body, "metadata.name");
-	const char *folder = r->resource->folder;
 	bool creates = r->verb == KUBE_CREATE || strcmp(k->verb->name, "apply") == 0;
+	const char *path = r->name || creates
+			       ? kubectl_format(k, "%s%s%s", r->ns, *r->ns ? "/" : "", name)
+			       : d->witness;
 
-	if (k->offline || !bytes_is(resource_group(r->resource), "rbac.authorization.k8s.io") ||
-	    kube_has_keys(
-		k->w,
-		kubectl_format(k, "/registry/%s/%s%s%s", folder, r->ns, *r->ns ? "/" : "", name),
-		""))
+	if (r->resource != resource_of_kind(d->kind) ||
+	    (*r->ns && !flags_list_has("kube-system kube-public", bytes_of(r->ns))) ||
+	    kube_has_keys(k->w, kubectl_format(k, "/registry/%s/%s", r->resource->folder, path),
+			  ""))
 		return false;
-	if (bytes_starts(bytes_of(name), BYTES("system:")))
-		return !creates;
-	if (strcmp(folder, "clusterroles") == 0)
-		return choice_index("cluster-admin|admin|edit|view", bytes_of(name)) >= 0;
-	return strcmp(folder, "clusterrolebindings") == 0 && strcmp(name, "cluster-admin") == 0;
+	if (!r->name && !creates) /* what targets_list reads is searched, and not printed */
+		return k->next != targets_take_list && !selects_own_label(k, r->resource);
+	return (*name && flags_list_has(d->names, bytes_of(name))) ||
+	       (!creates && d->prefix && bytes_starts(bytes_of(name), bytes_of(d->prefix)));
+}
+
+static bool avoids_default_objects(struct kubectl *k, const struct kube_request *r)
+{
+	for (size_t i = 0; !k->offline && i < sizeof default_objects / sizeof *default_objects; i++)
+		if (concerns(k, r, &default_objects[i]))
+			return refuse(k, 0, "",
+				      kubectl_format(k, "the default %s are not simulated",
+						     default_objects[i].what));
+	return true;
 }
 
 /* Without a binding, any other user than the administrator may do nothing. */
@@ -93,8 +148,6 @@ static bool is_allowed(struct kubectl *k, const struct kube_request *r)
 	struct bytes group = resource_group(r->resource);
 	const char *user = kubectl_flag(k, "as");
 
-	if (names_default_role(k, r))
-		return refuse(k, 0, "", "the default roles and bindings are not simulated");
 	if (!*user)
 		return true;
 	if (may_be_bound(k, user, r->ns))
@@ -280,8 +333,8 @@ void kubectl_ask(struct kubectl *k, struct kube_request r, kubectl_step *next)
 	k->next = next;
 	if (writes && (kubectl_dry_run(k) == DRY_RUN_CLIENT || kubectl_on(k, "local")))
 		pretend(k, &r);
-	else if (kubectl_has_cluster(k) && has_address(k, &r) && is_allowed(k, &r) &&
-		 is_readable(k, &r))
+	else if (kubectl_has_cluster(k) && has_address(k, &r) && avoids_default_objects(k, &r) &&
+		 is_allowed(k, &r) && is_readable(k, &r))
 		send_request(k, &r);
 }
 
