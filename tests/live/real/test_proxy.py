@@ -9,16 +9,14 @@ import argparse
 import os
 import random
 import re
-import socket
 import subprocess
 import sys
-import time
 
 sys.dont_write_bytecode = True
 import real
 import scope
 from member import Member, Run
-from realetcd import free_port, start_etcd, urlopen
+from realetcd import free_port, start_etcd, until, urlopen
 from scope import Command
 
 THROUGH_PROXY = " --endpoints=P1"
@@ -106,12 +104,13 @@ class ProxiedMember(Member):
         self.address = f"127.0.0.1:{port}"
         self.proxy = start_etcd(["grpc-proxy", "start", "--endpoints=" + self.endpoint, "--listen-addr=" + self.address,
                                  "--advertise-client-url=" + self.address, "--namespace=" + namespace], cwd=self.dir)
-        while self.proxy.poll() is None:
-            with socket.socket() as probe:
-                if probe.connect_ex(("127.0.0.1", port)) == 0:
-                    return
-            time.sleep(0.02)
-        raise RuntimeError("the proxy does not start")
+        until(self.proxy_serves, "the proxy to serve a read")
+
+    def proxy_serves(self):
+        """The proxy listens before it has reached the member.  No script reads this key from its cache."""
+        assert self.proxy.poll() is None, "the proxy has exited"
+        environment = dict(self.env, ETCDCTL_ENDPOINTS=self.address)
+        return subprocess.run(["etcdctl", "get", "ready"], env=environment, capture_output=True).returncode == 0
 
     def spawn(self, argv, env, **options):
         """Starts a watch.  etcdctl rejects --endpoints beside the variable."""
