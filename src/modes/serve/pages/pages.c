@@ -41,6 +41,7 @@ static void version(struct page *p)
 	buf_putc(&p->body, '}');
 }
 
+/* After a read that times out, etcd gives this error or "context deadline exceeded". */
 static const char *why_unhealthy(const struct page *p)
 {
 	const struct health *h = &p->sv->seen[p->member - 1].health;
@@ -64,7 +65,7 @@ static void health(struct page *p)
 	buf_printf(&p->body, "{\"health\":\"%s\"", *reason ? "false" : "true");
 	if (etcd_has(p->version, ETCD_HEALTH_HAS_REASON))
 		buf_printf(&p->body, ",\"reason\":\"%s\"", reason);
-	buf_putc(&p->body, '}');
+	buf_puts(&p->body, *reason ? "}\n" : "}");
 }
 
 /* `failure` NULL: the check passes. */
@@ -151,7 +152,8 @@ bool pages_respond(void *serving, struct stream *s, struct bytes path, struct by
 
 	if (!route)
 		return false;
-	if (s->head.method == METHOD_POST || s->head.method == METHOD_OTHER) {
+	if (s->head.method == METHOD_POST || s->head.method == METHOD_OTHER ||
+	    (s->head.method == METHOD_HEAD && route->fill != metrics)) {
 		stream_reject(s, HTTP_METHOD_NOT_ALLOWED,
 			      http_status_text(HTTP_METHOD_NOT_ALLOWED));
 		return true;

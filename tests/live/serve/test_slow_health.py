@@ -1,0 +1,58 @@
+"""The health pages of serve have the status and the body of a real cluster's."""
+
+import os
+import sys
+
+sys.path.append("tests/live/connect")
+import gateway
+from harness import SeriesCase, end_process
+from served import Server, main, until
+
+QUOTA = 1000000
+HEALTH = ["/health", "/health?serializable=true", "/health?exclude=NOSPACE", "/health?exclude=NOSPACE&serializable=true", "/livez"]
+
+
+class Health(SeriesCase):
+    def setUp(self):
+        super().setUp()
+        self.members = self.cluster(3, "--quota-backend-bytes=%d" % QUOTA)
+        script = self.directory / "start"
+        script.write_text("set etcd %s\nset quota-backend-bytes %d\n" % (self.series, QUOTA))
+        self.server = Server(self.directory, os.fspath(script))
+        self.addCleanup(self.server.kill)
+
+    def compare(self, status, paths=HEALTH, method="GET"):
+        """Waits until the real member gives that status for the first path."""
+        port = self.members[0].port
+        until(lambda: gateway.request(port, method, paths[0])[0] == status)
+        for path in paths:
+            self.assertEqual(gateway.request(self.server.ports[0], method, path), gateway.request(port, method, path), path)
+
+    def lose_quorum(self):
+        for member in self.members[1:]:
+            end_process(member.process)
+        until(lambda: not self.members[0].status().get("leader"))
+        self.server.type("kill S2 S3", "wait 5")
+
+    def test_healthy_and_without_quorum(self):
+        self.compare(200, HEALTH + ["/readyz"])
+        for method in "HEAD", "POST":
+            self.compare(405, ["/health", "/version", "/readyz"], method)
+        self.lose_quorum()
+        self.compare(503)
+
+    def test_an_alarm(self):
+        until(lambda: "space exceeded" in self.members[0].try_ctl("put", "k", "x" * 100000)[1])
+        until(lambda: "space exceeded" in self.server.type("put k @repeat(100000,x)", may_fail=True))
+        self.server.type("wait 1")
+        self.compare(503, HEALTH + ["/readyz"])
+        self.lose_quorum()
+        self.compare(503)
+
+
+class Health35(Health):
+    series = "3.5"
+
+
+if __name__ == "__main__":
+    main()
