@@ -38,6 +38,11 @@ static const struct known_error silent_endpoint = {
 	     "this cluster lacks.",
     .commands = {"etcdctl member list", CHECK_COMPARE}};
 
+static const struct known_error no_raft = {
+    .cause = "The server's Status has no member ID, which every etcd member has. kine responds "
+	     "like that, because it uses an SQL database and no Raft. The Status does not tell "
+	     "whether writes succeed."};
+
 static const struct known_error unknown_cause = {
     .cause = "`show story` says what was seen, and `etcdscope why LOG` explains a member's log. If "
 	     "a running member does not serve or may have diverged, members may have restarted "
@@ -54,6 +59,9 @@ static bool has_stalled_member(const struct observation *o)
 
 static const struct known_error *error_of(const struct observation *o, enum health health)
 {
+	for (unsigned i = 0; i < o->nmembers; i++)
+		if (o->members[i].role == OBSERVED_NO_RAFT)
+			return &no_raft;
 	switch (health) {
 	case HEALTH_GOOD:
 		return &silent_endpoint;

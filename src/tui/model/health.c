@@ -5,7 +5,7 @@ struct census {
 	unsigned responding, responding_voters;
 	unsigned voters_with_leader; /* a learner never campaigns, so it keeps a dead leader */
 	bool alarms_known, no_space, corrupt;
-	const struct observed_member *in_doubt, *too_old; /* each may be NULL */
+	const struct observed_member *in_doubt, *too_old, *no_raft; /* each may be NULL */
 };
 
 static bool reports_alarm(const struct member_status *status, enum alarm_kind kind)
@@ -45,6 +45,8 @@ static struct census take_census(const struct observation *o)
 			c.in_doubt = m;
 		if (m->too_old)
 			c.too_old = m;
+		if (m->role == OBSERVED_NO_RAFT)
+			c.no_raft = m;
 		c.alarms_known = true;
 		c.no_space |= reports_alarm(m->status, ALARM_NO_SPACE);
 		c.corrupt |= reports_alarm(m->status, ALARM_CORRUPT);
@@ -121,6 +123,10 @@ enum health health_put_verdict(struct buf *out, const struct observation *o)
 	if (!c.responding) {
 		buf_puts(out, o->login_blocked ? "UNKNOWN: the login needs a quorum"
 					       : "UNKNOWN: no member responds");
+		return HEALTH_UNKNOWN;
+	}
+	if (c.no_raft) {
+		buf_printf(out, "UNKNOWN: %s reports no Raft state", c.no_raft->name);
 		return HEALTH_UNKNOWN;
 	}
 	if (!c.responding_voters) {

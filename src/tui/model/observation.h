@@ -13,6 +13,7 @@ enum { OBSERVED_SECONDS = 120, OBSERVED_LEASES = 8, OBSERVED_STORY = 100 };
 enum observed_role {
 	OBSERVED_NOT_DIALED,
 	OBSERVED_SILENT,
+	OBSERVED_NO_RAFT, /* its Status has no member ID, as that of kine */
 	OBSERVED_LEADERLESS,
 	OBSERVED_HAS_LEADER, /* or is the leader: only Status would tell */
 	OBSERVED_LEARNER,

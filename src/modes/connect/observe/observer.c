@@ -16,7 +16,7 @@ static enum observed_role role_of(const struct remote *r, const struct remote_me
 	if (!remote_is_responsive(r, m))
 		return m->channel ? OBSERVED_SILENT : OBSERVED_NOT_DIALED;
 	if (!m->has_leader)
-		return OBSERVED_LEADERLESS;
+		return m->status && !m->id ? OBSERVED_NO_RAFT : OBSERVED_LEADERLESS;
 	if (!m->status)
 		return OBSERVED_HAS_LEADER;
 	if (m->status->leader == m->id)
@@ -71,6 +71,8 @@ static void report_role(struct observer *ob, const struct observed_member *m)
 	if (m->role == OBSERVED_SILENT)
 		story_add(&ob->story, "%s does not respond: %s.", m->name,
 			  m->failure ? m->failure : "it is down, frozen or unreachable");
+	else if (m->role == OBSERVED_NO_RAFT)
+		story_add(&ob->story, "%s responds, but reports no member ID or leader.", m->name);
 	else if (m->role == OBSERVED_LEADERLESS)
 		story_add(&ob->story, "%s has no leader.", m->name);
 	else if (m->role == OBSERVED_LEADER)

@@ -57,7 +57,7 @@ void observed_draw_summary(const struct observation *o, struct canvas *c, int x,
 	if (y < 0)
 		return;
 	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
-		if (m->role > OBSERVED_SILENT && (!newest || m->revision > newest->revision))
+		if (m->role > OBSERVED_NO_RAFT && (!newest || m->revision > newest->revision))
 			newest = m;
 	buf_puts(&text, o->endpoint);
 	if (leader)

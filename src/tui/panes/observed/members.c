@@ -15,6 +15,7 @@ static const struct {
 } roles[] = {
     [OBSERVED_NOT_DIALED] = {"not dialed", " ", STYLE_HINT, ROLE_LEARNER},
     [OBSERVED_SILENT] = {"no response", MARK_LOST, STYLE_ERROR, ROLE_DOWN},
+    [OBSERVED_NO_RAFT] = {"responds", "─", STYLE_NORMAL, ROLE_FOLLOWER},
     [OBSERVED_LEADERLESS] = {"no leader", "?", STYLE_CANDIDATE, ROLE_CANDIDATE},
     [OBSERVED_HAS_LEADER] = {"responds", "─", STYLE_NORMAL, ROLE_FOLLOWER},
     [OBSERVED_LEARNER] = {"learner", ".", STYLE_LEARNER, ROLE_LEARNER},
@@ -56,6 +57,8 @@ static bool put_why_no_status(struct buf *out, const struct observation *o,
 		buf_puts(out, m->failure ? m->failure : "so far");
 	else if (m->role == OBSERVED_SILENT)
 		buf_printf(out, "for %" PRId64 " s", m->silent_ms / 1000);
+	else if (m->role == OBSERVED_NO_RAFT)
+		buf_puts(out, "no Raft state");
 	else if (!m->status)
 		buf_puts(out, "Status needs the root role");
 	else
@@ -174,9 +177,9 @@ static void draw_details(struct canvas *c, struct rect r, const struct observed_
 	struct buf text = {0};
 
 	buf_printf(&text, "  %s  %s", m->url, m->failure ? m->failure : "");
-	if (m->role != OBSERVED_SILENT)
+	if (m->role > OBSERVED_NO_RAFT)
 		buf_printf(&text, "%" PRId64 " ms  term %" PRIu64, m->latency_ms, m->term);
-	if (m->role != OBSERVED_SILENT && m->status) {
+	if (m->role > OBSERVED_NO_RAFT && m->status) {
 		buf_printf(&text, "  revision %" PRId64 "  ", m->revision);
 		print_size(&text, m->status->db_size_in_use);
 		buf_printf(&text, " in use  %s", m->status->version);
