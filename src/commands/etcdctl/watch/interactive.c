@@ -4,23 +4,10 @@
  * The block holds what is typed at once; the session goes on behind its `end`, and `progress wN` is
  * what one types into it later.
  */
+#include "base/split.h"
 #include "shell/interpreter/scratch.h"
 #include "commands/etcdctl/txn_parse.h"
 #include "commands/etcdctl/watch/watch.h"
-
-/* The next line of the block, in the heap; false: that was all. */
-static bool next_line(struct job *j, struct bytes *line)
-{
-	const char *nl = j->kept.n ? memchr(j->kept.p, '\n', j->kept.n) : NULL;
-	size_t n = nl ? (size_t)(nl - j->kept.p) : j->kept.n;
-
-	if (j->kept.n == 0)
-		return false;
-	*line = (struct bytes){j->kept.p, n};
-	n += nl != NULL;
-	j->kept = (struct bytes){j->kept.p + n, j->kept.n - n};
-	return true;
-}
 
 /* etcdctl prints it and reads on. */
 static void refuse(struct shell *s, struct bytes line, const char *why)
@@ -113,7 +100,7 @@ static void read_on(struct shell *s, struct job *j)
 {
 	struct bytes line;
 
-	while (j->wait == WAIT_NOTHING && !j->failed && next_line(j, &line)) {
+	while (j->wait == WAIT_NOTHING && !j->failed && bytes_split(&j->kept, '\n', &line)) {
 		struct buf text = {0};
 		words_expand(&text, line);
 		run_line(s, j, buf_bytes(&text));
