@@ -1,5 +1,12 @@
 #include "base/bytes.h"
 
+#include <strings.h>
+
+bool bytes_is_ignoring_case(struct bytes a, const char *s)
+{
+	return a.n == strlen(s) && (a.n == 0 || strncasecmp(a.p, s, a.n) == 0);
+}
+
 const char *bytes_find(struct bytes s, struct bytes what)
 {
 	if (what.n == 0)

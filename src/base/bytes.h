@@ -42,6 +42,14 @@ static inline bool bytes_starts(struct bytes a, struct bytes prefix)
 	return a.n >= prefix.n && (prefix.n == 0 || memcmp(a.p, prefix.p, prefix.n) == 0);
 }
 
+static inline bool bytes_ends(struct bytes a, struct bytes suffix)
+{
+	return a.n >= suffix.n &&
+	       (suffix.n == 0 || memcmp(a.p + a.n - suffix.n, suffix.p, suffix.n) == 0);
+}
+
+/* As bytes_is, but ignores the case of ASCII letters. */
+bool bytes_is_ignoring_case(struct bytes a, const char *s);
 /* Where `what` stands first in s; an empty one stands at its start.  NULL: nowhere.  (memmem() is
  * not the same everywhere.) */
 const char *bytes_find(struct bytes s, struct bytes what);

@@ -4,8 +4,6 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/scratch.h"
 
-#include <strings.h>
-
 enum {
 	GET_CONSISTENCY,
 	GET_COUNT_ONLY,
@@ -85,7 +83,7 @@ static const struct flag_row flags[GET_FLAGS] = {
 static int word_in(struct bytes w, const char *const *list, int n)
 {
 	for (int i = 0; i < n; i++)
-		if (strlen(list[i]) == w.n && strncasecmp(list[i], w.p, w.n) == 0)
+		if (bytes_is_ignoring_case(w, list[i]))
 			return i;
 	return -1;
 }

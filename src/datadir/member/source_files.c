@@ -15,9 +15,7 @@
 
 static bool ends_with(const char *name, const char *end)
 {
-	size_t n = strlen(name), k = strlen(end);
-
-	return n >= k && strcmp(name + n - k, end) == 0;
+	return bytes_ends(bytes_of(name), bytes_of(end));
 }
 
 static bool add_database_or_log(struct source *s, const char *path, struct mapping file,

@@ -1,7 +1,6 @@
 #include "kube/object/resource.h"
 
 #include <ctype.h>
-#include <strings.h>
 
 /* kind, api_version, plural, short_name, folder, namespaced */
 static const struct resource resources[] = {
@@ -122,11 +121,6 @@ struct bytes resource_group(const struct resource *r)
 	return (struct bytes){r->api_version, slash ? (size_t)(slash - r->api_version) : 0};
 }
 
-static bool spelled(struct bytes word, const char *name)
-{
-	return word.n == strlen(name) && strncasecmp(word.p, name, word.n) == 0;
-}
-
 static bool is_short_for(struct bytes word, const struct resource *r)
 {
 	for (const char *name = r->short_name; *name; name += *name == ',') {
@@ -159,7 +153,8 @@ bool resource_has_name(const struct resource *r, struct bytes name)
 		name.n -= group.n + 1;
 	}
 	return name.n &&
-	       (spelled(name, r->plural) || spelled(name, r->kind) || is_short_for(name, r)) &&
+	       (bytes_is_ignoring_case(name, r->plural) || bytes_is_ignoring_case(name, r->kind) ||
+		is_short_for(name, r)) &&
 	       in_group(r, group);
 }
 

@@ -58,23 +58,16 @@ static size_t usual_prompt(struct bytes line)
 	return 0;
 }
 
-static bool ends_in(struct bytes s, const char *end)
-{
-	size_t n = strlen(end);
-
-	return s.n >= n && memcmp(s.p + s.n - n, end, n) == 0;
-}
-
 /* Can this stand in front of etcdctl as a prompt?  `ls # etcdctl ...` is a comment. */
 static bool may_be_prompt(struct bytes s)
 {
 	struct bytes rest = s, first = pasted_next_word(&rest);
 
-	while (ends_in(s, " "))
+	while (bytes_ends(s, BYTES(" ")))
 		s.n--;
-	bool sign =
-	    ends_in(s, "$") || ends_in(s, "%") || ends_in(s, "❯") || bytes_find(s, BYTES("➜"));
-	if (ends_in(s, "#") || ends_in(s, ">"))
+	bool sign = bytes_ends(s, BYTES("$")) || bytes_ends(s, BYTES("%")) ||
+		    bytes_ends(s, BYTES("❯")) || bytes_find(s, BYTES("➜"));
+	if (bytes_ends(s, BYTES("#")) || bytes_ends(s, BYTES(">")))
 		sign =
 		    !bytes_is(s, "#") && (!pasted_has_any(s, " ") || pasted_has_any(first, ":@["));
 	return sign && !pasted_is_etcdctl(first) && !pasted_names_command(first);

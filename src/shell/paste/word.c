@@ -189,8 +189,7 @@ bool pasted_is_etcdctl(struct bytes w)
 
 	if (slash)
 		w = (struct bytes){slash + 1, w.n - (size_t)(slash + 1 - w.p)};
-	return bytes_is(w, "etcdctl") || bytes_is(w, "etcdutl") ||
-	       (w.n >= windows.n && memcmp(w.p + w.n - windows.n, windows.p, windows.n) == 0);
+	return bytes_is(w, "etcdctl") || bytes_is(w, "etcdutl") || bytes_ends(w, windows);
 }
 
 /* Returns the length of the typographic dash or minus sign with which s begins, or 0. */

@@ -1,8 +1,6 @@
 /* role add, delete, get, list, grant-permission, revoke-permission (etcd: role_command.go). */
 #include "shell/interpreter/command.h"
 
-#include <strings.h>
-
 enum { PERM_PREFIX, PERM_FROM_KEY, PERM_FLAGS };
 
 /* what: grant or revoke, as etcdctl's help says it */
@@ -87,7 +85,7 @@ static bool read_kind(struct shell *s, struct job *j, struct bytes name, enum pe
 	static const char *const names[] = {"read", "write", "readwrite"};
 
 	for (int i = 0; i < 3; i++)
-		if (name.n == strlen(names[i]) && strncasecmp(name.p, names[i], name.n) == 0) {
+		if (bytes_is_ignoring_case(name, names[i])) {
 			*kind = (enum permission_kind)i;
 			return true;
 		}

@@ -4,7 +4,6 @@
 #include "commands/etcdctl/member/peer_urls.h"
 
 #include <ctype.h>
-#include <strings.h>
 
 #include "base/blanks.h"
 #include "shell/interpreter/scratch.h"
@@ -126,7 +125,7 @@ static bool is_known(struct bytes scheme)
 	static const char *const known[] = {"http", "https", "unix", "unixs"};
 
 	for (size_t i = 0; i < 4; i++)
-		if (strlen(known[i]) == scheme.n && !strncasecmp(known[i], scheme.p, scheme.n))
+		if (bytes_is_ignoring_case(scheme, known[i]))
 			return true;
 	return false;
 }

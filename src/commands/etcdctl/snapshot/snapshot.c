@@ -63,7 +63,7 @@ static void saved_for_host(struct shell *s, struct job *j)
 /* A script may come from anybody: it must not make a file that another program would run. */
 static const char *cannot_go_to_host(const struct shell *s, const struct job *j, struct bytes name)
 {
-	if (strlen(name.p) != name.n || name.n < 3 || strcmp(name.p + name.n - 3, ".db") != 0)
+	if (strlen(name.p) != name.n || !bytes_ends(name, BYTES(".db")))
 		return "--to-host needs a name that ends in .db";
 	if (j->background || s->w->cfg.stepping)
 		return "--to-host must run to its end: leave out &, or type `stepping off`";

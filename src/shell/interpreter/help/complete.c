@@ -457,9 +457,7 @@ static void complete_argument(struct asking *a, const struct command_row *row,
 
 static bool is_etcdctl(struct bytes word)
 {
-	size_t n = strlen("etcdctl");
-
-	return word.n >= n && memcmp(word.p + word.n - n, "etcdctl", n) == 0;
+	return bytes_ends(word, BYTES("etcdctl"));
 }
 
 /* Removes `as NAME`, `etcdctl` and flags before the command's name, but never the last word. */

@@ -49,8 +49,7 @@ static size_t lines_of(enum shell_block kind)
 
 static bool ends_with_end(struct bytes rest)
 {
-	rest = without_trailing_blanks(rest);
-	return rest.n >= 4 && memcmp(rest.p + rest.n - 4, "\nend", 4) == 0;
+	return bytes_ends(without_trailing_blanks(rest), BYTES("\nend"));
 }
 
 bool shell_block_goes_on(enum shell_block kind, struct bytes rest)
