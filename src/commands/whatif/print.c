@@ -6,19 +6,18 @@
 #include "base/text.h"
 #include "base/wrap.h"
 #include "commands/whatif/script.h"
+#include "commands/why/why.h"
 
 enum { TITLE_BYTES = 48, GAP = 2, LINE_COLUMNS = 80 };
 
 void whatif_put_title(struct buf *out, const struct whatif *w, size_t index, size_t bytes)
 {
 	const struct buf *command = &w->commands[index].text;
-	size_t n = strcspn(buf_str(command), "\n");
+	struct bytes line = {command->p, strcspn(buf_str(command), "\n")};
+	struct bytes title = text_prefix(line, bytes);
 
-	if (n > bytes)
-		for (n = bytes; n && (command->p[n] & 0xc0) == 0x80;)
-			n--;
-	text_safe(out, (struct bytes){command->p, n}, false);
-	buf_puts(out, n < command->n ? "..." : "");
+	text_safe(out, title, false);
+	buf_puts(out, title.n < command->n ? "..." : "");
 }
 
 void whatif_put_address(struct buf *out, const struct whatif *w, size_t row, size_t column)
@@ -132,13 +131,6 @@ static void put_padded(struct buf *out, const char *text, int width)
 	buf_printf(out, "%s%*s", text, (padding > 0 ? padding : 0) + GAP, "");
 }
 
-static void end_line(struct buf *out)
-{
-	while (out->p[out->n - 1] == ' ')
-		out->n--;
-	buf_putc(out, '\n');
-}
-
 static void put_header_line(struct buf *out, const struct block *b, size_t line)
 {
 	bool has_text = false;
@@ -158,7 +150,7 @@ static void put_header_line(struct buf *out, const struct block *b, size_t line)
 		put_padded(out, buf_str(&c->header[line]),
 			   b->widths[column] - (int)(out->n - before));
 	}
-	end_line(out);
+	why_end_line(out);
 }
 
 static void put_row(struct buf *out, const struct block *b, size_t row)
@@ -167,7 +159,7 @@ static void put_row(struct buf *out, const struct block *b, size_t row)
 	put_padded(out, buf_str(&b->w->rows.v[row].label), b->label_width);
 	for (size_t column = b->first; column < b->end; column++)
 		put_padded(out, buf_str(&whatif_cell(b->w, row, column)->text), b->widths[column]);
-	end_line(out);
+	why_end_line(out);
 }
 
 void whatif_put_table(struct buf *out, const struct whatif *w)

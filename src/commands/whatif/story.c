@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "commands/whatif/cell.h"
+#include "commands/why/story/sentences.h"
 
 /* TOPIC_COMMIT and TOPIC_REPLY are followed by those of the second command, and TOPIC_LEASE by the others. */
 enum topic {
@@ -61,18 +62,6 @@ static struct entry_place place_of_entry(const struct observer *o)
 	return place;
 }
 
-/* "S2", "S2 and S3" or "S1, S2 and S3"; bit i of `members` is S(i). */
-static void put_members(struct buf *out, uint16_t members)
-{
-	for (unsigned n = 1, left = members; left; n++) {
-		if (!(left >> n & 1))
-			continue;
-		bool is_first = left == members;
-		left &= ~(1U << n);
-		buf_printf(out, "%sS%u", is_first ? "" : left ? ", " : " and ", n);
-	}
-}
-
 static void tell_fault(const struct story *s, const struct whatif_moment *m)
 {
 	uint16_t recipients = s->entry.recipients & ~s->entry.holders;
@@ -88,9 +77,9 @@ static void tell_fault(const struct story *s, const struct whatif_moment *m)
 		return;
 	buf_printf(s->out, " Entry %" PRIu64 " is %son ", s->entry.index,
 		   write_is_applied(s->before) ? "committed, and " : "");
-	put_members(s->out, s->entry.holders);
+	put_member_list(s->out, s->entry.holders);
 	buf_puts(s->out, recipients ? ", and in flight to " : "");
-	put_members(s->out, recipients);
+	put_member_list(s->out, recipients);
 	buf_putc(s->out, '.');
 }
 

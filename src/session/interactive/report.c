@@ -1,6 +1,7 @@
 #include "session/interactive/report.h"
 
 #include "base/split.h"
+#include "base/text.h"
 
 void report_free(struct report *r)
 {
@@ -12,11 +13,6 @@ void report_free(struct report *r)
 	*r = (struct report){0};
 }
 
-static bool is_utf8_continuation(char c)
-{
-	return ((unsigned char)c & 0xc0) == 0x80;
-}
-
 /* Only the first line, because the others may be passwords. */
 static void quote_command(struct buf *out, struct bytes command)
 {
@@ -25,10 +21,8 @@ static void quote_command(struct buf *out, struct bytes command)
 
 	if (!bytes_split(&command, '\n', &line))
 		return;
-	size_t n = line.n < QUOTED_MAX ? line.n : QUOTED_MAX;
+	size_t n = text_prefix(line, QUOTED_MAX).n;
 
-	while (n && n < line.n && is_utf8_continuation(line.p[n]))
-		n--;
 	buf_printf(out, "`%.*s%s`: ", (int)n, line.p, n < line.n ? "..." : "");
 }
 

@@ -83,13 +83,6 @@ void print_watch_note(struct buf *out, const struct watch_note *n, bool prev_kv)
 
 /* ---- in order ---- */
 
-static int by_number(const void *a, const void *b)
-{
-	uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-
-	return (x > y) - (x < y);
-}
-
 /* Runs what `watch KEY -- COMMAND` has left with the watcher. */
 static void run_on_event(struct shell *s, const struct watch_note *n)
 {
@@ -256,7 +249,7 @@ static void print_notes(struct shell *s)
 	s->scratch->order.n = 0;
 	for (size_t i = 0; i < n; i++)
 		vec_push(&s->scratch->order, (uint64_t)v[i].watcher << 32 | i);
-	qsort(s->scratch->order.v, n, sizeof *s->scratch->order.v, by_number);
+	ids_sort(&s->scratch->order);
 	for (size_t i = 0; i < n; i++)
 		print_note(s, &v[(uint32_t)s->scratch->order.v[i]]);
 }

@@ -3,6 +3,7 @@
 #ifndef CMD_SCRATCH_H
 #define CMD_SCRATCH_H
 
+#include "base/ids.h"
 #include "shell/interpreter/results.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
@@ -16,8 +17,8 @@ struct scratch {
 	bool to_reply;	    /* print there */
 	struct buf message; /* an error text under construction */
 	struct bytes
-	    to_host; /* a file of the world that is to become real (session/run/to_host.h) */
-	VEC(uint64_t) order;		    /* of watch notes */
+	    to_host;   /* a file of the world that is to become real (session/run/to_host.h) */
+	id_list order; /* of watch notes */
 	VEC(struct command_result) results; /* see results_take */
 	/* Gets the warnings of `diff --script`, for standard error.  Not owned; may be NULL. */
 	struct buf *warnings;

@@ -194,17 +194,11 @@ unsigned world_leader(const struct world *w)
 	return best;
 }
 
-/* What a member that is down has committed is what its disk says. */
-static uint64_t committed(const struct member *m)
-{
-	return m->raft ? raft_commit(m->raft) : m->storage.hard_state.commit;
-}
-
 static bool knows_more(const struct world *w, const struct member *a, const struct member *b)
 {
 	if (a->cluster != b->cluster)
 		return a->cluster == w->cluster;
-	return committed(a) > committed(b);
+	return server_commit_index(a) > server_commit_index(b);
 }
 
 const struct member *world_newest_peer(const struct world *w, const struct member *m)

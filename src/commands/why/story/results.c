@@ -11,10 +11,7 @@
 void put_watchers(struct buf *out, const struct deliveries *d)
 {
 	for (size_t i = 0; i < d->nwatchers; i++)
-		buf_printf(out, "%sw%" PRIu32,
-			   !i						? ""
-			   : i + 1 == d->nwatchers && !d->more_watchers ? " and "
-									: ", ",
+		buf_printf(out, "%sw%" PRIu32, list_separator(i, d->nwatchers + d->more_watchers),
 			   d->watchers[i]);
 	if (d->more_watchers)
 		buf_puts(out, " and others");
