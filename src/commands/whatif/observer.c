@@ -9,16 +9,6 @@
 /* A last resort: a plan estimates the events of its runs, which the faults can multiply. */
 enum { EVENTS_MAX = 4 * WHATIF_EVENTS_MAX };
 
-static int64_t newest_revision(const struct world *w)
-{
-	int64_t revision = 0;
-
-	for (unsigned n = 1; n <= w->nmembers; n++)
-		if (world_member(w, n)->store.current_rev > revision)
-			revision = world_member(w, n)->store.current_rev;
-	return revision;
-}
-
 struct observer observer_new(struct observation *shared, struct shell *from)
 {
 	struct observer o = {.shared = shared, .sh = shell_copy(from)};
@@ -34,7 +24,7 @@ struct observer observer_new(struct observation *shared, struct shell *from)
 		if (m->applied > shared->start_index)
 			shared->start_index = m->applied;
 	}
-	shared->start_revision = newest_revision(w);
+	shared->start_revision = world_newest_revision(w);
 	shared->start_command = from->commands;
 	w->trace = o.sh->trace = shared->trace;
 	o.sh->account.next_record = 0;
@@ -224,7 +214,7 @@ static void observe_next_command(struct observer *o, struct facts *f)
 	o->sh->keeps_results = true;
 	f->command = o->sh->commands + 1;
 	f->begin_ms = observer_elapsed_ms(o);
-	f->begin_revision = newest_revision(o->sh->w);
+	f->begin_revision = world_newest_revision(o->sh->w);
 }
 
 void observer_run_command(struct observer *o, struct bytes lines, size_t index,

@@ -23,19 +23,6 @@ static bool is_stale(const struct world *w, const struct plane *plane, struct in
 	       (cache.cluster < w->lossy && w->lossy <= plane->cluster);
 }
 
-/* 0 if the cluster has no member any more. */
-static int64_t newest_revision(const struct world *w, uint32_t cluster)
-{
-	int64_t newest = 0;
-
-	for (unsigned i = 1; i <= w->nmembers; i++) {
-		const struct member *m = world_member(w, i);
-		if (m->cluster == cluster && m->store.current_rev > newest)
-			newest = m->store.current_rev;
-	}
-	return newest;
-}
-
 static bool find_in(const struct world *w, const struct process *p, struct kube_stale_cache *out)
 {
 	const struct plane *plane = kube_plane(w);
@@ -52,7 +39,7 @@ static bool find_in(const struct world *w, const struct process *p, struct kube_
 		    .process = p->parent ? plane->processes.v[p->parent].name : p->name,
 		    .is_of_restore = world_restored_between(w, cache.cluster, plane->cluster),
 		    .revision = cache.revision,
-		    .store_revision = newest_revision(w, plane->cluster)};
+		    .store_revision = world_cluster_revision(w, plane->cluster)};
 		return true;
 	}
 	return false;
@@ -72,7 +59,7 @@ static bool awaits_replay(const struct world *w, uint32_t cluster)
 /* Whether etcd has reused a revision, or will with its next write. */
 static bool has_lost_writes(const struct world *w, const struct plane *plane)
 {
-	uint64_t newest = (uint64_t)newest_revision(w, plane->cluster);
+	uint64_t newest = (uint64_t)world_cluster_revision(w, plane->cluster);
 	bool is_behind = newest + 1 < plane->writes.end && !awaits_replay(w, plane->cluster);
 
 	return newest && (plane->rewound || is_behind);

@@ -12,28 +12,17 @@
 /* Large responses count as work too. */
 enum { OUTPUT_BYTES_PER_EVENT = 32 };
 
-static int64_t newest_revision(const struct world *w)
-{
-	int64_t newest = 0;
-
-	for (unsigned n = 1; n <= w->nmembers; n++) {
-		const struct member *m = world_member(w, n);
-		newest = m && m->store.current_rev > newest ? m->store.current_rev : newest;
-	}
-	return newest;
-}
-
 struct judge judge_new(const struct exercise *e, size_t set_up, const struct shell *sh)
 {
 	return (struct judge){.exercise = e,
 			      .next_record = sh->trace ? sh->trace->end : 0,
 			      .variables = e->set_ups.v[set_up].variables,
-			      .revision = newest_revision(sh->w)};
+			      .revision = world_newest_revision(sh->w)};
 }
 
 void judge_accept_revisions(struct judge *j, const struct shell *sh)
 {
-	j->revision = newest_revision(sh->w);
+	j->revision = world_newest_revision(sh->w);
 }
 
 void judge_put_expanded(struct buf *out, const struct judge *j, struct bytes text)
@@ -315,7 +304,7 @@ static bool has_become_true(struct judge *j, struct shell *sh, const struct exer
 
 	/* The first read lets the writes in flight finish. */
 	run_probe(j, copy, &j->exercise->conditions.v[check->conditions.first], 0);
-	int64_t newest = copy->exit_status == STATUS_OK ? newest_revision(copy->w) : 0;
+	int64_t newest = copy->exit_status == STATUS_OK ? world_newest_revision(copy->w) : 0;
 	for (int64_t revision = j->revision; revision <= newest && !found; revision++) {
 		struct viewpoint past = {.sh = copy, .revision = revision};
 		bool holds = holds_from(j, &past, check);

@@ -5,25 +5,13 @@
 #include "commands/simulator/rows.h"
 #include "shell/interpreter/job.h"
 
-static int64_t highest_revision(const struct world *w)
-{
-	int64_t rev = 0;
-
-	for (unsigned n = 1; n <= w->nmembers; n++) {
-		const struct member *m = w->members[n - 1];
-		if (m && m->store.current_rev > rev)
-			rev = m->store.current_rev;
-	}
-	return rev;
-}
-
 struct player_mark player_look(const struct player *p)
 {
 	const struct world *w = p->stage.sh->w;
 	const struct member *m = w->members[world_counters_member(w) - 1];
 	struct player_mark mark = {.events = w->events,
 				   .ntrace = p->trace->end,
-				   .rev = highest_revision(w),
+				   .rev = world_newest_revision(w),
 				   .leader = world_leader(w),
 				   .ms = w->now_ms,
 				   .commands = p->stage.sh->commands};

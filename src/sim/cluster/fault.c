@@ -29,20 +29,10 @@ static void client_links_changed(struct world *w)
 	connections_review(w);
 }
 
-static uint16_t neighbours_cut(const struct world *w)
-{
-	uint16_t bits = 0;
-
-	for (unsigned i = 1; i < w->nmembers; i++)
-		if (w->cut[i][i + 1] || w->cut[i + 1][i])
-			bits |= (uint16_t)(1U << i);
-	return bits;
-}
-
 static struct trace_fault fault_of_links(const struct world *w, enum fault_kind kind,
 					 uint16_t before)
 {
-	return (struct trace_fault){.kind = kind, .cuts = {before, neighbours_cut(w)}};
+	return (struct trace_fault){.kind = kind, .cuts = {before, world_cut_neighbours(w)}};
 }
 
 static void observe_partition(struct world *w, unsigned member, const uint8_t group[MEMBERS_MAX],
@@ -60,7 +50,7 @@ static void observe_partition(struct world *w, unsigned member, const uint8_t gr
 
 void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 {
-	uint16_t before = neighbours_cut(w);
+	uint16_t before = world_cut_neighbours(w);
 
 	for (unsigned i = 0; i < w->nmembers; i++)
 		for (unsigned j = 0; j < w->nmembers; j++)
@@ -75,7 +65,7 @@ void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 
 void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)
 {
-	uint16_t before = neighbours_cut(w);
+	uint16_t before = world_cut_neighbours(w);
 
 	roster_cut(w, from, to);
 	w->cut[from][to] = true;
@@ -91,7 +81,7 @@ void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)
 
 void sim_heal(struct world *w)
 {
-	uint16_t before = neighbours_cut(w);
+	uint16_t before = world_cut_neighbours(w);
 
 	roster_heal(w);
 	memset(w->cut, 0, sizeof w->cut);

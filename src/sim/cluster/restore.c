@@ -8,22 +8,10 @@
 #include "etcd/server/database.h"
 #include "sim/cluster/files.h"
 
-static int64_t newest_revision(const struct world *w)
-{
-	int64_t newest = 0;
-
-	for (unsigned i = 0; i < w->nmembers; i++) {
-		const struct member *m = w->members[i];
-		if (m->cluster == w->cluster && m->store.current_rev > newest)
-			newest = m->store.current_rev;
-	}
-	return newest;
-}
-
 /* Revisions that a cluster which begins at this one does not have. */
 static int64_t forgotten(const struct world *w, int64_t rev)
 {
-	int64_t newest = newest_revision(w);
+	int64_t newest = world_cluster_revision(w, w->cluster);
 
 	return newest > rev ? newest - rev : 0;
 }

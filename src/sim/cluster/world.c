@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "base/minmax.h"
+
 static void copy_watches(struct world *dst, const struct world *src)
 {
 	vec_copy(&dst->watches, &src->watches);
@@ -215,6 +217,35 @@ const struct member *world_newest_peer(const struct world *w, const struct membe
 			newest = peer;
 	}
 	return newest;
+}
+
+int64_t world_newest_revision(const struct world *w)
+{
+	int64_t newest = 0;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		newest = max_i64(newest, w->members[i]->store.current_rev);
+	return newest;
+}
+
+int64_t world_cluster_revision(const struct world *w, uint32_t cluster)
+{
+	int64_t newest = 0;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->cluster == cluster)
+			newest = max_i64(newest, w->members[i]->store.current_rev);
+	return newest;
+}
+
+uint16_t world_cut_neighbours(const struct world *w)
+{
+	uint16_t bits = 0;
+
+	for (unsigned i = 1; i < w->nmembers; i++)
+		if (w->cut[i][i + 1] || w->cut[i + 1][i])
+			bits |= (uint16_t)(1U << i);
+	return bits;
 }
 
 unsigned world_counters_member(const struct world *w)

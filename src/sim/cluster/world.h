@@ -436,6 +436,11 @@ unsigned world_leader(const struct world *w);
 unsigned world_counters_member(const struct world *w);
 /* Returns the member of m's cluster, up or down, that has the highest revision; m if none is ahead of it. */
 const struct member *world_newest_peer(const struct world *w, const struct member *m);
+/* Return the highest revision of any member, up or down, or of a member of one cluster; 0 if there is none. */
+int64_t world_newest_revision(const struct world *w);
+int64_t world_cluster_revision(const struct world *w, uint32_t cluster);
+/* Returns a set in which bit i means that the link between members i and i + 1 is cut, in either direction. */
+uint16_t world_cut_neighbours(const struct world *w);
 /* The member that the next request without --endpoints goes to. */
 unsigned world_default_endpoint(const struct world *w);
 /* The same, or the endpoint that replaces the members. */

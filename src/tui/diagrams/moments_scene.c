@@ -65,17 +65,6 @@ static size_t list_starts(const struct scene *s, const struct trace *t, struct s
 	return n;
 }
 
-/* They hold where no record says that they have changed. */
-static uint16_t walls_now(const struct world *w)
-{
-	unsigned walls = 0;
-
-	for (unsigned i = 1; i < w->nmembers; i++)
-		if (w->cut[i][i + 1] || w->cut[i + 1][i])
-			walls |= 1u << i;
-	return (uint16_t)walls;
-}
-
 /* From the request for an entry to its first apply and its reply; `end` is 0 if the request is too old. */
 static struct record_span records_of_entry(const struct scene *s, uint64_t index)
 {
@@ -207,7 +196,8 @@ void moments_of_scene(struct moments *m, const struct scene *s, uint64_t most, b
 	*m = (struct moments){.hides_renewals = hides_renewals || s->v->clients,
 			      .followed = s->v->followed,
 			      .folded = s->kube && !s->v->unfolded,
-			      .walls = walls_now(s->w)};
+			      /* They hold where no record says that they have changed. */
+			      .walls = world_cut_neighbours(s->w)};
 	if (!t)
 		return;
 	size_t n = list_starts(s, t, starts);
