@@ -455,6 +455,55 @@ static void a_page_without_answers_does_not_open_at_the_end(void **state)
 	}
 }
 
+/* Appends the lesson of the page that `export` writes. */
+static void put_exported(struct buf *out, struct session *s)
+{
+	lesson_write(s->player,
+		     player_has_attempt(s->player, false) ? LESSON_LOADED_SCRIPT : LESSON_CURRENT,
+		     out);
+}
+
+static void a_reload_does_not_change_an_exported_page(void **state)
+{
+	static const char worked[] =
+	    "# Worked\nexercise stale-read\n# Isolate S3.\npartition S3\n\n"
+	    "put /color blue\n";
+	static const char *const files[] = {worked, "exercise stale-read\n"};
+	static const char *const typed[] = {"",
+					    "goto end",
+					    "goto end; kill S2; kill S1",
+					    "goto end; kill S2; back",
+					    "next; kill S2; goto end",
+					    "goto end; kill S2; back; kill S1"};
+
+	(void)state;
+	for (size_t i = 0; i < 2 * sizeof typed / sizeof *typed; i++) {
+		struct student t = {.s = begin(false)};
+		struct buf before = {0}, later = {0}, commands = {0};
+
+		assert_true(session_load_text(t.s, "w.scope", bytes_of(files[i % 2]), &commands));
+		type(&t, bytes_of(typed[i / 2]));
+		put_exported(&before, t.s);
+		reload(&t);
+		reload(&t);
+		put_exported(&later, t.s);
+		assert_string_equal(later.p, before.p);
+		struct session *page = begin(false);
+
+		assert_true(lesson_open(page, buf_bytes(&later), &commands));
+		assert_false(player_has_attempt(page->player, false));
+		for (size_t k = 0; k < player_branches(page->player); k++)
+			player_write_own(page->player, k, &commands);
+		assert_null(strstr(commands.p, "kill"));
+		assert_int_equal(strstr(commands.p, "put /color blue") != NULL, i % 2 == 0);
+		session_free(page);
+		buf_free(&before);
+		buf_free(&later);
+		buf_free(&commands);
+		end_attempt(&t);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -463,6 +512,7 @@ int main(void)
 	    cmocka_unit_test(slow_stepping_changes_no_verdict),
 	    cmocka_unit_test(a_command_is_judged_where_it_ends_or_is_cut_short),
 	    cmocka_unit_test(a_page_without_answers_does_not_open_at_the_end),
+	    cmocka_unit_test(a_reload_does_not_change_an_exported_page),
 	};
 
 	return cmocka_run_group_tests(tests, make_home, remove_home);

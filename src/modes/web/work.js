@@ -8,7 +8,7 @@ const LAST = "etcdscope last " + location.pathname; // the record that this page
 const TAB = "etcdscope tab " + location.pathname; // in sessionStorage: the record that a reload restores
 const LAST_CHARACTERS_MAX = 100000; // a larger lesson without work is not reopened, to leave room for work
 const ownLesson = $("lesson").textContent === "null" ? null : $("lesson").textContent;
-const ownId = ownLesson && "page " + hash(ownLesson.replace(/^\{"format": \d+, /, "{")); // the same after a new export
+const ownId = ownLesson && "page " + hash(ownLesson.replace(/^\{"format": \d+, ("typed": \d+, )?/, "{")); // the same after a new export
 
 let current = { id: "free" }; // null while another lesson is being opened
 let knownCommands = null; // as `current` had them when it was opened or last stored

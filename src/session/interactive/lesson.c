@@ -164,11 +164,10 @@ static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_
 }
 
 /* An exercise that is handed out starts again: what was typed may be its solution. */
-static void put_without_attempt(struct buf *out, const struct player *p,
-				enum lesson_content content)
+static void put_without_attempt(struct buf *out, const struct player *p, bool keeps_loaded)
 {
 	struct buf script = {0};
-	size_t left = content == LESSON_LOADED_SCRIPT ? player_write_loaded(p, &script) : 0;
+	size_t left = keeps_loaded ? player_write_loaded(p, &script) : 0;
 
 	if (!left)
 		buf_printf(&script, "exercise %s\n", player_first_exercise(p)->name);
@@ -182,13 +181,19 @@ static void put_without_attempt(struct buf *out, const struct player *p,
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
 {
 	struct branch_line here = player_branch_line(p, current_branch(p));
+	size_t typed = player_inputs_after_loaded(p);
+	bool is_worked =
+	    player_first_exercise(p) && typed != SIZE_MAX && content != LESSON_WITHOUT_ANSWERS;
 
-	buf_puts(out, "{\"format\": 2, \"title\": ");
+	buf_puts(out, "{\"format\": 2, ");
+	if (is_worked)
+		buf_printf(out, "\"typed\": %zu, ", content == LESSON_LOADED_SCRIPT ? 0 : typed);
+	buf_puts(out, "\"title\": ");
 	put_string(out, player_lesson_title(p));
 	if (player_first_exercise(p))
 		put_exercise(out, player_first_exercise(p), content);
 	if (player_first_exercise(p) && content > LESSON_CURRENT) {
-		put_without_attempt(out, p, content);
+		put_without_attempt(out, p, is_worked);
 		return;
 	}
 	if (content == LESSON_WITHOUT_ANSWERS && player_step_number(p) == player_steps(p))
@@ -339,10 +344,14 @@ static bool load_first_branch(struct session *s, const char *title, struct bytes
 {
 	if (!session_load_text(s, title, script, err))
 		return false;
-	s->is_stored_lesson = true;
 	if (strcmp(title, TITLE_OF_FREE_PLAY) == 0)
 		player_resume_free_play(s->player);
 	return true;
+}
+
+static size_t typed_inputs(const cJSON *lesson)
+{
+	return cJSON_HasObjectItem(lesson, "typed") ? number_of(lesson, "typed") : SIZE_MAX;
 }
 
 bool lesson_open(struct session *s, struct bytes text, struct buf *err)
@@ -362,6 +371,8 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		buf_printf(&script, "set etcd %s\n", etcd_release(ETCD_OLDEST)->name);
 	if (ok && script.n) /* else it is free play in which nothing was done */
 		ok = load_first_branch(s, title, buf_bytes(&script), err);
+	if (ok)
+		player_mark_restored(s->player, typed_inputs(root));
 	ok = ok && restore_annotations(s, &positions, branch, err);
 	while (ok && branch->next) {
 		branch = branch->next;

@@ -4,6 +4,8 @@
  * The format is a JSON object in ASCII without `<`, so that it can be embedded in HTML.  Scripts
  * are in base64, since they may contain any byte.  Text that the user has typed with `ask` or `say`
  * is in a branch's optional field "annotations", because lines in its script would move the positions.
+ * If an exercise was opened by a file with commands, "typed" counts the first branch's inputs after
+ * those.  Without that field, the whole branch counts as the user's attempt.
  * Releases before 1.0.21 wrote no field "format", and their scripts are migrated (session/script/migrate.h).
  */
 #ifndef SESSION_LESSON_H
@@ -15,7 +17,6 @@ enum lesson_content {
 	LESSON_ALL_BRANCHES,
 	LESSON_CURRENT,	      /* the branches that lead to the current one */
 	LESSON_LOADED_SCRIPT, /* of an exercise, at its start and without what was typed */
-	LESSON_BARE_EXERCISE, /* without any command of an attempt */
 	/* Like LESSON_CURRENT without answers and annotations, and never in its last step.  An
 	 * exercise is bare, and a page also loses its demos. */
 	LESSON_WITHOUT_ANSWERS

@@ -151,7 +151,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	demos_describe(&d, heading);
 	s->loads++;
 	s->work_at_risk = 0;
-	s->has_annotations = s->is_stored_lesson = false;
+	s->has_annotations = false;
 	set_title(s, d.number, d.title[0] ? d.title : base_name(name));
 	if (!d.title[0]) {
 		take_lesson_title(s, heading);

@@ -51,9 +51,8 @@ struct session {
 		size_t position; /* of the loaded lesson, from 1; 0: it is not in the course */
 		bool is_followed;
 	} course;
-	bool is_stored_lesson; /* lesson_open has loaded the script, which may have been typed */
-	struct demo loaded;    /* the heading of the script that was loaded last */
-	bool resets_stepping;  /* as the player and the journal have it */
+	struct demo loaded;		  /* the heading of the script that was loaded last */
+	bool resets_stepping;		  /* as the player and the journal have it */
 	bool informer, remembers_version; /* see session_options */
 	unsigned chosen_version;	  /* for free play; 0: none */
 	unsigned members;		  /* of a cluster whose script names no number */

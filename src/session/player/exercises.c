@@ -37,9 +37,27 @@ bool player_has_attempt(const struct player *p, bool counts_loaded)
 	for (const struct branch *b = p->b; b; b = player_parent_of(p, b))
 		for (size_t i = 0; i < b->inputs.n; i++)
 			if (is_of_attempt(b->inputs.v[i]) &&
-			    (counts_loaded || !b->inputs.v[i]->line))
+			    (counts_loaded || !input_is_loaded(b->inputs.v[i])))
 				return true;
 	return false;
+}
+
+size_t player_inputs_after_loaded(const struct player *p)
+{
+	const struct branch *b = p->branches.v[0];
+	size_t loaded = 0;
+
+	while (loaded < b->inputs.n && input_is_loaded(b->inputs.v[loaded]))
+		loaded++;
+	return loaded > 1 ? b->inputs.n - loaded : SIZE_MAX;
+}
+
+void player_mark_restored(struct player *p, size_t n)
+{
+	struct branch *b = p->branches.v[0];
+
+	for (size_t i = b->inputs.n; i > 0 && n > 0; n--)
+		b->inputs.v[--i]->restored = true;
 }
 
 /* --- counterexamples */

@@ -15,6 +15,11 @@ const struct exercise *player_first_exercise(const struct player *p);
  * further command, undone or not.  Settings do not count, and the commands of the loaded script count
  * only with `counts_loaded`. */
 bool player_has_attempt(const struct player *p, bool counts_loaded);
+/* Returns the number of the first branch's inputs that follow the loaded file; SIZE_MAX if that has
+ * at most one line, such as `exercise NAME`. */
+size_t player_inputs_after_loaded(const struct player *p);
+/* Makes the first branch's last n inputs, or all if it has fewer, count as an attempt. */
+void player_mark_restored(struct player *p, size_t n);
 
 /* Searches the schedules of the program that has been typed; player_submission has the result.  A
  * counterexample becomes a branch, which a player that keeps lessons also switches to.  The search

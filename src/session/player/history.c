@@ -49,6 +49,11 @@ bool input_is_addition(const struct input *in)
 	return !in->line && !in->setup;
 }
 
+bool input_is_loaded(const struct input *in)
+{
+	return in->line && !in->typed && !in->restored;
+}
+
 void input_set_text(struct input *in, struct bytes text)
 {
 	in->command_at = 0;

@@ -17,6 +17,7 @@
 struct input {
 	enum item_kind kind;
 	bool typed;	  /* at the prompt; else a line of a script */
+	bool restored;	  /* a line of a stored lesson that may once have been typed */
 	bool setup;	  /* begins no step */
 	bool by_key;	  /* a step of time that a key made */
 	bool implied;	  /* the `stepping on` that holds a command which was left in its middle */
@@ -97,6 +98,8 @@ struct bytes input_text(const struct input *in);
 bool input_quits(const struct input *in);
 /* Returns true unless it is set-up, or was loaded from a script. */
 bool input_is_addition(const struct input *in);
+/* Returns true if it is a line of the loaded file, and nobody has typed it. */
+bool input_is_loaded(const struct input *in);
 void input_set_text(struct input *in, struct bytes text);
 /* Parses the command on the first call.  The input owns the result; NULL: it is no command. */
 const struct command_facts *input_facts(struct input *in);

@@ -353,7 +353,7 @@ size_t player_write_loaded(const struct player *p, struct buf *out)
 	size_t n = 0;
 
 	for (size_t i = 0; i < b->inputs.n; i++)
-		if (b->inputs.v[i]->line) {
+		if (input_is_loaded(b->inputs.v[i])) {
 			write_input(p, b->inputs.v[i], out, false);
 			n++;
 		}

@@ -165,16 +165,33 @@ async function buttonsLeadOnFromAFailedPrediction() {
   }
 }
 
+async function exportedScripts(name) {
+  await run("export " + name);
+  const lesson = JSON.parse(fs.readFileSync(await download(name), "utf8").match(/ id="lesson">(\{[^<]*)/)[1]);
+  return lesson.branches.map((branch) => atob(branch.script));
+}
+
 async function anExportOmitsARestoredAttempt() {
   await openOnPhone(page + "#demo=e14");
   await run("partition S3");
   await reload();
-  await run("export hw.html");
+  assert.deepStrictEqual(await exportedScripts("hw.html"), ["exercise stale-read\n"]);
   await shows("omits your attempt");
-  const lesson = JSON.parse(fs.readFileSync(await download("hw.html"), "utf8").match(/ id="lesson">(\{[^<]*)/)[1]);
-  assert.deepStrictEqual(lesson.branches.map((branch) => atob(branch.script)), ["exercise stale-read\n"]);
 }
 
-check(noButtonErasesAnAnswer, buttonsLeadOnFromAFailedPrediction, anExportOmitsARestoredAttempt,
+async function anExportKeepsAWorkedSolutionAfterAReload() {
+  const worked = "exercise stale-read\npartition S3\nput /color blue\n";
+  await openOnPhone(page);
+  await value(`openFile(new File([${JSON.stringify(worked)}], "worked.scope"))`);
+  await shows("Exercise 14");
+  await reload();
+  assert.deepStrictEqual(await exportedScripts("worked.html"), [worked]);
+  await run("goto end", "kill S2");
+  await reload();
+  assert.deepStrictEqual(await exportedScripts("typed.html"), [worked]);
+  await shows("omits your attempt");
+}
+
+check(noButtonErasesAnAnswer, buttonsLeadOnFromAFailedPrediction, anExportOmitsARestoredAttempt, anExportKeepsAWorkedSolutionAfterAReload,
   nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
   aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aWatchStaysOnACutOffMember);

@@ -402,14 +402,12 @@ static bool export_worksheet(struct session *s, const struct to_write *w, struct
 /* A page must not give away the user's attempt, but a loaded file may be a worked solution. */
 static enum lesson_content page_content(const struct session *s)
 {
-	if (!player_has_attempt(s->player, s->is_stored_lesson))
-		return LESSON_CURRENT;
-	return s->is_stored_lesson ? LESSON_BARE_EXERCISE : LESSON_LOADED_SCRIPT;
+	return player_has_attempt(s->player, false) ? LESSON_LOADED_SCRIPT : LESSON_CURRENT;
 }
 
 static void tell_of_attempt(struct session *s, const char *path, enum lesson_content content)
 {
-	if (content == LESSON_LOADED_SCRIPT || content == LESSON_BARE_EXERCISE)
+	if (content == LESSON_LOADED_SCRIPT)
 		buf_printf(session_warning(s),
 			   "note: %s omits your attempt: `save FILE` writes it as a script", path);
 	else if (content == LESSON_CURRENT && player_has_attempt(s->player, true))
