@@ -28,6 +28,13 @@ struct bytes pattern_next_word(struct bytes *text)
 	return word;
 }
 
+struct bytes pattern_flag_name(struct bytes word)
+{
+	const char *equals = memchr(word.p, '=', word.n);
+
+	return (struct bytes){word.p, equals ? (size_t)(equals - word.p) : word.n};
+}
+
 void pattern_put_words(struct buf *out, struct bytes text)
 {
 	enum { SHOWN_MAX = 200 }; /* bytes */

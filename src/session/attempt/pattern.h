@@ -17,6 +17,8 @@ bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answe
 bool pattern_is_literal(struct bytes pattern);
 /* Removes the first word from *text and returns it.  The result is empty if there is none. */
 struct bytes pattern_next_word(struct bytes *text);
+/* Returns the word up to its first `=`. */
+struct bytes pattern_flag_name(struct bytes word);
 /* Appends the start of a text as one line that is safe to show, with one space between its words. */
 void pattern_put_words(struct buf *out, struct bytes text);
 

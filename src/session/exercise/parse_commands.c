@@ -207,13 +207,6 @@ static bool is_named_flag(struct bytes word)
 	       word.p[2] <= 'z';
 }
 
-static struct bytes flag_name(struct bytes word)
-{
-	const char *equals = memchr(word.p, '=', word.n);
-
-	return (struct bytes){word.p, equals ? (size_t)(equals - word.p) : word.n};
-}
-
 /* Appends the words with their flags in alphabetical order, as a command's spelling has them. */
 static void put_sorted(struct buf *out, struct bytes text)
 {
@@ -224,7 +217,8 @@ static void put_sorted(struct buf *out, struct bytes text)
 	for (size_t i = 0; i < words.n; i++) {
 		for (size_t k = i + 1; is_named_flag(words.v[i]) && k < words.n; k++)
 			if (is_named_flag(words.v[k]) &&
-			    bytes_cmp(flag_name(words.v[k]), flag_name(words.v[i])) < 0) {
+			    bytes_cmp(pattern_flag_name(words.v[k]),
+				      pattern_flag_name(words.v[i])) < 0) {
 				struct bytes later = words.v[i];
 
 				words.v[i] = words.v[k];
@@ -267,6 +261,7 @@ bool parse_allow(struct exercise *e, struct bytes text, size_t line)
 		return exercise_fail(e, line,
 				     "missing commands: expected `allow get, put, faults`");
 	pattern_check_typography(e, text, line);
+	pattern_check_comment(e, text, line);
 	while (!e->error && bytes_split(&text, ',', &item)) {
 		if (bytes_is(without_outer_whitespace(item), "faults"))
 			pattern = BYTES("faults");
@@ -327,14 +322,6 @@ static bool has_joined_arrow(struct bytes text)
 	return false;
 }
 
-static bool has_comment(struct bytes pattern)
-{
-	for (struct bytes word; (word = pattern_next_word(&pattern)).n;)
-		if (bytes_is(word, "#"))
-			return true;
-	return false;
-}
-
 /* Splits a text at the word `->`, or else at the first typographic arrow that an output follows.  Returns
  * false if it has neither.  Commands have quotes, but patterns do not. */
 static bool split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output)
@@ -364,8 +351,8 @@ static bool only_reads(const struct exercise *e, struct index_range commands)
 		reads = command_line_peek(&l, e->commands.v[commands.first + i].text) &&
 			l.row == &cmd_get && !l.cut.npipes && !l.cut.background;
 		for (size_t k = 0; reads && k < l.nargs; k++)
-			reads =
-			    !bytes_is(flag_name(l.args[k]), "--rev") && !bytes_is(l.args[k], "--");
+			reads = !bytes_is(pattern_flag_name(l.args[k]), "--rev") &&
+				!bytes_is(l.args[k], "--");
 	}
 	command_line_free(&l);
 	return reads;
@@ -406,9 +393,6 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 		return exercise_fail(
 		    e, line,
 		    "an arrow is part of a word: expected a space on each side, or a final `-> *`");
-	if (c->kind == CONDITION_RESPONSE && (has_comment(text) || has_comment(c->output)))
-		return exercise_fail(
-		    e, line, "a pattern has no comment: remove it, or write \\# for the character");
 	if (c->kind == CONDITION_RESPONSE)
 		return parse_command_pattern(e, text, line, false, &c->subject);
 	c->subject = keep(e, text);
@@ -463,7 +447,8 @@ bool parse_condition(struct exercise *e, struct exercise_check *check, struct by
 	if (e->kind != EXERCISE_PREDICT && bytes_find(text, BYTES("$ANSWER")))
 		return exercise_fail(e, line, "$ANSWER has a value only in a predict exercise");
 	c.kind = (enum condition_kind)kind;
-	if (!check_link(e, &c, line) || !parse_operands(e, &c, text, line))
+	if (!check_link(e, &c, line) || !parse_operands(e, &c, text, line) ||
+	    !pattern_check_comment(e, c.subject, line) || !pattern_check_comment(e, c.output, line))
 		return false;
 	vec_push(&e->conditions, c);
 	check->conditions.n++;

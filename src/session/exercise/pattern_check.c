@@ -2,10 +2,14 @@
 
 #include <ctype.h>
 
+#include "base/split.h"
 #include "commands/etcdctl/rows.h"
+#include "etcd/api/version.h"
 #include "session/attempt/pattern.h"
 #include "session/exercise/typography.h"
-#include "shell/interpreter/syntax/command_line.h"
+#include "shell/interpreter/shell.h"
+#include "shell/interpreter/spelling.h"
+#include "shell/interpreter/syntax/parse.h"
 
 /* The word up to its first wildcard or variable. */
 static struct bytes literal_start(struct bytes word)
@@ -23,34 +27,88 @@ static bool is_flag(struct bytes word)
 	       (word.p[1] == '-' || isalpha((unsigned char)word.p[1]));
 }
 
-static bool can_match_flag(struct bytes word, const struct flag_row *f)
+static bool rejects_example(const struct command_row *row, const struct flag_row *f,
+			    struct bytes value)
 {
-	struct bytes start = literal_start(word);
-	bool is_bool = f->type == FLAG_BOOL, has_value = memchr(word.p, '=', word.n);
-	struct buf spelled = {0};
+	struct buf line = {0}, ignored = {0};
+	struct config cfg;
 
-	buf_printf(&spelled, "--%s%s", f->name,
-		   !is_bool		      ? "="
-		   : f->fallback && has_value ? "=false"
-					      : "");
-	struct bytes flag = buf_bytes(&spelled);
-	bool can = (is_bool ? bytes_eq(word, flag) : bytes_starts(word, flag)) ||
-		   (start.n < word.n && bytes_starts(flag, start));
+	config_init(&cfg);
+	cfg.etcd_version = ETCD_NEWEST;
+	struct shell *sh = shell_new(&cfg, NULL);
 
-	buf_free(&spelled);
+	buf_printf(&line, "%s --%s=", row->example, f->name);
+	spelling_put_word(&line, value);
+	shell_begin(sh, buf_bytes(&line), &ignored);
+	bool rejects = sh->rejections > 0;
+
+	shell_free(sh);
+	buf_free(&line);
+	buf_free(&ignored);
+	return rejects;
+}
+
+/* Only the command knows the values that it takes besides the listed ones. */
+static bool rejects_keyword(const struct command_row *row, const struct flag_row *f,
+			    struct bytes value)
+{
+	struct bytes listed = value;
+
+	for (struct bytes rest = bytes_of(f->values); bytes_split(&rest, '|', &listed);)
+		if (bytes_eq(listed, value))
+			return false;
+	return rejects_example(row, f, value) && !rejects_example(row, f, listed);
+}
+
+/* Replaces `out` with the spelling of one flag as it is typed; empty if the command rejects it. */
+static void spell_flag(struct buf *out, const struct command_row *row, struct bytes word)
+{
+	struct parsed p = {.etcd_version = ETCD_NEWEST};
+	bool ok = parse_flags(&p, row, &word, 1, out);
+
+	if (p.other_version) {
+		p.etcd_version = ETCD_OLDEST;
+		ok = parse_flags(&p, row, &word, 1, out);
+	}
+	for (size_t i = 0; ok && i < row->nflags; i++)
+		if (p.own[i].set && flag_has_keyword_values(&row->flags[i]))
+			ok = !rejects_keyword(row, &row->flags[i], p.own[i].text);
+	buf_clear(out);
+	if (ok)
+		spelling_put_flags(out, &p);
+	parsed_free(&p);
+}
+
+/* Returns true if a flag's spelling can begin with these bytes. */
+static bool can_begin_flag(struct bytes start, const struct flag_row *f)
+{
+	bool is_bool = f->type == FLAG_BOOL;
+	struct buf flag = {0};
+
+	buf_printf(&flag, "--%s%s", f->name, !is_bool ? "=" : f->fallback ? "=false" : "");
+	bool can = bytes_starts(buf_bytes(&flag), start) ||
+		   (!is_bool && bytes_starts(start, buf_bytes(&flag)));
+
+	buf_free(&flag);
 	return can && !f->chooses_format;
 }
 
-static bool has_flag(const struct command_row *row, struct bytes word)
+/* A flag without wildcards must be its own spelling.  Otherwise `spelled` gets that, if it has one. */
+static bool can_match_flag(const struct command_row *row, struct bytes word, struct buf *spelled)
 {
-	bool has = false;
+	struct bytes start = literal_start(word);
+	bool can = false;
 
+	if (start.n == word.n) {
+		spell_flag(spelled, row, word);
+		return pattern_matches(word, buf_bytes(spelled), BYTES(""));
+	}
 	for (size_t i = 0; i < row->nflags; i++)
-		has |= can_match_flag(word, &row->flags[i]);
+		can |= can_begin_flag(start, &row->flags[i]);
 	for (size_t i = 0; i < global_flag_count(); i++)
-		has |= (row->group == GROUP_ETCDCTL || row->group == GROUP_WATCHERS) &&
-		       can_match_flag(word, &global_flags[i]);
-	return has;
+		can |= (row->group == GROUP_ETCDCTL || row->group == GROUP_WATCHERS) &&
+		       can_begin_flag(start, &global_flags[i]);
+	return can;
 }
 
 /* etcdctl's usage has a required argument in angle brackets, outside square ones. */
@@ -63,28 +121,35 @@ static bool needs_argument(const struct command_row *row)
 	return *c && row->group == GROUP_ETCDCTL && !row->is_program && !row->has_clauses;
 }
 
-/* Returns what is expected instead of a word; NULL if it can match. */
-static const char *check_word(const struct command_row *row, struct bytes word, bool follows_flag)
+/* Returns what is expected instead of a word, possibly in `spelled`; NULL if it can match. */
+static const char *check_word(const struct command_row *row, struct bytes word,
+			      struct bytes previous_flag, struct buf *spelled)
 {
-	if (is_flag(word) && !row->is_program && !has_flag(row, word))
-		return "a flag of the command, as --name or --name=value, and no output format";
+	buf_clear(spelled);
+	if (is_flag(word) && !row->is_program && !can_match_flag(row, word, spelled))
+		return spelled->n ? spelled->p + strlen(" ")
+				  : "a flag of the command, as --name or --name=value with a valid "
+				    "value, and no output format";
+	if (spelled->n && bytes_eq(pattern_flag_name(word), pattern_flag_name(previous_flag)))
+		return "each flag once";
 	/* A fault has no output to filter, and `partition` separates its groups with bars. */
 	if ((bytes_is(word, "|") && row->group != GROUP_FAULTS) || bytes_is(word, "&"))
 		return "no filter and no &";
-	if (bytes_is(word, "#") || bytes_is(word, "=>") || bytes_is(word, "⇒"))
-		return "no comment, and -> before an output; put \\ before a literal word";
+	if (bytes_is(word, "=>") || bytes_is(word, "⇒"))
+		return "-> before an output; put \\ before a literal word";
 	if ((word.p[0] == '"' || word.p[0] == '\'') && !bytes_is(word, "\"\""))
 		return "a word without quotes, or \\ before a literal one";
 	if (is_flag(word) || !literal_start(word).n || row->is_program)
 		return NULL;
 	if (row->has_clauses)
 		return "only flags, since patterns do not see the clauses";
-	return follows_flag ? "arguments before flags, as in `del / --prefix`" : NULL;
+	return previous_flag.n ? "arguments before flags, as in `del / --prefix`" : NULL;
 }
 
 /* An abbreviation such as `k` does not count, since patterns have full names. */
-static bool names_command(struct bytes word)
+static bool begins_with_command(struct bytes words)
 {
+	struct bytes word = pattern_next_word(&words);
 	const struct command_row *row = command_row_of(word);
 
 	return command_is_group(word) || (row && bytes_is(word, row->name));
@@ -96,24 +161,29 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 {
 	struct bytes word = pattern_next_word(&words);
 	bool lacks_argument = needs_argument(row) && (word.n ? is_flag(word) : !name_suffices);
+	struct buf spelled = {0};
 
 	buf_clear(err);
-	for (bool follows_flag = false; word.n; word = pattern_next_word(&words)) {
-		const char *expected = check_word(row, word, follows_flag);
+	for (struct bytes flag = BYTES(""); word.n && !err->n; word = pattern_next_word(&words)) {
+		const char *expected = check_word(row, word, flag, &spelled);
 
-		if (expected) {
+		if (!expected && strchr(";&|", word.p[word.n - 1]) && begins_with_command(words))
+			expected = "one command: put the next on a `then` line";
+		if (expected)
 			buf_printf(err, "\"%.*s\" can never match: expected %s", (int)word.n,
 				   word.p, expected);
-			return false;
-		}
-		if ((row == &cmd_lock || row == &cmd_watch) && names_command(word))
+		if ((row == &cmd_lock || row == &cmd_watch) && begins_with_command(word))
 			break; /* the rest may be the command that it runs */
-		follows_flag |= is_flag(word);
+		flag = is_flag(word) ? word : flag;
 	}
-	if (lacks_argument)
+	if (lacks_argument && !err->n)
 		buf_printf(err, "%s without an argument can never match: expected `%s *`",
 			   row->name, row->name);
-	return !lacks_argument;
+	if (row->layer != LAYER_SHELL && !name_suffices && !err->n)
+		buf_printf(err, "%s can never match: expected a command that acts on the cluster",
+			   row->name);
+	buf_free(&spelled);
+	return !err->n;
 }
 
 /* Removes the words that match the name from the pattern, up to any `*`.  False: they differ. */
@@ -154,6 +224,26 @@ static bool is_in_set_up(const struct exercise *e, struct bytes word)
 		if (bytes_find(e->commands.v[e->set_up.first + i].text, word))
 			return true;
 	return false;
+}
+
+/* A value may have the character too, if a command or the task shows it. */
+static bool mentions_number_sign(const struct exercise *e)
+{
+	bool mentions = e->tasks.n && strchr(e->tasks.v[e->tasks.n - 1].question, '#');
+
+	for (size_t i = 0; i < e->commands.n; i++)
+		mentions |= bytes_find(e->commands.v[i].text, BYTES("#")) != NULL;
+	return mentions;
+}
+
+bool pattern_check_comment(struct exercise *e, struct bytes pattern, size_t line)
+{
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;)
+		if (bytes_is(word, "#") && !mentions_number_sign(e))
+			return exercise_fail(
+			    e, line,
+			    "a pattern has no comment: remove it, or write \\# for the character");
+	return !e->error;
 }
 
 bool pattern_check_typography(struct exercise *e, struct bytes text, size_t line)

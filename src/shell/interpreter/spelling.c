@@ -97,6 +97,14 @@ static void put_flags(struct speller *s, const struct parsed *p)
 			put_flag(s, &given[i]);
 }
 
+void spelling_put_flags(struct buf *out, const struct parsed *p)
+{
+	struct speller s = {.text = *out};
+
+	put_flags(&s, p);
+	*out = s.text;
+}
+
 static const char *name_of(const struct speller *s, const struct command_line *l)
 {
 	bool names_member = s->resolves && l->nargs && command_member(s->resolves, l->args[0]);

@@ -22,6 +22,8 @@ struct spelling {
 /* Returns the spelling of a line, in the world's heap.  The line must name a known command: l->row
  * must not be NULL. */
 const struct spelling *spelling_of(struct world *w, const struct command_line *l);
+/* Appends the flags as a spelling has them, each after a space. */
+void spelling_put_flags(struct buf *out, const struct parsed *p);
 /* Appends a word as it must be typed: in quotes, unless it needs none. */
 void spelling_put_word(struct buf *out, struct bytes word);
 

@@ -124,7 +124,7 @@ grade() # lines
 }
 
 printf '%s\n' '# Flags' '#! exercise one make' '#? List one key.' '#! allow get' '#! goal It is listed.' \
-	'#!   response get /a --prefix --limit=1' '#! tip No.' '#!   response history *' >"$work/own/one.scope"
+	'#!   response get /a --prefix --limit=1' >"$work/own/one.scope"
 grade 'exercise one' history 'get /a --limit 1 --prefix'
 is 'flags in any order' "$status" 0
 grade 'exercise old-value' 'get /password --consistency="a tiger b"' 'compact 4'
