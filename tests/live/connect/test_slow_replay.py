@@ -1,10 +1,15 @@
 """With --rev, a command about the past waits until it has arrived, or fails."""
 
+import contextlib
 import re
+import select
+import socket
+import time
 
-from harness import ENVIRONMENT, Case, SeriesCase, endpoints, run
+from harness import ENVIRONMENT, Case, SeriesCase, end_process, endpoints, run
 from fakes import FakeMember, response_header
-from proxies import LosingRelay, Relay
+from proxies import LosingRelay, Relay, split_frames
+from realetcd import free_ports, start_etcd, until
 from served import main
 
 CHANGES = 6000  # etcd sends 1,000 revisions at a time
@@ -19,7 +24,37 @@ class FailingRelay(Relay):
         return b"" if self.refuses else data
 
 
+class SlowEvents(Relay):
+    """Delays the member's stream that contains MARKER from there on.  The other streams work."""
+
+    SECONDS = 8
+
+    def forward(self, client, number):
+        pending, held, slow, release = b"", b"", None, 0
+        with contextlib.suppress(OSError), client, socket.create_connection(("127.0.0.1", self.port)) as member:
+            while True:
+                for source in select.select([client, member], [], [], 0.05)[0]:
+                    if not (data := source.recv(1 << 16)):
+                        return
+                    if source is client:
+                        member.sendall(data)
+                        continue
+                    frames, pending = split_frames(pending + data)
+                    for frame in frames:
+                        if not slow and MARKER in frame:
+                            slow, release = frame[5:9], time.monotonic() + self.SECONDS
+                        if frame[5:9] == slow:
+                            held += frame
+                        else:
+                            client.sendall(frame)
+                if time.monotonic() >= release:
+                    client.sendall(held)
+                    held = b""
+
+
 class WholePast(SeriesCase):
+    short_lived = "4  del /app/k|created and deleted after that, up to revision 5, could be missing"
+
     def test_a_rollback_reaches_the_old_revision(self):
         member = self.member()
         client = member.client()
@@ -35,9 +70,38 @@ class WholePast(SeriesCase):
         self.assertEqual(status, 0, text)
         self.assertEqual(member.ctl("get", "/app/", "--prefix"), member.ctl("get", "/app/", "--prefix", "--rev=2"))
 
+    def slow_past(self, *writes):
+        """Runs `deleted` while the member's first events are held back for longer than five seconds."""
+        member = self.member()
+        for write in "put /app/config v", *writes, "put /elsewhere v":
+            member.ctl(*write.split())
+        return self.pipe(SlowEvents(self, member), "deleted\n", "--rev=2", "--prefix=/app/")
+
+    def test_a_slow_member_with_a_put(self):
+        self.assertRegex(self.slow_past("put /app/config marker"), "observed revisions 2 to [34],")
+
+    def test_a_slow_member_with_a_deletion(self):
+        self.assertIn("5  del /app/config", self.slow_past("put /app/k marker", "del /app/k", "del /app/config"))
+
+    def test_a_slow_member_with_a_key_that_came_and_went(self):
+        self.assertRegex(self.slow_past("put /app/k marker", "del /app/k"), self.short_lived)
+
+    def test_through_the_grpc_proxy(self):
+        member, port = self.member(), free_ports(1)[0]
+        for write in "put /app/config v", "del /app/config", "put /elsewhere v":
+            member.ctl(*write.split())
+        address = "127.0.0.1:%d" % port
+        self.addCleanup(end_process, start_etcd(["grpc-proxy", "start", endpoints([member]), "--listen-addr=" + address], self.programs,
+                                                cwd=self.directory, env=ENVIRONMENT))
+        until(lambda: run(self.programs + "/etcdctl", "--endpoints=" + address, "get", "ready", env=ENVIRONMENT)[0] == 0)
+        text = self.etcdscope("connect", "--endpoints=" + address, "--rev=2", "--prefix=/app/", lines="deleted\n")[1]
+        self.assertRegex(text, "(?s)3  del /app/config.*up to revision 4, could be missing")
+
 
 class WholePast35(WholePast):
-    series = "3.5"
+    """etcd 3.5.16 confirms the end with a progress notification."""
+
+    series, short_lived = "3.5", "(?s)4  del /app/k.*observed revisions 2 to 5,(?!.*missing)"
 
 
 class PartOfThePast(Case):

@@ -245,6 +245,7 @@ static void take_members(struct remote *r, const struct member_info *list, size_
 	drop_removed(r, list, n);
 	for (const struct member_info *info = list; n--; info++) {
 		struct remote_member *m = find_member(r, info, sender);
+		r->has_proxy |= !info->id;
 		if (!m)
 			continue;
 		if (!m->heard_ms)

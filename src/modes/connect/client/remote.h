@@ -67,6 +67,7 @@ struct remote {
 	uint64_t cluster_id;
 	unsigned version; /* the newest if it is not known; 0: no member has responded */
 	bool knows_version;
+	bool has_proxy;				   /* a member list has had the ID 0 */
 	struct remote_member members[MEMBERS_MAX]; /* those of --endpoints, then the others */
 	unsigned nmembers, ngiven;
 	struct remote_call listing;

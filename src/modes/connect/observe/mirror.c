@@ -123,6 +123,14 @@ static void replace_store(struct mirror *m, int64_t revision)
 	buf_free(&keys);
 }
 
+static void report_same_keys(struct mirror *m, int64_t revision)
+{
+	story_add(m->story,
+		  "The keys at revision %" PRId64 " are those of revision %" PRId64
+		  ". Only a key that was created and deleted in between could be missing.",
+		  revision, m->story->now.store.current_rev);
+}
+
 static void start_watching(struct mirror *m)
 {
 	struct observation *o = &m->story->now;
@@ -130,10 +138,7 @@ static void start_watching(struct mirror *m)
 
 	o->store_problem = NULL;
 	if (m->may_be_intact && revision > seen && is_unchanged(m)) {
-		story_add(m->story,
-			  "The keys at revision %" PRId64 " are those of revision %" PRId64
-			  ". Only a key that was created and deleted in between could be missing.",
-			  revision, seen);
+		report_same_keys(m, revision);
 		o->store.current_rev = revision;
 		o->gaps--;
 	} else {
@@ -300,6 +305,7 @@ static void take_events(struct mirror *m, const struct event *events, size_t n)
 		o->changes++;
 	}
 	m->active_ms = m->remote->now_ms;
+	remote_call_cancel(&m->end_check);
 	trim(m);
 }
 
@@ -341,20 +347,50 @@ static void keep_up(struct mirror *m)
 	}
 }
 
+/* Compares the keys with the store: the count is that of all, and the list has only newer ones. */
+static void ask_for_newer_keys(struct mirror *m)
+{
+	m->newer_keys = (struct request){.kind = REQ_RANGE,
+					 .range = {.range = m->range,
+						   .min_mod = m->story->now.store.current_rev + 1,
+						   .limit = 1,
+						   .serializable = true,
+						   .keys_only = true}};
+	m->end_check = (struct remote_call){.request = &m->newer_keys, .timeout_ms = TIMEOUT_MS};
+}
+
+static void take_newer_keys(struct mirror *m, const struct response *response)
+{
+	struct observation *o = &m->story->now;
+
+	m->active_ms = m->remote->now_ms;
+	if (response->error || response->header.revision < o->replay_end || response->range.n ||
+	    response->range.count != o->keys.root->count)
+		return;
+	report_same_keys(m, o->replay_end);
+	o->unconfirmed_end = o->replay_end;
+	o->replay_end = 0;
+}
+
 /* Clears replay_end once the changes since --rev have arrived.  Under a prefix, the last event may be
- * older than replay_end, and neither etcd 3.4.23 nor the gRPC proxy sends a usable progress
- * notification.  There, an up-to-date member that stays silent is taken to have sent everything. */
+ * older than replay_end, and only a progress notification confirms that it is the last.  Older releases
+ * and the gRPC proxy send no usable one.  When they are silent, the keys tell whether a change is due. */
 static void check_replay(struct mirror *m)
 {
 	struct observation *o = &m->story->now;
-	const struct remote_member *member = m->watch.member;
-	bool lags = member && member->revision && member->revision < o->replay_end;
 
-	if (lags || !remote_watch_is_idle(m->remote, &m->watch))
-		m->active_ms = m->remote->now_ms;
-	bool is_silent = m->remote->now_ms - m->active_ms >= REPLAY_SILENCE_MS;
-	if (o->store.current_rev >= o->replay_end || (*o->prefix && is_silent))
+	if (o->store.current_rev >= o->replay_end)
 		o->replay_end = 0;
+	if (!o->replay_end || !*o->prefix || !remote_watch_is_idle(m->remote, &m->watch) ||
+	    (remote_watch_has_safe_progress(&m->watch) && !m->remote->has_proxy)) {
+		remote_call_cancel(&m->end_check);
+		m->active_ms = m->remote->now_ms;
+	} else if (!m->end_check.request && m->remote->now_ms - m->active_ms >= REPLAY_SILENCE_MS) {
+		ask_for_newer_keys(m);
+	}
+	const struct response *response = remote_call_poll(m->remote, &m->end_check);
+	if (response)
+		take_newer_keys(m, response);
 }
 
 static void take_response(struct mirror *m, const struct watch_answer *answer)
@@ -420,6 +456,7 @@ void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct
 void mirror_free(struct mirror *m)
 {
 	remote_call_cancel(&m->call);
+	remote_call_cancel(&m->end_check);
 	remote_watch_close(&m->watch);
 	vec_free(&m->listed);
 }

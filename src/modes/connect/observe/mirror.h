@@ -24,6 +24,8 @@ struct mirror {
 	int64_t in_step_ms;  /* when the watch was last known to have all events */
 	int64_t active_ms;   /* when the watch last had events, or its member could not send any */
 	struct remote_watch watch;
+	struct request newer_keys;
+	struct remote_call end_check; /* sends newer_keys: has the past arrived? */
 
 	uint64_t loaded_bytes;	/* since the start */
 	uint64_t trimmed_bytes; /* loaded_bytes at the last trim */
