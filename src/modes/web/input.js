@@ -134,7 +134,7 @@ function onFileChosen({ target }) {
 }
 
 function onHide() {
-  if (calls && !calls.web_is_busy()) keepWork();
+  if (calls) keepWork();
 }
 
 // A running command is stored as far as it has run, so it must be stopped before the page leaves its lesson.
@@ -144,7 +144,7 @@ function stopIfBusy() {
 
 function onPageHide() {
   stopIfBusy();
-  if (calls) keepWork();
+  onHide();
 }
 
 function onBeforeUnload(event) {

@@ -199,13 +199,21 @@ const char *web_error(void)
 	return buf_str(&page.error);
 }
 
+static void write_all_branches(struct player *p)
+{
+	lesson_write(p, LESSON_ALL_BRANCHES, &page.answer);
+}
+
 const char *web_lesson(int all_branches)
 {
 	app_end_motion(&page.app);
 	app_stop_clock(&page.app);
 	page.saved_inputs = player_end(page.app.p).input;
 	buf_clear(&page.answer);
-	lesson_write(page.app.p, all_branches ? LESSON_ALL_BRANCHES : LESSON_CURRENT, &page.answer);
+	if (all_branches)
+		player_without_resting(page.app.p, write_all_branches);
+	else
+		lesson_write(page.app.p, LESSON_CURRENT, &page.answer);
 	return buf_str(&page.answer);
 }
 

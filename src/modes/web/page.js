@@ -34,7 +34,7 @@ function scheduleNext() {
   if (due >= 0) timer = setTimeout(() => act(calls.web_go_on), due);
   saving ||= setTimeout(() => {
     saving = 0;
-    if (calls && !calls.web_is_busy() && !calls.web_is_moving()) keepWork();
+    if (calls && !calls.web_is_moving()) keepWork();
   }, 300);
 }
 

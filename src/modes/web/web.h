@@ -50,7 +50,8 @@ void web_return_to_exercise(void);
 /* Stores the attempt that has just been opened, if it is solved (see session_keep_opened_solution),
  * and adds the result to the message on the screen. */
 void web_keep_solution(int replaces_failing);
-/* The open lesson with all branches, or with only those that lead to the present one. */
+/* The open lesson with all branches, or with only those that lead to the present one.  The first may
+ * be asked for while the program is busy, and lacks the unfinished command. */
 const char *web_lesson(int all_branches);
 /* A text that is the same whenever this lesson has just been opened.  For a built-in exercise it is
  * "exercise NAME". */

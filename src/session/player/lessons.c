@@ -49,6 +49,30 @@ bool player_replay_in_branch(struct player *p, const struct command_line *l, boo
 	return result != SHELL_MALFORMED;
 }
 
+void player_without_resting(struct player *p, void (*read)(struct player *p))
+{
+	struct branch *b = p->b;
+	struct player_position at = p->at;
+	struct input *in = p->resting && p->under_way ? b->inputs.v[at.input] : NULL;
+	bool is_new = in && in->typed && !in->done;
+	bool begins_step = is_new && b->starts.n && b->starts.v[b->starts.n - 1] == at.input;
+	size_t points = b->points.n;
+
+	if (in)
+		p->at.event = 0;
+	if (is_new) {
+		in->refs++;
+		b->starts.n -= begins_step;
+		b->points.n = 0; /* branch_remove would drop some */
+		branch_remove(b, at.input, at.input + 1);
+		b->points.n = points;
+	}
+	read(p);
+	if (is_new)
+		branch_insert(b, at.input, in, begins_step);
+	p->at = at;
+}
+
 /* --- restored free play */
 
 static bool has_only_typable_commands(const struct branch *b)

@@ -27,6 +27,10 @@ bool player_keeps_unplayed(const struct player *p);
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err);
 
+/* Calls `read` while the player looks as if a command that rests had not begun: a typed one is not in
+ * the branch.  `read` must not move or change the player. */
+void player_without_resting(struct player *p, void (*read)(struct player *p));
+
 /* By this title, a stored lesson is known to be free play. */
 #define TITLE_OF_FREE_PLAY "free play"
 

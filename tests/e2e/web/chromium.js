@@ -90,6 +90,15 @@ async function newTab({ shares = false } = {}) {
   return session;
 }
 
+// Kills the tab's process, and continues in a new tab with the same storage.
+async function crash() {
+  const crashed = new Promise((resolve) => (events["Inspector.targetCrashed"] = resolve));
+  await ask("Inspector.enable");
+  ask("Page.crash").catch(() => {}); // it never responds
+  await crashed;
+  await newTab({ shares: true });
+}
+
 async function load(method, params) {
   const before = loads;
   await ask(method, params);
@@ -193,5 +202,5 @@ async function check(...checks) {
   browser.on("exit", () => process.exit(status)).kill();
 }
 
-module.exports = { ask, value, screen, words, until, shows, idle, lacks, picture, download, wish, newTab, useTab, open, reload, resize,
+module.exports = { ask, value, screen, words, until, shows, idle, lacks, picture, download, wish, newTab, useTab, crash, open, reload, resize,
   key, type, run, paste, find, mouse, click, swipe, drop, check, CTRL, SHIFT };

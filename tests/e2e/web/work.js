@@ -1,7 +1,7 @@
 // node work.js PAGE TEACHERS_PAGE: see work.sh.  The teacher's page opens step 2 of Demo 8.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
-const { ask, value, until, shows, idle, lacks, download, wish, newTab, useTab, open, reload, key, run, paste, click, drop, check, CTRL } = require("./chromium.js");
+const { ask, value, until, shows, idle, lacks, download, wish, newTab, useTab, crash, open, reload, key, run, paste, click, drop, check, CTRL } = require("./chromium.js");
 const { solution, storedWork, fragmentOf, branch, write, handIn } = require("./support.js");
 const [page, teachers] = process.argv.slice(2);
 const linkTo = (lesson) => page + fragmentOf(lesson);
@@ -290,6 +290,30 @@ async function longCommand() {
   }
 }
 
+// A crash sends no event to the page.  The long command is typed in free play, in a lesson, and before a script's later steps.
+async function crashDuringALongCommand() {
+  const starts = { "": () => {}, "#demo=2": () => key(" "), "#script": () => drop(write("three.scope", "put x 1\nput y 1\nput z 1\n")).then(() => shows("three")) };
+  for (const [name, start] of Object.entries(starts)) {
+    await newTab();
+    await wish({ "prefers-reduced-motion": "no-preference" });
+    await open(page + name.replace("#script", ""));
+    await start();
+    await value(`navigator.clipboard.writeText(${JSON.stringify("put a 1\n# Mine.\nput b 2\nwait 1000000\n")})`);
+    await key("v", CTRL, ["paste"]);
+    await shows("Still running");
+    await until("the stored puts", async () => (await storedWork()).join().includes("put b 2"));
+    await crash();
+    await wish({ "prefers-reduced-motion": "reduce" });
+    await open(page);
+    await shows("> put b 2");
+    await run("save kept.scope");
+    const saved = fs.readFileSync(await download("kept.scope"), "utf8");
+    assert.match(saved, /put a 1\n[^]*# Mine\.\nput b 2\n/, name);
+    assert.doesNotMatch(saved, /wait 1000000/, name);
+    assert.strictEqual(saved.includes("put z 1"), name === "#script", name);
+  }
+}
+
 async function commandsInACounterexample() {
   await open(page);
   await run("exercise counter", "put /n 5", "submit");
@@ -419,5 +443,5 @@ async function releasedStorage() {
 check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, teachersLessonLeftAtOnce,
   fullStorage, anotherComputer,
   uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files,
-  savedFileIsOpened, longCommand, commandsInACounterexample, links,
+  savedFileIsOpened, longCommand, crashDuringALongCommand, commandsInACounterexample, links,
   linkNamesItsAttempt, linksChangeNothing, releasedStorage);
