@@ -349,13 +349,50 @@ static bool is_undo(const struct session *s, const struct command_line *l)
 	       !s->sourcing && !s->host;
 }
 
-static void finish_undo(struct session *s, const struct command_line *l, struct buf *warnings)
+/* At a terminal, `undo` without arguments takes back only the last typed line.  Returns true if that
+ * was no command, and has been dealt with.  In a pipe, comments describe the commands around them. */
+static bool undo_other_line(struct session *s, const struct command_line *l, struct buf *message)
 {
+	if (!is_undo(s, l) || l->nargs || !session_is_typed_at_terminal(s))
+		return false;
+	if (!s->follows_rejected_line)
+		return session_remove_annotation(s, message);
+	buf_puts(message,
+		 "Nothing was undone: the last line was rejected. Type `undo` again to take "
+		 "back what came before it.");
+	return true;
+}
+
+/* Where an `undo` began. */
+struct undo_start {
+	struct player_position at;
+	size_t inputs_begun;
+};
+
+/* After the move, takes the commands out of the branch.  If a script's later steps would go with them,
+ * a pipe has only gone back, and a terminal returns to the start and rejects the `undo`. */
+static enum session_result finish_undo(struct session *s, const struct command_line *l,
+				       struct undo_start start, struct buf *err)
+{
+	bool is_typed = session_is_typed_at_terminal(s), is_inside = player_at(s->player).event > 0;
+	bool drops_steps = !is_inside && player_has_script_from(s->player, start.inputs_begun) &&
+			   !(is_typed && player_has_undone_additions(s->player));
+
+	if (drops_steps && is_typed) {
+		player_seek(s->player, start.at);
+		session_write_place(s);
+		buf_puts(err, "cannot undo here without dropping the script's later steps: type "
+			      "`back` to step back");
+		return SESSION_ERROR;
+	}
+	if (drops_steps)
+		return SESSION_OK;
 	if (s->after_command)
-		s->after_command(s->after_command_arg, !player_at(s->player).event);
+		s->after_command(s->after_command_arg, !is_inside);
 	session_choose_unplayed(s, l);
 	session_drop_later_commands(s);
-	session_sync(s, warnings);
+	session_sync(s, err);
+	return SESSION_OK;
 }
 
 /* `err` may hold the warnings of the line's earlier commands.  Handlers take any message in their
@@ -366,13 +403,21 @@ static enum session_result run_parsed(struct session *s, const struct command_li
 	struct command_line explicit_line = {0};
 	struct buf text = {0}, message = {0};
 	enum session_result result = SESSION_ERROR;
+	struct undo_start start = {player_at(s->player), player_inputs_begun(s->player)};
+	bool is_undone = undo_other_line(s, l, &message);
 
-	if (!session_make_explicit(s, l, &text))
+	s->follows_rejected_line = false;
+	if (is_undone) {
+		player_set_line_status(s->player, 0);
+		session_sync(s, &message);
+		result = SESSION_OK;
+	} else if (!session_make_explicit(s, l, &text)) {
 		result = run_explicit(s, l, out, &message);
-	else if (command_line_read(&explicit_line, buf_bytes(&text), &message))
+	} else if (command_line_read(&explicit_line, buf_bytes(&text), &message)) {
 		result = run_explicit(s, &explicit_line, out, &message);
-	if (result == SESSION_OK && is_undo(s, l))
-		finish_undo(s, l, &message);
+	}
+	if (result == SESSION_OK && is_undo(s, l) && !is_undone)
+		result = finish_undo(s, l, start, &message);
 	buf_put_on_new_line(err, buf_bytes(&message));
 	command_line_free(&explicit_line);
 	buf_free(&text);

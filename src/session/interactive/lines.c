@@ -187,6 +187,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	struct line_reader *r = &s->reader;
 	struct buf text = {0};
 	uint64_t interrupts = player_interrupts(s->player);
+	struct player_position before = player_at(s->player);
 
 	from_record(&text, buf_bytes(&s->lines.text));
 	buf_clear(&s->lines.text);
@@ -225,6 +226,10 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		result = SESSION_OK;
 	if (result == SESSION_ERROR)
 		player_reject_line(s->player, r->status.last = SCRIPT_STATUS_REJECTED);
+	bool has_failed = result == SESSION_ERROR || (r->count && !session_succeeded(s));
+
+	s->follows_rejected_line = has_failed && !(is_read && r->command.row == &cmd_back) &&
+				   position_cmp(player_at(s->player), before) == 0;
 	if (has_returned && r->count == 1) /* CLIENT now lists the program */
 		s->bytes_after_steps = 0;
 	line_reader_printed(r, buf_bytes(out));

@@ -76,8 +76,9 @@ struct session {
 	struct last_filters *last_filters; /* see session_defer_filters */
 	bool sourcing;			   /* the command comes from a script, through `source` */
 	unsigned loads;			   /* see session_loads */
-	bool has_annotations; /* session_annotate has kept a line since the last load */
-	struct app *screen;   /* for the handlers of LAYER_SCREEN; NULL: there is none */
+	bool follows_rejected_line; /* the last typed line failed, and nothing has run since */
+	bool has_annotations;	    /* session_annotate has kept a line since the last load */
+	struct app *screen;	    /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;
 	size_t bytes_after_steps; /* printed since a command last moved the player */
@@ -141,6 +142,8 @@ enum report_kind session_error_kind(const struct command_line *l);
 bool session_succeeded(const struct session *s);
 /* Keeps a `#`, `#?` or `#=` line in the journal, the recording and every script that is saved. */
 void session_annotate(struct session *s, struct bytes line);
+/* Calls player_remove_annotation, records that in the journal, and names the line in `out` unless that is NULL. */
+bool session_remove_annotation(struct session *s, struct buf *out);
 /* Keeps each line of a text after `mark`, which begins with `#`. */
 void session_annotate_lines(struct session *s, const char *mark, struct bytes text);
 /* The journal knows where the player stands now. */

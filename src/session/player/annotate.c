@@ -1,5 +1,7 @@
 /* Narration and questions that a user types while playing.  They are attached to the inputs, so they
  * move no position and begin no branch.  They appear only in what is written. */
+#include <stdlib.h>
+
 #include "session/player/branches.h"
 
 static bool is_before_first_command(const struct player *p, size_t inputs)
@@ -32,6 +34,28 @@ void player_annotate(struct player *p, struct bytes line)
 	buf_putc(to, '\n');
 	/* The first question can add a bare `#?` earlier in the script (needs_question_at). */
 	p->rewrites += is_first_question || to == &p->opening || p->at.input < p->b->inputs.n;
+}
+
+bool player_remove_annotation(struct player *p, struct buf *removed)
+{
+	size_t inputs = player_inputs_begun(p);
+	struct buf *lines = annotations_after(p, inputs);
+	bool has_line = lines->n > 0;
+
+	if (has_line) {
+		const char *newline = bytes_last((struct bytes){lines->p, lines->n - 1}, '\n');
+		size_t kept = newline ? (size_t)(newline + 1 - lines->p) : 0;
+
+		buf_add(removed, lines->p + kept, lines->n - 1 - kept);
+		lines->p[lines->n = kept] = 0;
+		p->rewrites++;
+	}
+	if (!lines->n && lines != &p->opening) {
+		buf_free(lines);
+		free(lines);
+		p->b->inputs.v[inputs - 1]->annotations = NULL;
+	}
+	return has_line;
 }
 
 bool player_branch_is_annotated(const struct player *p, size_t i)

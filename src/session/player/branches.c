@@ -134,6 +134,14 @@ void player_begin_empty_branch(struct player *p)
 	p->b->began_empty = true;
 }
 
+bool player_has_script_from(const struct player *p, size_t first)
+{
+	for (size_t i = first; i < p->b->inputs.n; i++)
+		if (p->b->inputs.v[i]->line && p->b->inputs.v[i]->kind != ITEM_BLANK)
+			return true;
+	return false;
+}
+
 void player_drop_later_commands(struct player *p)
 {
 	if (p->under_way)

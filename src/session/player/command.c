@@ -178,9 +178,11 @@ const struct command_row cmd_back = {
 	"returns to them. "
 	"Typed as `undo`, it begins the new branch at once, so `save` omits them; "
 	"in a sourced file, `serve` and `connect`, it only goes back. "
-	"At a terminal, the default unit is the command once you have added one to a script. "
-	"If you then undo only commands that you added, the script keeps its later steps, unless "
-	"you have already played any of them.",
+	"At a terminal, `undo` alone takes back the last line, even if that is narration, a "
+	"question or "
+	"a rejected line, and the default unit is the command once you have added one to a script. "
+	"`undo` never drops a script's later steps: a terminal rejects it, and a pipe only goes "
+	"back.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,

@@ -66,6 +66,8 @@ void player_explain_line(struct player *p, struct buf *out);
 /* Keeps a `#`, `#?` or `#=` line, without its newline, for the scripts that are written.  It follows
  * the last input that has begun, in all branches that share it.  It is no input itself. */
 void player_annotate(struct player *p, struct bytes line);
+/* Deletes the last such line at the position, and appends it to `removed`.  Returns false if there is none. */
+bool player_remove_annotation(struct player *p, struct buf *removed);
 /* on: in a script with questions (a lesson) such a line begins a branch of free play. */
 void player_keep_lessons(struct player *p, bool on);
 /* From a branch of free play back to the script that it left, where it was left.  False: there is
@@ -160,6 +162,8 @@ bool player_switch(struct player *p, const char *branch);
 void player_begin_empty_branch(struct player *p);
 /* Returns true if that has begun the current branch, which still has no input of its own. */
 bool player_is_in_empty_branch(const struct player *p);
+/* Returns true if the branch has a non-empty line of a loaded script from input `first` on. */
+bool player_has_script_from(const struct player *p, size_t first);
 /* After a move back, leaves the later commands to another branch, as a typed command would.  Does
  * nothing inside a command. */
 void player_drop_later_commands(struct player *p);

@@ -140,7 +140,7 @@ class Undo(Case):
         self.assertEqual(commands(self.session('repl', *self.ADDED, 'back step', 'put e 1')), expected)
 
     def test_repl_names_what_was_undone(self):
-        printed = self.printed_at_terminal('put a 1', 'user add eve:secret', 'put b 1', 'put c', 'undo', 'undo', 'demo 3')
+        printed = self.printed_at_terminal('put a 1', 'user add eve:secret', 'put b 1', 'undo', 'undo', 'demo 3')
         undone = [line[line.index('Undone'):] for line in printed.splitlines() if 'Undone' in line]
         self.assertEqual(undone, ['Undone: put b 1', 'Undone: user add'])
 
@@ -211,6 +211,57 @@ class UndoAndSave(Case):
         self.pipe('source undo.scope', 'save sourced.scope')
         for name in 'restored.scope', 'sourced.scope':
             self.assertEqual(commands(self.read(name)), ['put a 1', 'put a 2'])
+
+
+class UndoOtherLines(Case):
+    TEXTS = '# mine', '#? mine', '#= mine', '#mine', 'say mine', 'ask mine'
+    REJECTED = 'pit a 1', 'put b', 'kill S9', 'show nothing', 'demo missing.scope'
+
+    def test_only_the_last_line_is_taken_back(self):
+        for front_end in FRONT_ENDS:
+            expected = self.session(front_end, 'put a 1', '# kept')
+            undone = [line for typed in self.TEXTS + self.REJECTED for line in (typed, 'undo')]
+            self.assertEqual(self.session(front_end, 'put a 1', '# kept', *undone), expected, front_end)
+
+    def test_each_further_undo_takes_back_one_more(self):
+        lines = '# first', 'put a 1', '#? q', 'say second', 'put b 1', 'pit'
+        for undos in range(1, len(lines)):
+            self.assertEqual(self.session('repl', 'record r.scope', *lines, *['undo'] * undos), self.session('repl', *lines[:-undos]), undos)
+
+    def test_a_recording_and_a_lesson_lose_only_the_text(self):
+        start = 'demo lesson.scope', 'goto 1', 'record r.scope'
+        expected = self.session('screen', *start)
+        self.assertEqual(self.session('screen', *start, '# mine', 'undo'), expected)
+        self.assertEqual(self.read('r.scope'), expected)
+
+    def test_it_says_what_happened(self):
+        printed = self.printed_at_terminal('put a 1', '#? q', 'pit', 'undo', 'undo', 'undo')
+        self.assertRegex(printed, r'(?s)Nothing was undone.*Deleted: #\? q.*Undone: put a 1')
+
+    def test_a_command_that_ran_and_failed_is_taken_back(self):
+        self.assertEqual(commands(self.session('repl', 'partition S3', 'get a --endpoints=S3', 'undo'))[-1], 'partition S3')
+
+    def test_in_a_pipe_a_comment_describes_the_undo(self):
+        self.pipe('put a 1', 'put a 2', '# Take that back.', 'undo', 'save piped.scope')
+        self.assertEqual(commands(self.read('piped.scope')), ['put a 1'])
+
+
+class UndoOfAScriptsStep(Case):
+    PLACES = (['demo lesson.scope', 'goto 1'], ['demo script.scope', 'goto 2'], ['demo script.scope', 'goto end', 'back'],
+              ['demo script.scope', 'goto 2', 'put x 1', 'goto end', 'back'])
+
+    def test_a_terminal_rejects_it_and_stays(self):
+        for front_end, place in itertools.product(FRONT_ENDS, self.PLACES):
+            for then in [], ['put z 1']:
+                self.assertEqual(self.session(front_end, *place, 'undo', 'undo 2', *then), self.session(front_end, *place, *then), (front_end, place))
+        self.assertIn('type `back`', self.printed_at_terminal(*self.PLACES[0], 'undo'))
+
+    def test_a_pipe_only_goes_back(self):
+        for place in self.PLACES:
+            self.setUp()
+            self.pipe(*place, 'save before.scope', 'undo', 'save after.scope')
+            self.assertEqual(self.read('after.scope'), self.read('before.scope'), place)
+        self.assertNotIn('\na\n', self.pipe(*self.PLACES[1], 'undo', 'get a').stdout)
 
 
 class CutStep(Case):

@@ -26,6 +26,7 @@
  *                          was stopped
  *   u                      the move before it was a typed `undo` (player_drop_later_commands)
  *   #? Which revision?     a line of narration or a question, as a script has it
+ *   -                      a typed `undo` deleted the last such line (player_remove_annotation)
  *   $ K set "a"            a shell variable was set; `export` if exported, `$ K` alone if unset
  *   < /home/x/y.scope      a script was loaded ...
  *   | put a 1              ... and this was its text, a line each
@@ -65,7 +66,7 @@ void journal_close(struct journal *j, bool keep);
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
 void journal_undo(struct journal *j, struct buf *err);
-/* line begins with `#`, and has no newline. */
+/* line begins with `#`, or is the record `-`.  It has no newline. */
 void journal_annotation(struct journal *j, struct bytes line, struct buf *err);
 void journal_position(struct journal *j, const char *branch, struct player_position at,
 		      struct buf *err);

@@ -111,6 +111,9 @@ static void read_record(struct left_journal *l, struct bytes line, size_t number
 	case 'u':
 		add_record(l, RECORD_UNDO);
 		break;
+	case '-':
+		add_record(l, RECORD_UNDO_ANNOTATION);
+		break;
 	case 'w':
 		l->writer = rest;
 		break;

@@ -15,6 +15,7 @@ enum record_kind {
 	RECORD_VARIABLE,
 	RECORD_ANNOTATION,
 	RECORD_UNDO,
+	RECORD_UNDO_ANNOTATION,
 	RECORD_DAMAGED /* `text` is the error message */
 };
 

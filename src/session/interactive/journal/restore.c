@@ -321,6 +321,9 @@ static bool replay(struct restoring *g, const struct record *r, struct buf *err)
 	case RECORD_ANNOTATION:
 		session_annotate(s, buf_bytes(&r->text));
 		break;
+	case RECORD_UNDO_ANNOTATION:
+		session_remove_annotation(s, NULL);
+		break;
 	case RECORD_DAMAGED:
 		buf_put_bytes(err, buf_bytes(&r->text));
 		return false;
@@ -429,7 +432,7 @@ static size_t records_before_restart(const struct left_journal *l)
 static bool survives_restart(const struct record *r)
 {
 	return r->kind == RECORD_VARIABLE || r->kind == RECORD_ANNOTATION ||
-	       row_of(r) == &cmd_record;
+	       r->kind == RECORD_UNDO_ANNOTATION || row_of(r) == &cmd_record;
 }
 
 bool session_bring_back(struct session *s, const struct left_journal *l)

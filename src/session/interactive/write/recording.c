@@ -379,5 +379,21 @@ void session_annotate(struct session *s, struct bytes line)
 	journal_annotation(s->journal, line, &s->warning);
 	player_annotate(s->player, line);
 	s->has_annotations = true;
+	s->follows_rejected_line = false;
 	session_record_annotation(s, line);
+}
+
+bool session_remove_annotation(struct session *s, struct buf *out)
+{
+	struct buf line = {0};
+	bool is_removed = player_remove_annotation(s->player, &line);
+
+	if (is_removed) {
+		session_write_place(s);
+		journal_annotation(s->journal, BYTES("-"), &s->warning);
+	}
+	if (is_removed && out)
+		buf_printf(out, "Deleted: %s", line.p);
+	buf_free(&line);
+	return is_removed;
 }
