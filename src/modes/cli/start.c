@@ -44,8 +44,6 @@ static struct session *new_session(const struct arguments *a, struct buf *said)
 	so.offer = isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
 	so.remembers_version = isatty(STDIN_FILENO);
 	so.journal = true;
-	/* Piped input may rely on the informer that takes the name w1. */
-	so.informer = a->mode == MODE_SCREEN && o->nwords == 0 && !isatty(STDIN_FILENO);
 	struct session *s = session_new(&so, said);
 	if (said->n)
 		message(said, 0);

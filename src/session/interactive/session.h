@@ -14,7 +14,7 @@ struct session_options {
 	struct config cfg;
 	const char *format; /* -w of the program; NULL: simple */
 	const char *theme;  /* --theme, which must outlive the session; may be NULL */
-	bool informer;	    /* begins with the recorded line `informer /registry/pods/` */
+	bool informer;	    /* a restored journal begins with `informer /registry/pods/` */
 	/* shell_hooks.picture, called with the player; may be NULL. */
 	bool (*picture)(void *player, const char *what, int columns, int rows, struct buf *out);
 	shell_drawer *draw_shell; /* for the probes of exercises; may be NULL */

@@ -1,4 +1,4 @@
-/* How free play starts: with the etcd version that the user chose, and an informer for piped input.
+/* How free play starts: with the etcd version that the user chose.
  *
  * The choice is a recorded `set etcd` line and no part of the base configuration, so demos and
  * scripts that name no version still run on the default one.

@@ -34,7 +34,6 @@ bool session_take_settings(struct session_options *o, const struct left_journal 
 	struct buf name = {0}, why = {0};
 	bool ok = true;
 
-	o->informer = false;
 	o->keeps_lessons = false;
 	for (size_t i = 0; ok && i < l->records.n; i++) {
 		const struct record *r = &l->records.v[i];
