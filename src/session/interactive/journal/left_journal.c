@@ -18,6 +18,7 @@
 #include "base/go/quote.h"
 #include "base/os/file_lock.h"
 #include "base/path.h"
+#include "base/split.h"
 #include "base/text_form.h"
 #include "session/interactive/files.h"
 
@@ -27,16 +28,6 @@ static struct record *add_record(struct left_journal *l, enum record_kind kind)
 {
 	vec_push(&l->records, (struct record){.kind = kind, .stop = UINT64_MAX});
 	return &l->records.v[l->records.n - 1];
-}
-
-static struct bytes first_word(struct bytes *rest)
-{
-	const char *blank = memchr(rest->p, ' ', rest->n);
-	struct bytes word = {rest->p, blank ? (size_t)(blank - rest->p) : rest->n};
-	size_t skip = word.n + (blank != NULL);
-
-	*rest = (struct bytes){rest->p + skip, rest->n - skip};
-	return word;
 }
 
 static uint64_t number_of(struct bytes word)
@@ -52,8 +43,8 @@ static void read_position(struct left_journal *l, enum record_kind kind, struct 
 {
 	struct record *r = add_record(l, kind);
 
-	r->name = first_word(&rest);
-	r->at.input = number_of(first_word(&rest));
+	r->name = bytes_take(&rest, ' ');
+	r->at.input = number_of(bytes_take(&rest, ' '));
 	r->at.event = number_of(rest);
 }
 
@@ -76,9 +67,38 @@ static void read_variable(struct left_journal *l, struct bytes rest)
 	struct record *r = add_record(l, RECORD_VARIABLE);
 	size_t used;
 
-	r->name = first_word(&rest);
-	r->exported = bytes_is(first_word(&rest), JOURNAL_EXPORTED);
+	r->name = bytes_take(&rest, ' ');
+	r->exported = bytes_is(bytes_take(&rest, ' '), JOURNAL_EXPORTED);
 	r->unset = !rest.n || !go_unquote(rest, &used, &r->text);
+}
+
+/* Applies a line that continues or qualifies the record `last`. */
+static void amend_record(struct record *last, char mark, struct bytes rest)
+{
+	switch (mark) {
+	case '%':
+		last->stop = number_of(rest);
+		break;
+	case '~':
+		last->untyped = true;
+		break;
+	case '+':
+		if (last->kind == RECORD_COMMAND) {
+			buf_putc(&last->text, '\n');
+			buf_put_bytes(&last->text, rest);
+		}
+		break;
+	case '|':
+	case '\\':
+		buf_put_bytes(&last->script, rest);
+		if (mark == '|')
+			buf_putc(&last->script, '\n');
+		break;
+	case '.':
+	case '!':
+		last->ended = true;
+		last->refused = mark == '!';
+	}
 }
 
 static void read_record(struct left_journal *l, struct bytes line, size_t number)
@@ -86,15 +106,14 @@ static void read_record(struct left_journal *l, struct bytes line, size_t number
 	bool has_mark = line.n < 2 || line.p[1] == ' ' || line.p[0] == '#';
 	struct bytes rest =
 	    line.n > 2 ? (struct bytes){line.p + 2, line.n - 2} : (struct bytes){"", 0};
-	struct record *last = l->records.n ? &l->records.v[l->records.n - 1] : NULL;
 
 	switch (has_mark ? line.p[0] : 0) {
 	case '=':
-		add_record(l, RECORD_SETTING)->name = first_word(&rest);
+		add_record(l, RECORD_SETTING)->name = bytes_take(&rest, ' ');
 		buf_put_bytes(&l->records.v[l->records.n - 1].text, rest);
 		break;
 	case '*':
-		add_record(l, RECORD_SETTING)->name = first_word(&rest);
+		add_record(l, RECORD_SETTING)->name = bytes_take(&rest, ' ');
 		break;
 	case '@':
 		read_position(l, RECORD_POSITION, rest);
@@ -117,40 +136,21 @@ static void read_record(struct left_journal *l, struct bytes line, size_t number
 	case 'w':
 		l->writer = rest;
 		break;
-	case '%':
-		if (last)
-			last->stop = number_of(rest);
-		break;
-	case '~':
-		if (last)
-			last->untyped = true;
-		break;
 	case '>':
 		buf_put_bytes(&add_record(l, RECORD_COMMAND)->text, rest);
 		break;
 	case '<':
 		buf_put_bytes(&add_record(l, RECORD_LOAD)->text, rest);
 		break;
+	case '%':
+	case '~':
 	case '+':
-		if (last && last->kind == RECORD_COMMAND) {
-			buf_putc(&last->text, '\n');
-			buf_put_bytes(&last->text, rest);
-		}
-		break;
 	case '|':
 	case '\\':
-		if (last) {
-			buf_put_bytes(&last->script, rest);
-			if (line.p[0] == '|')
-				buf_putc(&last->script, '\n');
-		}
-		break;
 	case '.':
 	case '!':
-		if (last) {
-			last->ended = true;
-			last->refused = line.p[0] == '!';
-		}
+		if (l->records.n)
+			amend_record(&l->records.v[l->records.n - 1], line.p[0], rest);
 		break;
 	case 'v': /* older releases chose their rules with it */
 		break;
