@@ -6,6 +6,7 @@
  *
  * Scripts and demos are restored from the journal's copy; the notice says which have changed.
  */
+#include "base/text.h"
 #include "etcd/api/version.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
@@ -186,10 +187,8 @@ enum { QUOTED_MAX = 40 };
 
 static void quote_line(struct buf *out, struct bytes line)
 {
-	size_t n = line.n;
+	size_t n = text_prefix(line, QUOTED_MAX).n;
 
-	while (n > QUOTED_MAX || (n && n < line.n && (line.p[n] & 0xc0) == 0x80))
-		n = n > QUOTED_MAX ? QUOTED_MAX : n - 1; /* not inside a character */
 	buf_putc(out, '`');
 	buf_add(out, line.p, n);
 	buf_puts(out, n < line.n ? "...`" : "`");
