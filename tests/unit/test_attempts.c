@@ -7,6 +7,7 @@
 
 #include "../suite/seed.h"
 #include "base/prng.h"
+#include "home.h"
 #include "session/exercise/grade.h"
 #include "session/interactive/exercises.h"
 #include "session/interactive/lesson.h"
@@ -16,34 +17,11 @@
 #include "tui/screen/shell_picture.h"
 #include "tui/screen/stops.h"
 
-static char home[] = "/tmp/attemptsXXXXXX";
-
 struct student {
 	struct session *s;
 	struct buf actions; /* for the message of a failure */
 	size_t hand_ins;
 };
-
-static int make_home(void **state)
-{
-	(void)state;
-	if (!mkdtemp(home))
-		return -1;
-	setenv("HOME", home, 1);
-	unsetenv("XDG_STATE_HOME");
-	unsetenv("XDG_CONFIG_HOME");
-	unsetenv("XDG_DATA_HOME");
-	return 0;
-}
-
-static int remove_home(void **state)
-{
-	char command[100];
-
-	(void)state;
-	snprintf(command, sizeof command, "rm -rf %s", home);
-	return system(command);
-}
 
 static struct session *begin(bool restore)
 {
@@ -515,5 +493,5 @@ int main(void)
 	    cmocka_unit_test(a_reload_does_not_change_an_exported_page),
 	};
 
-	return cmocka_run_group_tests(tests, make_home, remove_home);
+	return cmocka_run_group_tests(tests, home_make, home_remove);
 }

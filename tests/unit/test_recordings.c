@@ -22,6 +22,7 @@
 
 #include "../suite/seed.h"
 #include "modes/sim/digest/digest.h"
+#include "home.h"
 #include "random_commands.h"
 #include "session/interactive/builtin.h"
 #include "session/interactive/exercise_files.h"
@@ -38,7 +39,6 @@ enum { ACTIONS = 50, EXAMPLES = 20 }; /* in one session */
 enum { EXAMPLE_EVENTS = 500 }; /* after which an example, such as `check perf`, is interrupted */
 
 static unsigned long sessions = 6, first_seed = 1;
-static char home[] = "/tmp/recordingsXXXXXX";
 
 struct trial {
 	struct prng prng;
@@ -281,7 +281,7 @@ static void check_script(struct trial *t)
 static void begin_trial(struct trial *t)
 {
 	bool screen = prng_below(&t->prng, 2);
-	char state[sizeof home + 16];
+	char state[100];
 
 	/* An earlier session's unfinished program would return with its exercise. */
 	snprintf(state, sizeof state, "%s/stateXXXXXX", home);
@@ -525,23 +525,6 @@ static void slow_runs_replay_in_every_solved_exercise(void **state)
 	assert_int_not_equal(opened, 0);
 }
 
-static int make_home(void **state)
-{
-	(void)state;
-	unsetenv("XDG_CONFIG_HOME");
-	unsetenv("XDG_DATA_HOME");
-	return !mkdtemp(home) || chdir(home) || setenv("HOME", home, 1);
-}
-
-static int remove_home(void **state)
-{
-	char command[64];
-
-	(void)state;
-	snprintf(command, sizeof command, "rm -rf %s", home);
-	return system(command);
-}
-
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
@@ -561,5 +544,5 @@ int main(int argc, char **argv)
 		sessions = strtoul(argv[1], NULL, 10);
 	if (argc > 2)
 		first_seed = strtoul(argv[2], NULL, 10);
-	return cmocka_run_group_tests(tests, make_home, remove_home);
+	return cmocka_run_group_tests(tests, home_enter, home_remove);
 }

@@ -24,34 +24,12 @@
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
 #include "base/split.h"
+#include "home.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
 #include "session/script/release.h"
 #include "session/interactive/settings.h"
 #include "tui/screen/export.h"
-
-static char home[] = "/tmp/sessionXXXXXX";
-
-static int make_home(void **state)
-{
-	(void)state;
-	if (!mkdtemp(home) || chdir(home) < 0)
-		return -1;
-	setenv("HOME", home, 1);
-	unsetenv("XDG_STATE_HOME");
-	unsetenv("XDG_CONFIG_HOME");
-	unsetenv("XDG_DATA_HOME");
-	return 0;
-}
-
-static int remove_home(void **state)
-{
-	char command[100];
-
-	(void)state;
-	snprintf(command, sizeof command, "chmod -R u+w %s; rm -rf %s", home, home);
-	return system(command);
-}
 
 static struct session *begin(bool restore, struct buf *err)
 {
@@ -1484,5 +1462,5 @@ int main(void)
 	    cmocka_unit_test(settings_are_kept_and_mistakes_named),
 	};
 
-	return cmocka_run_group_tests_name("session", tests, make_home, remove_home);
+	return cmocka_run_group_tests_name("session", tests, home_enter, home_remove);
 }
