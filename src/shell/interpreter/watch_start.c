@@ -13,8 +13,11 @@ static bool noted(const struct shell *s, uint32_t watcher, enum watch_note_kind 
 bool watch_prints_as_etcdctl(const struct shell *s, const struct job *j)
 {
 	bool is_filtered = j->npipes > 1 || (j->npipes && j->pipes->kind != PIPE_CAT);
+	bool has_format =
+	    j->print.format == FORMAT_JSON || j->print.format == FORMAT_FIELDS || j->print.hex;
 
-	return (s->w->cfg.etcdctl_watch || is_filtered) && j->row->group == GROUP_ETCDCTL;
+	return (s->w->cfg.etcdctl_watch || is_filtered || has_format) &&
+	       j->row->group == GROUP_ETCDCTL;
 }
 
 static void keep_format(struct shell *s, const struct job *j)

@@ -83,6 +83,12 @@ rejects '-E and -F conflict' 'get a | grep -EF a'
 
 prints 'PUT\nPUT' "etcdctl watch a | grep '^PUT'" 'put a 1 >/dev/null' 'del a >/dev/null' 'put a 2 >/dev/null'
 prints '"mod_revision":2' "watch a -w json | grep -o '\"mod_revision\":[0-9]*'" 'put a 1 >/dev/null'
+for flag in '-w json' '-w fields' --hex; do
+	feed repl 'set watch-output etcdctl' "watch a $flag" 'put a 1'
+	mv out expected
+	feed repl "watch a $flag" 'put a 1'
+	is "a watch with $flag" "$(cat out)" "$(cat expected)"
+done
 prints OK 'watch a >/dev/null' 'watcher a >/dev/null' 'watch a -- get a >/dev/null' 'put a 1'
 prints 'w1: DELETE a (mod 3)' 'informer a | grep DELETE' 'put a 1 >/dev/null' 'del a >/dev/null'
 prints 'PUT\na\n1\nPUT' 'watch -i | head -4' 'watch a' 'watch b' end 'put a 1 >/dev/null' 'put b 1 >/dev/null'

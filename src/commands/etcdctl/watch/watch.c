@@ -82,8 +82,9 @@ const struct command_row cmd_watch = {
     .usage = "watch [options] [key or prefix] [range_end] [-- command ...]",
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
     .description =
-	"`unwatch w1` cancels the watcher w1. An event is printed on one line, and -w is ignored, "
-	"unless a filter follows or the simulator has `set watch-output etcdctl`.",
+	"`unwatch w1` cancels the watcher w1. An event is printed on one line. It has etcdctl's "
+	"format "
+	"with -w json, -w fields, --hex, a filter, or the simulator's `set watch-output etcdctl`.",
     .example = "watch /registry/pods/ --prefix --rev=5",
     .stream = true,
     .runs_alone = true,
