@@ -531,21 +531,20 @@ bool words_is_usual_filter(struct bytes name)
 		   name) >= 0;
 }
 
-/* Whether the text is a usual filter, or looks like a call of another program: `nl`, `fold -w 60`.
- * In etcd's log a bar precedes "etcdserver: ...", and in a table a value and another bar. */
-static bool is_filter_call(struct bytes text)
+/* As in `nl` or `fold -w 60`.  In etcd's log a bar precedes "etcdserver: ...", and in a table a value and
+ * another bar. */
+static bool looks_like_call(struct bytes text)
 {
 	size_t n = 0;
 
 	while (n < text.n && text.p[n] >= 'a' && text.p[n] <= 'z')
 		n++;
-	return (text.n && words_is_usual_filter((struct bytes){text.p, words_raw_length(text)})) ||
-	       (n &&
-		(n == text.n || bytes_starts((struct bytes){text.p + n, text.n - n}, BYTES(" -"))));
+	return n &&
+	       (n == text.n || bytes_starts((struct bytes){text.p + n, text.n - n}, BYTES(" -")));
 }
 
-/* Returns the length of the text before the first bar that a filter follows.  If a quote stays open after
- * that bar, the text only quotes a pipeline. */
+/* Returns the length of the text before the first bar that a filter follows.  If a quote stays open, the
+ * text only quotes a pipeline. */
 static size_t length_before_filters(struct bytes text)
 {
 	for (size_t i = 1; i < text.n; i++) {
@@ -553,9 +552,11 @@ static size_t length_before_filters(struct bytes text)
 			continue;
 		struct bytes rest =
 		    without_leading_blanks((struct bytes){text.p + i + 1, text.n - i - 1});
+		bool is_usual =
+		    rest.n && words_is_usual_filter((struct bytes){rest.p, words_raw_length(rest)});
 
-		if (is_filter_call(without_trailing_blanks(rest)))
-			return has_open_quote(rest) ? text.n : i - 1;
+		if (is_usual || looks_like_call(without_trailing_blanks(rest)))
+			return has_open_quote(is_usual ? rest : text) ? text.n : i - 1;
 	}
 	return text.n;
 }
