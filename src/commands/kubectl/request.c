@@ -15,7 +15,6 @@
 #include "kube/strategy/patch.h"
 #include "kube/strategy/strategy.h"
 #include "commands/kubectl/offline.h"
-#include "commands/kubectl/targets.h"
 #include "shell/interpreter/command.h"
 
 enum { LARGEST_BODY = 3 << 20 };
@@ -117,13 +116,14 @@ static bool concerns(struct kubectl *k, const struct kube_request *r,
 			       ? kubectl_format(k, "%s%s%s", r->ns, *r->ns ? "/" : "", name)
 			       : d->witness;
 
-	if (r->resource != resource_of_kind(d->kind) ||
-	    (*r->ns && !flags_list_has("kube-system kube-public", bytes_of(r->ns))) ||
+	if ((*r->ns && !flags_list_has("kube-system kube-public", bytes_of(r->ns))) ||
 	    kube_has_keys(k->w, kubectl_format(k, "/registry/%s/%s", r->resource->folder, path),
 			  ""))
 		return false;
-	if (!r->name && !creates) /* what targets_list reads is searched, and not printed */
-		return k->next != targets_take_list && !selects_own_label(k, r->resource);
+	/* `describe NAME` and `auth can-i` only search their lists. */
+	if (!r->name && !creates)
+		return !k->single && strcmp(k->verb->name, "auth") != 0 &&
+		       !selects_own_label(k, r->resource);
 	return (*name && flags_list_has(d->names, bytes_of(name))) ||
 	       (!creates && d->prefix && bytes_starts(bytes_of(name), bytes_of(d->prefix)));
 }
@@ -131,7 +131,8 @@ static bool concerns(struct kubectl *k, const struct kube_request *r,
 static bool avoids_default_objects(struct kubectl *k, const struct kube_request *r)
 {
 	for (size_t i = 0; !k->offline && i < sizeof default_objects / sizeof *default_objects; i++)
-		if (concerns(k, r, &default_objects[i]))
+		if (r->resource == resource_of_kind(default_objects[i].kind) &&
+		    concerns(k, r, &default_objects[i]))
 			return refuse(k, 0, "",
 				      kubectl_format(k, "the default %s are not simulated",
 						     default_objects[i].what));

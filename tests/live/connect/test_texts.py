@@ -45,9 +45,9 @@ class Texts(Case):
         client.call("KV/Put", {1: "/lock", 2: "me", 3: 1})
         client.put("/object", '{"apiVersion":"a/v1","kind":"Thing"}')
         member.ctl("del", "/", "--prefix")
-        owner, left_out = "Kubernetes deletes .*`undelete`.*\n", r"keys with a lease.*: 1 \(/lock\).*\n"
-        for line, warnings, ending in (("diff 4 3 --script", owner + left_out, "# " + left_out),
-                                       ("diff 4 3 /object --script", owner, "exit 1\n"),
+        left_out = r"keys with a lease.*: 1 \(/lock\).*\n"
+        for line, warnings, ending in (("diff 4 3 --script", left_out, "# " + left_out),
+                                       ("diff 4 3 /object --script", "", "exit 1\n"),
                                        ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "exit 1\n"),
                                        ("diff 4 3 / --script", "no difference.*\n", "# no difference.*\n"),
                                        ("diff 4 3 /", "", "# no difference.*; --prefix selects.*\n"),
@@ -57,7 +57,6 @@ class Texts(Case):
                                       capture_output=True, text=True, timeout=PATIENCE, check=True)
                 self.assertRegex(done.stderr, "^" + warnings + "note: observed.*\n$")
                 self.assertRegex(done.stdout, ending + "$")
-                self.assertNotIn("Kubernetes deletes", done.stdout)
 
     def test_unobserved_revisions_are_not_called_compacted(self):
         member = self.member()

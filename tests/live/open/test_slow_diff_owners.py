@@ -109,6 +109,13 @@ class Owners(ScriptCase):
             self.write_rollback(good, objects(*rows, data="b" * padding))
             self.assertEqual(self.run_script()[-1], good)
 
+    def test_the_scripts_of_connect_and_of_the_simulator(self):
+        self.write_rollback(deployment(), {})
+        puts = "".join("put %s '%s'\n" % pair for pair in deployment().items())
+        for mode, lines in (["connect", endpoints([self.etcd]), "--rev=4"], ""), (["repl"], "set etcd %s\n%sdel / --prefix\n" % (self.series, puts)):
+            out = subprocess.run([ETCDSCOPE, *mode], input=lines + "diff end 4 --script\n", env=self.environment, capture_output=True, text=True, check=True).stdout
+            self.assertEqual(out[out.index("#!"):], (self.home / "diff.sh").read_text())
+
     def test_a_changed_key_does_not_stop_its_family(self):
         self.write_rollback(deployment(), {})
         later = objects(("ReplicaSet", "web-1", None))
