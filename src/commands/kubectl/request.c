@@ -122,7 +122,7 @@ static bool concerns(struct kubectl *k, const struct kube_request *r,
 		return false;
 	/* `describe NAME` and `auth can-i` only search their lists. */
 	if (!r->name && !creates)
-		return !k->single && strcmp(k->verb->name, "auth") != 0 &&
+		return !k->single && strcmp(k->verb->name, "auth can-i") != 0 &&
 		       !selects_own_label(k, r->resource);
 	return (*name && flags_list_has(d->names, bytes_of(name))) ||
 	       (!creates && d->prefix && bytes_starts(bytes_of(name), bytes_of(d->prefix)));
