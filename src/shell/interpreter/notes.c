@@ -136,13 +136,15 @@ static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output
 			   const struct watch_note *n, const struct watch_format *f)
 {
 	const struct watch_note *end = s->w->notes.v + s->w->notes.n;
-	unsigned at = world_watch(s->w, n->watcher)->at;
+	const struct watch_client *c = world_watch(s->w, n->watcher);
+	unsigned at = c->at;
 	struct watch_output w = {
 	    .header =
 		f->real_header.cluster_id
 		    ? f->real_header
 		    : server_header(world_member(s->w, at ? at : world_default_endpoint(s->w)))};
-	struct output_marker marker = {parts, {.begin = out->n, .is_late = true}};
+	struct output_marker marker = {parts,
+				       {.begin = out->n, .command = c->command, .is_late = true}};
 	VEC(struct event) events = {0};
 
 	if (n->kind == NOTE_CREATED || n->kind == NOTE_FRAGMENT || n->continues)
@@ -182,7 +184,10 @@ static void put_in_watch_format(const struct shell *s, struct buf *out, struct o
 	    s->watch_formats.n ? watch_format_of(s, n->watcher) : NULL;
 
 	struct output_marker marker = {parts,
-				       {.begin = out->n, .kind = OUTPUT_EVENT, .is_late = true}};
+				       {.begin = out->n,
+					.command = c ? c->command : 0,
+					.kind = OUTPUT_EVENT,
+					.is_late = true}};
 
 	if (format && format->is_etcdctl)
 		put_as_etcdctl(s, out, parts, n, format);

@@ -140,8 +140,9 @@ bool pipes_are_broken_by(const struct pipe *pipes, size_t n, struct bytes text)
 static void put_with_kinds(struct buf *b, struct output_parts *parts, struct bytes result,
 			   struct output in)
 {
-	struct output_marker marker = {parts,
-				       {.begin = b->n, .is_late = output_part_at(in, 0).is_late}};
+	struct output_part first = output_part_at(in, 0);
+	struct output_marker marker = {
+	    parts, {.begin = b->n, .command = first.command, .is_late = first.is_late}};
 	struct output old;
 
 	buf_put_bytes(b, result);

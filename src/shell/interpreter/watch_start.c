@@ -78,6 +78,7 @@ void watch_start(struct shell *s, struct job *j, struct watch_options *o,
 {
 	j->acted = true;
 	o->client = j->client;
+	o->command = j->command;
 	o->user = j->user;
 	o->nendpoints = j->nshown;
 	memcpy(o->endpoints, j->endpoints, sizeof o->endpoints);

@@ -19,7 +19,7 @@ void output_mark(struct output_parts *parts, struct output_part part)
 
 	if (last && last->end == part.begin && last->kind == part.kind &&
 	    last->request == part.request && last->is_late == part.is_late &&
-	    last->field == part.field)
+	    last->command == part.command && last->field == part.field)
 		last->end = part.end;
 	else if (part.begin < part.end)
 		vec_push(parts, part);
@@ -35,7 +35,7 @@ void output_mark_field(struct output_marker *marker, size_t end, enum output_fie
 
 	part->end = end;
 	part->field = part->begin < BYTES_WITH_FIELDS ? (uint8_t)field : OUTPUT_PLAIN;
-	if (part->field || part->kind != OUTPUT_RESPONSE || part->is_late)
+	if (part->field || part->kind != OUTPUT_RESPONSE || part->is_late || part->command)
 		output_mark(marker->parts, *part);
 	part->begin = end;
 }

@@ -28,7 +28,6 @@ enum output_field {
 	OUTPUT_VALUE,
 	OUTPUT_DETAIL,	    /* the numbers of an event */
 	OUTPUT_QUOTE,	    /* in a command, around a clause or an operand */
-	OUTPUT_ORIGIN,	    /* on the screen, the start of the lines of another request */
 	OUTPUT_DELETION,    /* the word DELETE of an event */
 	OUTPUT_CANCELLATION /* of a watcher */
 };
@@ -36,6 +35,7 @@ enum output_field {
 struct output_part {
 	size_t begin, end; /* byte offsets in the text */
 	uint64_t request;  /* N if its lines begin with "rN: ", else 0 */
+	uint32_t command; /* the number of the command whose job or watcher printed it late; or 0 */
 	enum output_kind kind;
 	uint8_t field; /* enum output_field */
 	bool is_late;  /* it follows the command's own output, and bypasses its filters */

@@ -79,6 +79,7 @@ struct watch_options {
 	bool outside, leader_optional; /* see struct watch_client */
 	bool relay;		       /* see FIRST_RELAY */
 	uint32_t actor;		       /* see actor_watch */
+	uint32_t command;	       /* see struct watch_client */
 	uint32_t session; /* a watcher whose stream it shares; 0: it has one of its own */
 	uint8_t endpoints[MEMBERS_MAX], nendpoints; /* 0: it connects to the leader */
 };

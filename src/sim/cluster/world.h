@@ -197,6 +197,7 @@ struct watch_client {
 	bool outside;
 	bool leader_optional; /* it stays at a member without a leader, and is not canceled */
 	uint32_t actor;	      /* whose it is; 0: no actor's */
+	uint32_t command;     /* the shell command that started it; 0: none did */
 	bool gone;	      /* unwatched: keeps its number */
 	struct key_range range;
 	struct bytes user;  /* who has logged in; n == 0: nobody */

@@ -88,29 +88,24 @@ static void put_level(struct buf *out, struct output_parts *parts, struct output
 	}
 }
 
-/* Returns the lines before the first one that would join a value and another request: in one row,
- * either would read as part of the other. */
-static struct output joinable_part(struct output text)
+struct output condense_joinable(struct output text)
 {
-	struct output rest = output_slice(text, 0, BYTES_READ);
-	bool has_value = false, has_other_request = false;
+	struct output rest = output_slice(text, 0, BYTES_READ), last = {0};
 
-	for (struct output field; output_next_field(&rest, &field);) {
-		enum output_field kind = output_part_at(field, 0).field;
-		struct bytes before = {text.text.p, field.offset - text.offset};
-
-		has_other_request |=
-		    kind == OUTPUT_ORIGIN && before.n && before.p[before.n - 1] == '\n';
-		has_value |= kind == OUTPUT_VALUE;
-		if (has_value && has_other_request)
-			return output_slice(text, 0, (size_t)(bytes_last(before, '\n') - before.p));
+	for (struct output line; output_next_line(&rest, &line);) {
+		if (!line.text.n)
+			continue;
+		if (last.text.n && output_part_at(last, last.text.n - 1).command !=
+				       output_part_at(line, 0).command)
+			return output_slice(text, 0, line.offset - 1 - text.offset);
+		last = line;
 	}
 	return text;
 }
 
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns)
 {
-	struct output joined = joinable_part(text);
+	struct output joined = condense_joinable(text);
 	bool is_cut = joined.text.n > BYTES_READ;
 
 	for (enum condense_level level = is_cut ? CONDENSE_BARE : CONDENSE_JOIN;

@@ -14,9 +14,12 @@ enum condense_level {
 	CONDENSE_LEVELS
 };
 
+/* Returns the lines before the first one that another command has printed: in one row, either would
+ * read as part of the other. */
+struct output condense_joinable(struct output text);
 /* Replaces out, and `parts` unless it is NULL, with the least condensed form of text that takes at most
- * `columns`.  If there is none, returns false and leaves the most condensed one.  A value is never
- * joined with the lines of another request: the later ones are left out, and the result is false. */
+ * `columns`.  If there is none, returns false and leaves the most condensed one.  The lines of two
+ * commands are never joined: the later ones are left out, and the result is false. */
 bool condense(struct buf *out, struct output_parts *parts, struct output text, int columns);
 /* Does the same for a command line, whose fields it finds itself.  Returns true if it fits. */
 bool condense_command(struct buf *out, struct bytes command, int columns);

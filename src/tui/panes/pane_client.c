@@ -182,17 +182,24 @@ static struct drawn draw_rows(const struct scene *s, struct canvas *c, struct re
 	return drawn;
 }
 
-/* Draws the beginning of a reply in r, which includes the indent, or all of it joined into one row. */
+/* Draws the beginning of a reply in r, which includes the indent, or each command's
+ * lines joined into one row. */
 static struct drawn draw_reply(const struct scene *s, struct canvas *c, struct rect r,
 			       struct output text)
 {
 	struct transcript_rows rows = rows_for(c, r.w);
 	struct rect inside = {r.x + INDENT, r.y, r.w - INDENT - 1, r.h};
-	struct drawn drawn = {.rows = 1};
+	struct output first = r.h > 1 ? condense_joinable(text) : text;
+	struct drawn drawn = {0};
 
 	rows_add_reply(&rows, text, true);
-	if (r.h <= 0 || rows.list.n <= (size_t)r.h || !draw_condensed(s, c, inside, text))
+	if (r.h <= 0 || rows.list.n <= (size_t)r.h || !draw_condensed(s, c, inside, first)) {
 		drawn = draw_rows(s, c, r, &rows, 0);
+	} else {
+		drawn = draw_reply(s, c, (struct rect){r.x, r.y + 1, r.w, r.h - 1},
+				   output_slice(text, first.text.n + 1, SIZE_MAX));
+		drawn.rows++;
+	}
 	rows_free(&rows);
 	return drawn;
 }
@@ -257,7 +264,7 @@ static void measure_script(const struct player *p, int columns, struct layout_wa
 			       clamp_int(longest, 4, MOST_MAX), 0};
 }
 
-/* The rows that the newest reply needs, if it is too long to be joined into one; else 0. */
+/* The rows that the newest reply needs, if it cannot be joined into one; else 0. */
 static int measure_reply(const struct scene *s, int columns, struct layout_wants *w)
 {
 	const struct canvas measure = {.ascii = false};
@@ -266,12 +273,14 @@ static int measure_reply(const struct scene *s, int columns, struct layout_wants
 
 	transcript_read(&t, s, 0);
 	transcript_drop_events(&t);
-	const char *reply = buf_str(&t.list.v[0].reply);
-	rows_add_reply(&rows, exchange_reply(&t.list.v[0]), true);
-	w->client_columns = text_table_size(bytes_of(reply)).columns;
-	int needed = w->client_columns || (int)(strlen(reply) + rows.list.n) >= rows.columns
-			 ? (int)rows.list.n + 1
-			 : 0;
+	struct output reply = exchange_reply(&t.list.v[0]);
+
+	rows_add_reply(&rows, reply, true);
+	w->client_columns = text_table_size(reply.text).columns;
+	w->has_several_replies = condense_joinable(reply).text.n < reply.text.n;
+	bool is_joined = !w->client_columns && (int)(reply.text.n + rows.list.n) < rows.columns &&
+			 !w->has_several_replies;
+	int needed = is_joined ? 0 : (int)rows.list.n + 1;
 
 	rows_free(&rows);
 	transcript_free(&t);

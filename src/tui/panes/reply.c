@@ -153,7 +153,7 @@ static void put_response(const struct scene *s, struct buf *out, struct output_p
 	if (!text.n && c->req->kind != REQ_RANGE)
 		buf_puts(&text, "The request succeeded.\n");
 	for (struct output rest = output_of(&text, &fields), line; output_next_line(&rest, &line);)
-		reply_put_line(out, parts, line);
+		reply_put_line(out, parts, line, 0);
 	buf_free(&text);
 	vec_free(&fields);
 }
@@ -172,24 +172,29 @@ static void put_outcome(const struct scene *s, struct buf *out, struct output_pa
 		    (struct output_part){.begin = from, .end = out->n, .kind = OUTPUT_ERROR});
 }
 
-void reply_put_line(struct buf *out, struct output_parts *parts, struct output line)
+void reply_put_line(struct buf *out, struct output_parts *parts, struct output line, uint32_t own)
 {
-	struct output_marker marker = {parts, {.begin = out->n, .kind = output_first_kind(line)}};
+	struct output_part first = output_part_at(line, 0);
+	struct output_marker marker = {parts,
+				       {.begin = out->n,
+					.command = first.command == own ? 0 : first.command,
+					.kind = first.kind}};
 
-	if (output_first_kind(line) != OUTPUT_PROMPT)
+	if (first.kind != OUTPUT_PROMPT)
 		output_put_line(out, &marker, line, true);
 }
 
 /* The command's output without lines of watchers, which stand in their own pane. */
-static void put_printed(struct buf *out, struct output_parts *parts, struct output text,
-			const struct command_row *row)
+static void put_printed(const struct scene *s, struct buf *out, struct output_parts *parts,
+			struct output text)
 {
+	const struct command_row *row = player_command_row(s->p);
 	bool all =
 	    row && (row->group == GROUP_WATCHERS || row->stopped_as == STOPPED_TIME || row->stream);
 
 	for (struct output line; output_next_line(&text, &line);)
 		if (all || output_first_kind(line) != OUTPUT_EVENT)
-			reply_put_line(out, parts, line);
+			reply_put_line(out, parts, line, player_shell(s->p)->commands);
 }
 
 size_t reply_bytes_in_sight(const struct scene *s)
@@ -215,7 +220,7 @@ void reply_put(const struct scene *s, struct buf *out, struct output_parts *part
 	else if (c && !call_is_of_last_command(s, c) && c->response)
 		put_outcome(s, out, parts);
 	else if (printed.text.n && (c || !only_steps(player_command_row(s->p))))
-		put_printed(out, parts, printed, player_command_row(s->p));
+		put_printed(s, out, parts, printed);
 	else if (c && c->response)
 		put_outcome(s, out, parts);
 	while (out->n && out->p[out->n - 1] == '\n')

@@ -11,8 +11,9 @@ bool call_is_of_last_command(const struct scene *s, const struct call *c);
  * input. */
 size_t reply_command_before(const struct scene *s, size_t end);
 /* Appends a line of output and a newline, escaped for a terminal.  Adds the line's kind and fields
- * to `parts`.  Leaves out a prompt of etcdctl, because the session has already asked for that input. */
-void reply_put_line(struct buf *out, struct output_parts *parts, struct output line);
+ * to `parts`.  Leaves out a prompt of etcdctl, because the session has already asked for that input.
+ * The new parts keep the line's command unless it is `own`, which becomes 0. */
+void reply_put_line(struct buf *out, struct output_parts *parts, struct output line, uint32_t own);
 /* Returns how many bytes of a reply are worth formatting: enough for some pages beyond the pane's
  * scroll position, or all if that is SIZE_MAX. */
 size_t reply_bytes_in_sight(const struct scene *s);

@@ -84,10 +84,12 @@ static const struct call *numbered_call(const struct world *w, uint64_t number)
 	return NULL;
 }
 
-static void mark_origin(struct exchange *e, size_t begin)
+/* Attributes the reply from `begin` on to a command, unless that is the exchange's own. */
+static void mark_origin(struct exchange *e, size_t begin, uint32_t command)
 {
-	output_mark(&e->parts, (struct output_part){
-				   .begin = begin, .end = e->reply.n, .field = OUTPUT_ORIGIN});
+	if (command != e->number)
+		output_mark(&e->parts, (struct output_part){
+					   .begin = begin, .end = e->reply.n, .command = command});
 }
 
 /* Appends "put /a 2: ", unless that is the exchange's own command. */
@@ -103,7 +105,7 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
 	canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
 	buf_puts(&e->reply, ": ");
-	mark_origin(e, begin);
+	mark_origin(e, begin, origin.command);
 	buf_free(&typed);
 	buf_free(&brief);
 }
@@ -116,9 +118,10 @@ static size_t line_limit(enum output_kind kind, size_t most)
 	return kind == OUTPUT_EVENT && most < SIZE_MAX / ESCAPE_BYTES ? most * ESCAPE_BYTES : most;
 }
 
-/* Adds the lines of the command's own requests to `own`, and all others to `other`, which may be the same. */
-static void add_output(struct exchange *own, struct exchange *other, const struct scene *s,
-		       struct output output, size_t most)
+/* Adds the lines of the exchange's command to `own`, and those of other commands to `other`.  Lines that
+ * name no command go to `unnamed`, which is one of the two. */
+static void add_output(struct exchange *own, struct exchange *other, struct exchange *unnamed,
+		       const struct scene *s, struct output output, size_t most)
 {
 	uint64_t named = 0; /* the request of the line before */
 
@@ -133,14 +136,16 @@ static void add_output(struct exchange *own, struct exchange *other, const struc
 				    line_limit(part.kind, most));
 		if (origin.text && !line.text.n) /* an empty line needs no origin */
 			continue;
-		struct exchange *e = origin.text && origin.command == own->number ? own : other;
+		struct exchange *e = !part.command		   ? unnamed
+				     : part.command == own->number ? own
+								   : other;
 
 		if (origin.text && part.request != named)
 			put_origin(e, origin);
 		named = part.request;
 		if (part.kind == OUTPUT_VIOLATION)
 			buf_puts(&e->reply, "invariant ");
-		reply_put_line(&e->reply, &e->parts, line);
+		reply_put_line(&e->reply, &e->parts, line, e->number);
 	}
 }
 
@@ -168,7 +173,7 @@ static void drop_lines(struct exchange *e, enum output_kind kind)
 	vec_free(&old.parts);
 }
 
-static void add_pending(struct exchange *e, const struct scene *s)
+static void add_pending(struct exchange *own, struct exchange *other, const struct scene *s)
 {
 	const struct world *w = s->w;
 	int shown = 0;
@@ -180,12 +185,14 @@ static void add_pending(struct exchange *e, const struct scene *s)
 
 		if (!waits || !label_of(player_shell(s->p), call))
 			continue;
+		struct origin_of_request origin = origin_of(s, call->number, call);
+		struct exchange *e = origin.command < own->number ? other : own;
 		size_t begin = e->reply.n;
 
-		put_origin(e, origin_of(s, call->number, call));
+		put_origin(e, origin);
 		buf_printf(&e->reply, "waiting for %s to respond ...",
 			   address_name(call_address(call)));
-		mark_origin(e, begin);
+		mark_origin(e, begin, origin.command);
 		buf_putc(&e->reply, '\n');
 		shown++;
 	}
@@ -209,32 +216,20 @@ static void add_silent_wait(struct exchange *e, const struct scene *s,
 }
 
 /* The running clock is one long wait, which prints the watchers' events only at its end. */
-static void add_unprinted_events(struct exchange *e, const struct scene *s)
+static void add_unprinted_events(struct exchange *own, struct exchange *other,
+				 const struct scene *s)
 {
 	struct buf text = {0};
 	struct output_parts parts = {0};
 
 	shell_put_unprinted_events(player_shell(s->p), &text, &parts, reply_bytes_in_sight(s));
-	add_output(e, e, s, output_of(&text, &parts), reply_bytes_in_sight(s));
+	add_output(own, other, other, s, output_of(&text, &parts), reply_bytes_in_sight(s));
 	buf_free(&text);
 	vec_free(&parts);
 }
 
-/* The output of a filter or of kubectl has no fields, but may be a value. */
-static void mark_possible_value(struct exchange *e)
-{
-	struct command_line l = {0};
-
-	if (!e->parts.n && command_line_peek(&l, buf_bytes(&e->command)) && l.row &&
-	    (l.cut.npipes || l.row->is_program))
-		output_mark(&e->parts,
-			    (struct output_part){.end = strcspn(buf_str(&e->reply), "\n"),
-						 .field = OUTPUT_VALUE});
-	command_line_free(&l);
-}
-
-/* The exchange of input `first`, with the output of the inputs up to `end`.  The result of a
- * stepped command precedes what others have printed meanwhile, as it does without stepping. */
+/* The exchange of input `first`, with the output of the inputs up to `end`.  The command's own
+ * lines come first, so that they do not seem to continue what others have printed meanwhile. */
 static struct exchange read_exchange(const struct scene *s, size_t first, size_t end)
 {
 	const struct command_row *row = player_input_at(s->p, first).row;
@@ -248,18 +243,18 @@ static struct exchange read_exchange(const struct scene *s, size_t first, size_t
 
 	put_as_typed(&e.command, player_input_at(s->p, first).text);
 	for (size_t i = first; i < end; i++)
-		add_output(&e, i == first ? &e : &meanwhile, s, player_input_output(s->p, i),
+		add_output(&e, &meanwhile, i == first ? &e : &meanwhile, s,
+			   player_input_output(s->p, i),
 			   newest || can_scroll ? reply_bytes_in_sight(s) : EARLIER_BYTES);
-	mark_possible_value(&e);
+	if (newest && s->v->clock_runs)
+		add_unprinted_events(&e, &meanwhile, s);
+	if (newest)
+		add_pending(&e, &meanwhile, s);
 	output_append(&e.reply, &e.parts, exchange_reply(&meanwhile));
 	buf_free(&meanwhile.reply);
 	vec_free(&meanwhile.parts);
-	if (newest && s->v->clock_runs)
-		add_unprinted_events(&e, s);
-	if (newest) {
-		add_pending(&e, s);
+	if (newest)
 		add_silent_wait(&e, s, row);
-	}
 	trim_reply(&e);
 	return e;
 }

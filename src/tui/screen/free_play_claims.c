@@ -108,9 +108,15 @@ int earlier_commands_of_step(const struct player *p)
 	return max_int(commands - 1, 0);
 }
 
-static void claim_for_client(struct row_claim *claim, const struct scene *s, int rows)
+static void claim_for_client(struct layout_wants *w, const struct scene *s, int rows)
 {
-	int needed = is_query(s) || program_listing_rows(s) ? claim->least : 0;
+	enum { COMMAND_AND_TWO_REPLIES = 3 };
+	struct row_claim *claim = &w->rows[PART_CLIENT];
+	/* After a failure, the timeline needs the row. */
+	bool shows_two_replies = w->has_several_replies && !player_shell(s->p)->exit_status;
+	int needed = is_query(s) || program_listing_rows(s) ? claim->least
+		     : shows_two_replies		    ? COMMAND_AND_TWO_REPLIES
+							    : 0;
 	bool gains_row =
 	    rows >= ROWS_FRAMED && player_is_lesson(s->p) && earlier_commands_of_step(s->p);
 	int least = max_int(usual_client_rows(rows) + gains_row, needed);
@@ -148,7 +154,7 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	}
 	w->rows[PART_HINT].least = w->rows[PART_HINT].most && rows >= ROWS_TALL;
 	claim_for_story(&w->rows[PART_STORY], s, columns);
-	claim_for_client(&w->rows[PART_CLIENT], s, rows);
+	claim_for_client(w, s, rows);
 }
 
 void hold_rows(struct held_rows *held, const struct scene *s)

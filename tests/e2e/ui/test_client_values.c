@@ -38,20 +38,26 @@ static void load(struct rig *r, const char *text)
 	buf_free(&err);
 }
 
+/* Appends row y of CLIENT without its spaces. */
+static void put_client_row(struct buf *out, struct rig *r, int y)
+{
+	struct rect body = r->s.l.body[PANE_CLIENT];
+
+	for (int x = body.x; x < body.x + body.w; x++) {
+		char utf8[4];
+		uint32_t code = canvas_at(&r->c, r->s.l.origin[PANE_CLIENT] + x, body.y + y)->code;
+
+		if (code != ' ')
+			buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
+	}
+}
+
 /* Appends the rows of CLIENT, without spaces and newlines, since a value may be wrapped. */
 static void put_client(struct buf *out, struct rig *r, int columns, int rows)
 {
 	rig_draw(r, columns, rows);
-	struct rect body = r->s.l.body[PANE_CLIENT];
-
-	for (int y = body.y; y < body.y + body.h; y++)
-		for (int x = body.x; x < body.x + body.w; x++) {
-			char utf8[4];
-			uint32_t code = canvas_at(&r->c, r->s.l.origin[PANE_CLIENT] + x, y)->code;
-
-			if (code != ' ')
-				buf_add(out, utf8, (size_t)utf8_encode(utf8, code));
-		}
+	for (int y = 0; y < r->s.l.body[PANE_CLIENT].h; y++)
+		put_client_row(out, r, y);
 }
 
 /* Does the text begin with a whole value, or with the start of one and the mark of a cut? */
@@ -311,12 +317,122 @@ static void a_value_shares_no_row_with_another_request(void **state)
 	assert_true(values > 0);
 }
 
+/* Each request below shows at most one of these, and no background command contains one. */
+static const char *const signs_of_a_request[] = {"VALUE", "Z/", "keepalived", "waiting", "Error:"};
+
+static int count_in(const char *text, const char *part)
+{
+	int n = 0;
+
+	for (; (text = strstr(text, part)); text++)
+		n++;
+	return n;
+}
+
+/* Each command has a key of its own, and S3 is paused. */
+static void put_background_commands(struct buf *script, struct prng *g)
+{
+	static const char *const commands[][2] = {
+	    {"watch ", " --rev=2 --endpoints=S3 &"},
+	    {"watch ", " --rev=2 --endpoints=S3 | cat &"},
+	    {"get ", " --endpoints=S3 &"},
+	    {"get ", " --endpoints=S3 | tail -1 &"},
+	    {"put ", "x 1 --endpoints=S3 &"},
+	    {"lock ", "Z --endpoints=S3 &"},
+	    {"elect eZ -l --endpoints=S3 --dial-timeout=", "s &"},
+	    {"lease keep-alive --once --endpoints=S3 ", " &"}};
+
+	for (uint64_t n = 2 + prng_below(g, 3); n > 0; n--) {
+		const char *const *command =
+		    commands[prng_below(g, sizeof commands / sizeof *commands)];
+
+		buf_printf(script, "%s%d%s\n", command[0], (int)n, command[1]);
+	}
+}
+
+/* A packed row may have several commands, each followed by an arrow and its own reply.  Returns the
+ * number of requests in CLIENT. */
+static int assert_one_request_a_row(struct rig *r, const char *script)
+{
+	int total = 0;
+
+	for (int y = 0; y < r->s.l.body[PANE_CLIENT].h; y++) {
+		struct buf row = {0};
+
+		put_client_row(&row, r, y);
+		for (char *reply = row.p, *next; reply; reply = next) {
+			int requests = 0;
+
+			if ((next = strstr(reply, "→")))
+				*next++ = 0;
+			for (size_t i = 0;
+			     i < sizeof signs_of_a_request / sizeof *signs_of_a_request; i++)
+				requests += count_in(reply, signs_of_a_request[i]);
+			if (requests > 1 || count_in(reply, "&:") > 1)
+				fail_msg("%s%s", script, buf_str(&r->picture));
+			total += requests;
+		}
+		buf_free(&row);
+	}
+	return total;
+}
+
+static void no_row_joins_the_output_of_two_commands(void **state)
+{
+	static const char *const endings[] = {"",
+					      "resume-member S3\n",
+					      "get 1\n",
+					      "elect eZ a &\n",
+					      "resume-member S3\nelect eZ a &\n",
+					      "wait 6\n"};
+	static const int sizes[][2] = {{50, 20}, {80, 24}, {100, 30}, {200, 55}};
+	struct prng g = {test_seed(56)};
+	int requests = 0;
+
+	(void)state;
+	for (int i = 0; i < 24; i++) {
+		struct buf script = {0};
+		struct rig r;
+
+		buf_puts(&script, i % 2 ? "#?\n" : "");
+		for (int key = 1; key <= 4; key++)
+			buf_printf(&script, "lease grant 60\nput %d VALUE\n", key);
+		buf_puts(&script,
+			 i % 2 ? "#? Who responds?\npause-member S3\n" : "pause-member S3\n");
+		put_background_commands(&script, &g);
+		buf_puts(&script, endings[prng_below(&g, sizeof endings / sizeof *endings)]);
+		load(&r, script.p);
+		player_seek(r.p, player_end(r.p));
+		for (size_t k = 0; k < sizeof sizes / sizeof *sizes; k++) {
+			rig_draw(&r, sizes[k][0], sizes[k][1]);
+			requests += assert_one_request_a_row(&r, script.p);
+		}
+		rig_close(&r);
+		buf_free(&script);
+	}
+	assert_true(requests > 0);
+}
+
+static void a_candidate_and_an_observer_both_show_the_leader(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "elect e -l &; elect e a &");
+	assert_contains(rig_draw(&r, 80, 24),
+			" > elect e a &\n   e/2  a\n   elect e -l &: e/2  a\n");
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_long_command_continues_before_its_reply),
 	    cmocka_unit_test(values_are_whole_or_marked),
 	    cmocka_unit_test(a_value_shares_no_row_with_another_request),
+	    cmocka_unit_test(no_row_joins_the_output_of_two_commands),
+	    cmocka_unit_test(a_candidate_and_an_observer_both_show_the_leader),
 	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
 	    cmocka_unit_test(the_prompts_of_txn_leave_room_for_its_result),
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),

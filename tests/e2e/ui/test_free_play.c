@@ -448,10 +448,10 @@ static void random_sessions(void **state)
 	static const struct {
 		int columns, rows;
 		double moves_max, moves_up_max, whole_timelines_min, crowded_max;
-	} sizes[] = {{80, 24, 17.3, 5.5, 7.9, 70.0},
+	} sizes[] = {{80, 24, 17.3, 5.7, 7.9, 70.0},
 		     {100, 30, 13.5, 3.8, 39.2, 50.0},
 		     {120, 35, 11.2, 2.0, 89.0, 20.0},
-		     {120, 40, 9.3, 2.0, 92.9, 8.0}};
+		     {120, 40, 9.3, 2.2, 92.9, 8.0}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {

@@ -45,6 +45,7 @@ uint32_t sim_watch(struct world *w, const struct watch_options *o)
 	c.outside = o->outside;
 	c.leader_optional = o->leader_optional;
 	c.actor = o->actor;
+	c.command = o->command;
 	c.range.key =
 	    (struct bytes){heap_dup(w->heap, o->range.key.p, o->range.key.n), o->range.key.n};
 	c.range.end =
