@@ -360,5 +360,17 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-check(steps, events, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, failedPredictionOnAPhone, noticesOnAPhone, viewportOfPhones,
+// The page has another regex library.  The counts are those of GNU grep 3.8.
+async function grep() {
+  await open(plain);
+  await run("put /a/ -", "put b aab");
+  for (const [filter, count] of [["'\\<'", 3], ["'\\>/$'", 1], ["'^\\<'", 2], ["'^a\\{,1\\}b'", 1], ["-E '^a{,2}b'", 2]]) {
+    await run(`get / z | grep -c ${filter}`);
+    await hears(new RegExp(`^${count}$`, "m"));
+  }
+  await run("get b | grep '\\b'");
+  await shows("unsupported pattern");
+}
+
+check(steps, events, grep, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, failedPredictionOnAPhone, noticesOnAPhone, viewportOfPhones,
   enterWhileComposing, selection, theme, liveRegion, liveRegionOfWideWindow, motion, withoutAnswers);

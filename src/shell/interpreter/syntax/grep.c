@@ -18,8 +18,8 @@
 #define REG_ENHANCED 0
 #endif
 
-/* In musl, both ends of a line are word boundaries.  \b can be rewritten, but \B cannot. */
-#define ESCAPED_LETTERS (REG_STARTEND ? "wWsSbB" : "wWsSb")
+/* In musl, both ends of a line are word boundaries. */
+#define ESCAPED_LETTERS (REG_STARTEND ? "wWsSbB" : "wWsS")
 #define BASIC_SPECIALS "\\.[*^$"
 
 /* regcomp and regexec can take exponential time for back-references and nested repeats. */
@@ -78,17 +78,14 @@ static bool is_supported(const char *pattern, bool extended)
 	return repeats <= REPEATS_MAX;
 }
 
-/* Writes \b and {,N} so that every C library reads them as GNU grep does. */
+/* Writes {,N} as {0,N}, which every C library reads as GNU grep does. */
 static void put_portable(struct buf *out, const char *pattern, bool extended)
 {
 	const char *interval = extended ? "{," : "\\{,";
 
 	for (size_t n; *pattern; pattern += n) {
 		n = token_length(pattern);
-		if (n == 2 && pattern[0] == '\\' && pattern[1] == 'b')
-			buf_puts(out, extended ? "(\\<|\\>)" : "\\(\\<\\|\\>\\)");
-		else
-			buf_add(out, pattern, n);
+		buf_add(out, pattern, n);
 		buf_puts(out, bytes_starts(bytes_of(pattern), bytes_of(interval)) ? "0" : "");
 	}
 }
@@ -278,7 +275,7 @@ bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words
 			   "The limits are one line, %d bytes, %d repeats, and no \\1, %s\\d or {} "
 			   "after a group",
 			   REGEX_BYTES_MAX, REPEATS_MAX,
-			   strchr(ESCAPED_LETTERS, 'B') ? "" : "\\B, ");
+			   strchr(ESCAPED_LETTERS, 'B') ? "" : "\\b (use \\< and \\>), \\B, ");
 		return false;
 	}
 	matcher_free(&m);
