@@ -23,11 +23,14 @@ static void run_command(struct player *p, struct bytes text, struct buf *out)
 {
 	struct command_line l = {0};
 	struct buf ignored = {0};
+	bool has_failed = false;
 
 	if (command_line_read(&l, text, &ignored) && l.row && l.row->layer == LAYER_PLAYER)
-		l.row->on_player(p, &l, out, &ignored);
+		has_failed = !l.row->on_player(p, &l, out, &ignored);
 	else if (player_run(p, &l, &ignored) == SHELL_OK)
 		buf_put_bytes(out, buf_bytes(&p->stage.sh->out));
+	if (!stage_runs(&l)) /* for && and || */
+		p->stage.sh->exit_status = has_failed;
 	command_line_free(&l);
 	buf_free(&ignored);
 }

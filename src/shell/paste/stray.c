@@ -149,6 +149,13 @@ static const char *find_comment(const struct command_line *l, const char *from)
 	return found;
 }
 
+/* find_comment cannot see a word with quotes, as in `del a #Bob's and Al's`. */
+static bool may_be_comment(struct bytes word, struct context in)
+{
+	return word.p[0] == '#' &&
+	       (in.is_strictest || word.p == in.comment || pasted_has_any(word, "'\""));
+}
+
 static struct stray search(struct bytes command, size_t from, const struct command_row *row,
 			   struct context in)
 {
@@ -161,7 +168,7 @@ static struct stray search(struct bytes command, size_t from, const struct comma
 			in.is_condition = bytes_is(word, "if");
 		if (word.p < command.p + from || joined || (!rest.n && bytes_is(word, "\\")))
 			continue;
-		const char *reason = (in.is_strictest ? word.p[0] == '#' : word.p == in.comment)
+		const char *reason = may_be_comment(word, in)
 					 ? "may be a comment: put a space after its #"
 					 : judge_word(word, in);
 		/* As in `partition S1| S2`. */

@@ -79,6 +79,9 @@ for fails in 'goto 99' 'branch none' 'back 1 2 3'; do
 done
 gives 7 'set history on' 'get a --rev=99' 'put a 1' 'back && exit 7'
 gives 7 'get a --rev=99; say Look && exit 7'
+printf '%s\n' 'set history on' 'goto 99 || put b 1' 'get a --rev=99; say Look && put c 1' >conditions.scope
+feed repl 'demo conditions.scope' 'goto end' 'get b d --print-value-only'
+is 'conditions in a demo' "$(tail -n 2 out | xargs)" '1 1'
 feed run undo
 has err 'undo requires history'
 modes=$all

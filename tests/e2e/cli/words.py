@@ -81,6 +81,9 @@ class Rules(Case):
                 self.assertEqual((done.returncode, done.stdout), (2, ''))
                 self.assertIn('s.scope:1: the word #old may be a comment', done.stderr)
 
+    def test_a_comment_with_apostrophes_is_rejected(self):
+        self.assertIn('may be a comment', self.script("del a #Bob's and Al's").stderr)
+
     def test_a_required_operand_may_begin_with_a_hash(self):
         self.assertEqual(self.store('put k1 #fff', 'put #t 1', 'get --rev 2 #t', 'get #t | grep #t', 'watch #t -- put k2 #f', 'del #t',
                                     'txn if value("k1") = #fff then put k3 #f get #t', 'lock L put k4 #f', 'put k5 v #note',
