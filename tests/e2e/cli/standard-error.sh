@@ -66,6 +66,7 @@ prints 'é\né' 'put ab é >/dev/null' "get ab | grep -E '^.\$'" 'get ab | grep 
 prints 'a1\n--x' 'put k -- "\xffa1\x00--x" >/dev/null' "get k | grep -o 'a[0-9]\\|--.'"
 prints 0 'put a 1 >/dev/null' "get a | grep -vc ''"
 prints '1\n2' "put 'a)' b >/dev/null" "get 'a)' | grep -cE 'a.*)'" "get 'a)' | grep -cE 'a.*)|b'"
+prints '1\n3\n2\n4\n5' 'put k 12-345 >/dev/null' "get k | grep -oE '\\b[0-9]'" "get k | grep -oE '\\B[0-9]'"
 # In quadratic time, each search of this line would take an hour.
 prints '0\n0\n1' 'put a @repeat(1000000,x) >/dev/null' "get a | grep -c 'x.*z'" "get a | grep -cE 'y|x.+z'" "get a | grep -c '^a.*'"
 for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{65}'" '"a\nb"'; do
