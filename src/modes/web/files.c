@@ -191,7 +191,7 @@ bool solutions_read(const char *name, struct buf *text)
 
 	if (solution)
 		buf_put_bytes(text, buf_bytes(solution));
-	migrate_lines(text); /* it names no release */
+	migrate_solution(text);
 	return solution != NULL;
 }
 

@@ -6,6 +6,7 @@
 #include "session/interactive/unfinished.h"
 #include "session/exercise/grade.h"
 #include "session/player/exercises.h"
+#include "session/script/release.h"
 
 /* A built-in exercise is listed even if a copy has its name. */
 const struct exercise *session_exercise(struct session *s, size_t i)
@@ -103,17 +104,13 @@ static bool may_replace(struct session *s, const struct exercise *e, struct byte
 	return old_commands < 0 ? back_up(s, e->name, old, err) : old_commands >= commands;
 }
 
-static void put_solution(struct buf *text, const struct player *p)
+static void put_solution(struct buf *text, const struct player *p, bool has_output)
 {
-	if (player_attempt(p)->edits) {
+	if (player_attempt(p)->edits)
 		attempt_put_script(text, player_attempt(p));
-		return;
-	}
-	player_write_so_far(p, text, true);
-	if (text->n > SUBMISSION_BYTES_MAX) {
-		buf_clear(text);
-		player_write_so_far(p, text, false);
-	}
+	else
+		player_write_so_far(p, text, has_output);
+	release_stamp(text);
 }
 
 static void store(struct session *s, const struct exercise *e, struct bytes text, int64_t commands)
@@ -142,7 +139,11 @@ static void write_solution(struct session *s)
 	const struct exercise *e = player_exercise(s->player);
 	struct buf text = {0};
 
-	put_solution(&text, s->player);
+	put_solution(&text, s->player, true);
+	if (text.n > SUBMISSION_BYTES_MAX) {
+		buf_clear(&text);
+		put_solution(&text, s->player, false);
+	}
 	struct grade g = grade_for(e, buf_bytes(&text), GRADE_WITHOUT_SEARCH);
 	if (g.verdict != VERDICT_PASS)
 		buf_printf(session_warning(s),
@@ -192,18 +193,21 @@ void session_keep_opened_solution(struct session *s, bool replaces_failing)
 enum restore_result session_restore_solution(struct session *s, const struct exercise *e,
 					     struct bytes text)
 {
-	struct buf old = {0}, err = {0};
+	struct buf old = {0}, stamped = {0}, err = {0};
 	int64_t commands = passes_with(e, text, GRADE_FULLY);
 	enum restore_result result = RESTORE_FAILS;
 
+	buf_put_bytes(&stamped, text);
+	release_stamp(&stamped);
 	solutions_read(e->name, &old);
 	if (commands >= 0 && old.n && !may_replace(s, e, buf_bytes(&old), commands + 1, &err))
 		result = err.n ? RESTORE_FAILS : RESTORE_UNNEEDED;
-	else if (commands >= 0 && solutions_write(e->name, text, &err))
+	else if (commands >= 0 && solutions_write(e->name, buf_bytes(&stamped), &err))
 		result = RESTORE_KEPT;
 	s->lacks_solution &= result != RESTORE_KEPT || e != player_exercise(s->player);
 	s->menu.v.n = 0;
 	buf_free(&old);
+	buf_free(&stamped);
 	buf_free(&err);
 	return result;
 }

@@ -70,7 +70,7 @@ bool solutions_read(const char *name, struct buf *text)
 
 	buf_printf(&path, "/%s.scope", name);
 	found = found && buf_read_file(text, path.p) == 0;
-	migrate_lines(text); /* the file names no release */
+	migrate_solution(text);
 	buf_free(&path);
 	return found;
 }

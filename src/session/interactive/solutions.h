@@ -5,7 +5,7 @@
 
 #include "base/buf.h"
 
-/* Appends the solution of the named exercise.  Returns false if there is none. */
+/* Appends the solution of the named exercise, migrated if it names no release.  Returns false if there is none. */
 bool solutions_read(const char *name, struct buf *text);
 /* Replaces that solution atomically.  On failure returns false, with the reason in `err`. */
 bool solutions_write(const char *name, struct bytes text, struct buf *err);

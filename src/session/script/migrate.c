@@ -328,3 +328,9 @@ bool migrate_file(struct buf *text)
 
 	return release_is_old(all, is_stored) && migrate_lines(text);
 }
+
+void migrate_solution(struct buf *text)
+{
+	if (release_is_old(buf_bytes(text), true))
+		migrate_lines(text);
+}

@@ -1,7 +1,8 @@
-/* Migrates text that a release before 1.0.21 stored, so that lines which are now rejected keep their meaning:
+/* Migrates text that a release before 1.0.21 stored, so that its lines keep their meaning:
  *
  *   put k >=1.2                        put k '>=1.2'
  *   watch k | wc -l                    watch k
+ *   watch k | head -1                  watch k
  *   get k >/dev/null | wc -l           get k >/dev/null
  *   quit now                           quit
  *   wait 1 2s                          wait 12s
@@ -20,5 +21,7 @@
 bool migrate_lines(struct buf *text);
 /* Does so only if the text of a file shows that such a release stored it. */
 bool migrate_file(struct buf *text);
+/* Does so unless a stored solution names a later release. */
+void migrate_solution(struct buf *text);
 
 #endif

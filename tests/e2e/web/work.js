@@ -177,6 +177,7 @@ async function anotherComputer() {
   assert.deepStrictEqual(Object.keys(after).sort(), ["old-value", "stale-read", "swap"]);
   assert.strictEqual(after.swap, before.swap);
   assert.notStrictEqual(after["stale-read"], before["stale-read"]);
+  for (const text of Object.values(after)) assert.match(text, /^# recorded by etcdscope /m); // or it would be migrated
   await newTab();
   await open(page);
   await drop(write("in.scope", text));

@@ -88,6 +88,18 @@ repl 'save --solutions hand-in.scope'
 try run --grade hand-in.scope
 is 'the status of the stored solution' $status 0
 
+# Only an old solution loses head after a watch.
+kept=data/etcdscope/solutions/catch-up.scope
+hands_in() # WHAT LINES_WITH_HEAD
+{
+	repl 'save --solutions --force heads.scope'
+	is "the filters of $1" "$(grep -c '| head -1' heads.scope)" "$2"
+}
+repl 'exercise catch-up' 'watch /other | head -1' 'watch /jobs/ --prefix --rev=5'
+hands_in 'a new solution' 1
+grep -v '^# recorded' $kept >unnamed.scope && mv unnamed.scope $kept
+hands_in 'a solution that names no release' 0
+
 # Nothing else is migrated: not a hand-written file, this release's, or a pipe.
 is_rejected()
 {
