@@ -27,8 +27,10 @@ static bool separates_commands(struct bytes from_operator)
 
 	if (from_operator.n == 1)
 		return true;
-	return from_operator.p[0] == '|' ? words_is_usual_filter(name)
-					 : pasted_is_full_name(name) || bytes_is(name, "sleep");
+	if (from_operator.p[0] != '|')
+		return pasted_is_full_name(name) || bytes_is(name, "sleep");
+	return words_is_usual_filter(name) || bytes_is(name, "etcdctl") ||
+	       bytes_is(name, "kubectl");
 }
 
 static bool begins_substitution(struct bytes s, bool is_program)

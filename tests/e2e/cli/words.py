@@ -174,7 +174,9 @@ class Rules(Case):
     def test_a_bar_after_why(self):
         for call in ['uniq -c', 'nl', 'fold -w 60', 'tr a b', 'xargs echo']:
             self.assertIn('cannot pipe into', self.script('why no leader | ' + call).stderr, call)
-        for text in ['2020-01-01 E | etcdserver: no leader', 'etcd1 | rpc error: etcdserver: no leader', 'S1 | false | etcdserver: no leader |']:
+        for text in ['2020-01-01 E | etcdserver: no leader', 'etcd1 | rpc error: etcdserver: no leader', 'S1 | false | etcdserver: no leader |',
+                     'etcdserver: no leader | retrying', '2024-01-01 | ERROR | main - etcdserver: no leader',
+                     'app | kubectl get pods: etcdserver: no leader', 'app | etcdctl --debug put a 1: etcdserver: no leader']:
             done = self.script('why ' + text)
             self.assertEqual((done.returncode, done.stderr), (0, ''), text)
             self.assertIn('leader', done.stdout)

@@ -508,7 +508,7 @@ size_t words_why_length(struct bytes text)
 	return rest.n && rest.p[0] && strchr(";&|", rest.p[0]) ? n : text.n;
 }
 
-static bool has_open_quote(struct bytes s)
+bool words_have_open_quote(struct bytes s)
 {
 	char open = 0;
 
@@ -525,26 +525,13 @@ static bool has_open_quote(struct bytes s)
 
 bool words_is_usual_filter(struct bytes name)
 {
-	return choice_index(
-		   "auger|awk|base64|cat|cut|etcdctl|grep|head|hexdump|jq|kubectl|less|more|"
-		   "sed|sort|tail|tee|tr|uniq|wc|xargs|xxd|yq",
-		   name) >= 0;
+	return choice_index("auger|awk|base64|cat|cut|grep|head|hexdump|jq|less|more|sed|sort|tail|"
+			    "tee|tr|uniq|wc|xargs|xxd|yq",
+			    name) >= 0;
 }
 
-/* As in `nl` or `fold -w 60`.  In etcd's log a bar precedes "etcdserver: ...", and in a table a value and
- * another bar. */
-static bool looks_like_call(struct bytes text)
-{
-	size_t n = 0;
-
-	while (n < text.n && text.p[n] >= 'a' && text.p[n] <= 'z')
-		n++;
-	return n &&
-	       (n == text.n || bytes_starts((struct bytes){text.p + n, text.n - n}, BYTES(" -")));
-}
-
-/* Returns the length of the text before the first bar that a filter follows.  If a quote stays open, the
- * text only quotes a pipeline. */
+/* Returns the length of the text before the first bar that the name of a filter follows.  Logs and tables
+ * put bars before any other word.  If a quote stays open after the bar, the text only quotes a pipeline. */
 static size_t length_before_filters(struct bytes text)
 {
 	for (size_t i = 1; i < text.n; i++) {
@@ -552,11 +539,11 @@ static size_t length_before_filters(struct bytes text)
 			continue;
 		struct bytes rest =
 		    without_leading_blanks((struct bytes){text.p + i + 1, text.n - i - 1});
-		bool is_usual =
-		    rest.n && words_is_usual_filter((struct bytes){rest.p, words_raw_length(rest)});
+		struct bytes name = {rest.p, rest.n ? words_raw_length(rest) : 0};
 
-		if (is_usual || looks_like_call(without_trailing_blanks(rest)))
-			return has_open_quote(is_usual ? rest : text) ? text.n : i - 1;
+		if (words_is_usual_filter(name) ||
+		    choice_index("column|fmt|fold|nl|pbcopy|tac|xclip", name) >= 0)
+			return words_have_open_quote(rest) ? text.n : i - 1;
 	}
 	return text.n;
 }

@@ -90,6 +90,8 @@ size_t words_raw_length(struct bytes s);
 bool words_unquote(struct buf *out, struct bytes word);
 /* Appends the word in double quotes, so that a command line reads it back unchanged. */
 void words_put_quoted(struct buf *out, struct bytes word);
+/* Returns true if the text ends inside a quote. */
+bool words_have_open_quote(struct bytes s);
 /* Returns true for a program that people often pipe into, whether or not it is built in. */
 bool words_is_usual_filter(struct bytes name);
 /* Returns how much of the text after `why` is its argument: all of it, unless ; & or | follows
