@@ -24,14 +24,31 @@ static bool command_follows(struct bytes s)
 	return s.n == 0 || (pasted_is_full_name(w) && !command_is_group(w));
 }
 
+/* Whether the operator with which s begins ends a prose.  In `S1's log; S2's` it is between two quotes. */
+static bool ends_prose(struct bytes s, bool follows_quote)
+{
+	size_t n = strchr("&|", s.p[0]) ? 2 : 0;
+
+	return !follows_quote || !words_have_open_quote(pasted_line_start(s)) ||
+	       command_follows((struct bytes){s.p + n, s.n - n});
+}
+
+/* The text of submit and grpc consists of words. */
+static bool takes_prose(struct bytes name)
+{
+	const struct command_row *row = command_row_of(name);
+
+	return row && row->takes_text && (row->layer == LAYER_SCREEN || bytes_is(name, "why"));
+}
+
 struct bytes pasted_prose(struct bytes s)
 {
 	struct bytes name = pasted_next_word(&s), text = without_leading_blanks(s);
 	bool has_quote = false;
 	size_t n = 0;
 
-	if (!text.n || text.p[0] == '"' || text.p[0] == '\'' || bytes_is(name, "grpc") ||
-	    !pasted_has_any(pasted_line_start(text), "\"'") || !pasted_takes_text(name))
+	if (!text.n || text.p[0] == '"' || text.p[0] == '\'' ||
+	    !pasted_has_any(pasted_line_start(text), "\"'") || !takes_prose(name))
 		return BYTES("");
 	while (n < text.n && text.p[n] != '\n') {
 		struct bytes rest = {text.p + n, text.n - n};
@@ -40,7 +57,8 @@ struct bytes pasted_prose(struct bytes s)
 		struct bytes line = is_quote && starts_word ? pasted_line_start(rest) : BYTES("");
 		const char *closing = line.n ? memchr(line.p + 1, *line.p, line.n - 1) : NULL;
 
-		if (((starts_word || *rest.p == ';') && ends_own(rest)) ||
+		if (((starts_word || *rest.p == ';') && ends_own(rest) &&
+		     ends_prose(rest, has_quote)) ||
 		    (*rest.p == ';' && !starts_word && command_follows(rest)))
 			break;
 		has_quote |= is_quote;

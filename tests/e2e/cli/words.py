@@ -158,7 +158,9 @@ class Rules(Case):
     def test_narration_keeps_its_quotes(self):
         for typed, text in [("S1's log and S2's", None), ("It's", None), ('Press "n" now', None), ('A 5" disk, C:\\x, $(x) | `y`', None),
                             ("The members' logs, in the '90s", None), ('Type "put a 1; put b 2; get a"', None),
-                            ("It's $X", "It's a b"), ('"S1\'s; log"', "S1's; log"), ("It's; put k 1", "It's"), ("It's && put k 1", "It's")]:
+                            ("It's $X", "It's a b"), ('"S1\'s; log"', "S1's; log"), ("It's; put k 1", "It's"), ("It's && put k 1", "It's"),
+                            ("S1's log is long; S2's is short", None), ("S1's log && S2's", None), ("S1's # S2's", None),
+                            ("It's && say it's; put k 1", "It's"), ("It's; X='a'; put k 1", "It's")]:
             for command, mark in [('say', '#'), ('ask', '#?')]:
                 with self.subTest(f'{command} {typed}'):
                     done = self.call('repl', lines=["X='a b'", f'put a 1; {command} {typed}', 'put b 1', 'save --force s.scope'])
@@ -168,8 +170,11 @@ class Rules(Case):
     def test_apostrophes_in_other_free_text(self):
         for line in ["why it's no leader", "$ why it's no leader", "wait 1; why it's no leader"]:
             self.assertEqual(self.script('X=1', line).stdout, self.script("why it's no leader").stdout, line)
-        done = self.call('repl', lines=['exercise revisions', "submit it's", 'save t.scope'])
-        self.assertIn('submit "it\'s"', (self.work / 't.scope').read_text(), done.stderr)
+
+    def test_a_prediction_is_a_word(self):
+        lines = ['exercise revisions', 'submit "3"', "submit 3''", "submit '4'", 'submit 1""', "sub 4''", '# recorded by etcdscope 1.0.20']
+        (self.work / 't.scope').write_text('\n'.join(lines) + '\n')
+        self.assertIn('1 passed', self.call('run', '--grade', 't.scope').stdout)
 
     def test_a_bar_after_why(self):
         for call in ['uniq -c', 'nl', 'fold -w 60', 'tr a b', 'xargs echo']:
