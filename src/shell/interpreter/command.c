@@ -55,7 +55,7 @@ void command_end(struct job *j)
 	j->wait = WAIT_NOTHING;
 }
 
-static struct output_parts *command_parts(struct shell *s)
+struct output_parts *command_parts(struct shell *s)
 {
 	return s->scratch->to_reply ? &s->scratch->reply_parts : &s->parts;
 }

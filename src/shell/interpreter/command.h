@@ -19,6 +19,8 @@ enum exit_status {
 
 /* Where the job that runs now prints. */
 struct buf *command_out(struct shell *s);
+/* The kinds of the parts of that output. */
+struct output_parts *command_parts(struct shell *s);
 
 #define WATCH_RANGE_IS_EMPTY "mvcc: watcher range is empty"
 /* What a watcher was told, as a line: "w1: PUT a 1 (create 2 mod 2 version 1 lease 0)". */

@@ -13,11 +13,18 @@ static bool noted(const struct shell *s, uint32_t watcher, enum watch_note_kind 
 bool watch_prints_as_etcdctl(const struct shell *s, const struct job *j)
 {
 	bool is_filtered = j->npipes > 1 || (j->npipes && j->pipes->kind != PIPE_CAT);
-	bool has_format =
-	    j->print.format == FORMAT_JSON || j->print.format == FORMAT_FIELDS || j->print.hex;
+	bool has_format = j->print.format != FORMAT_SIMPLE || j->print.hex;
 
 	return (s->w->cfg.etcdctl_watch || is_filtered || has_format) &&
 	       j->row->group == GROUP_ETCDCTL;
+}
+
+bool watch_check_format(struct shell *s, struct job *j)
+{
+	if (j->print.format != FORMAT_TABLE && j->print.format != FORMAT_PROTOBUF)
+		return true;
+	command_no_form(s, j);
+	return false;
 }
 
 static void keep_format(struct shell *s, const struct job *j)
@@ -34,6 +41,23 @@ static void keep_format(struct shell *s, const struct job *j)
 		vec_push(&s->watch_formats, f);
 }
 
+static void report_empty_range(struct shell *s, const struct job *j)
+{
+	struct buf *out = command_out(s);
+	struct output_marker marker = {command_parts(s),
+				       {.begin = out->n, .kind = OUTPUT_DIAGNOSTIC}};
+	struct print_options options = {
+	    .flags = j->print, .version = s->w->cfg.etcd_version, .marker = &marker};
+
+	if (watch_prints_as_etcdctl(s, j))
+		print_watch(out, &(struct watch_output){.canceled = WATCH_RANGE_IS_EMPTY},
+			    &options);
+	else
+		print_watch_note(
+		    out, &(struct watch_note){.watcher = j->watcher, .kind = NOTE_CANCELED}, false);
+	output_mark_field(&marker, out->n, OUTPUT_PLAIN);
+}
+
 /* The server creates a watcher whose range is empty, and cancels it in the same answer (mvcc:
  * ErrEmptyWatcherRange). */
 bool watch_created(struct shell *s, struct job *j)
@@ -47,16 +71,7 @@ bool watch_created(struct shell *s, struct job *j)
 	if ((there || rejected) && !watch_prints_as_etcdctl(s, j))
 		buf_printf(command_out(s), "watch w%u created\n", c->number);
 	if (c && key_range_is_empty(c->range) && !noted(s, j->watcher, NOTE_CANCELED)) {
-		struct watch_note n = {.watcher = c->number, .kind = NOTE_CANCELED};
-		size_t from = command_out(s)->n;
-
-		if (watch_prints_as_etcdctl(s, j))
-			print_watch(command_out(s),
-				    &(struct watch_output){.canceled = WATCH_RANGE_IS_EMPTY},
-				    &(struct print_options){.version = s->w->cfg.etcd_version});
-		else
-			print_watch_note(command_out(s), &n, false);
-		command_mark(s, from, OUTPUT_DIAGNOSTIC);
+		report_empty_range(s, j);
 		sim_unwatch(s->w, c->number);
 		return false;
 	}

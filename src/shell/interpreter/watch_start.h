@@ -36,8 +36,10 @@ const char *watch_read(struct shell *s, const struct parsed *p, struct watch_opt
 void watch_start(struct shell *s, struct job *j, struct watch_options *o,
 		 void (*resume)(struct shell *, struct job *));
 /* Returns true if the job's watchers print as etcdctl does: after `set watch-output etcdctl`, into a
- * filter, or with -w json, -w fields or --hex. */
+ * filter, or with -w or --hex. */
 bool watch_prints_as_etcdctl(const struct shell *s, const struct job *j);
+/* Fails the job and returns false if events cannot be printed in its format. */
+bool watch_check_format(struct shell *s, struct job *j);
 /* Says that the watcher is there; false: it was refused. */
 bool watch_created(struct shell *s, struct job *j);
 

@@ -33,15 +33,17 @@ static void put_fields(struct buf *out, const struct watch_output *w, const stru
 
 static void put_json(struct buf *out, const struct watch_output *w)
 {
+	bool is_from_client = w->canceled && !w->header.cluster_id; /* its list is nil */
+
 	buf_puts(out, "{\"Header\":");
 	print_message_json(out, &schema_header, &w->header);
-	buf_puts(out, ",\"Events\":[");
+	buf_printf(out, ",\"Events\":%s", is_from_client ? "null" : "[");
 	for (size_t i = 0; i < w->nevents; i++) {
 		buf_puts(out, i ? "," : "");
 		print_message_json(out, &schema_event, &w->events[i]);
 	}
-	buf_printf(out, "],\"CompactRevision\":%" PRId64 ",\"Canceled\":%s,\"Created\":false}\n",
-		   w->compact_revision, w->canceled ? "true" : "false");
+	buf_printf(out, "%s,\"CompactRevision\":%" PRId64 ",\"Canceled\":%s,\"Created\":false}\n",
+		   is_from_client ? "" : "]", w->compact_revision, w->canceled ? "true" : "false");
 }
 
 /* Gives what is printed from here on another kind. */

@@ -90,6 +90,11 @@ for flag in '-w json' '-w fields' --hex; do
 	feed repl "watch a $flag" 'put a 1'
 	is "a watch with $flag" "$(cat out)" "$(cat expected)"
 done
+for lines in 'watch a -w table' "$(printf 'watch -i -w table\nwatch a\nend')"; do
+	feed repl "$lines" 'put a 1'
+	is "$lines" "$(cat out err | sort)" "$(printf 'Error: table not supported as output format\nOK')"
+done
+prints '{"Header":{},"Events":null,"CompactRevision":0,"Canceled":true,"Created":false}' 'watch b a -w json 2>/dev/null'
 prints OK 'watch a >/dev/null' 'watcher a >/dev/null' 'watch a -- get a >/dev/null' 'put a 1'
 prints 'w1: DELETE a (mod 3)' 'informer a | grep DELETE' 'put a 1 >/dev/null' 'del a >/dev/null'
 prints 'PUT\na\n1\nPUT' 'watch -i | head -4' 'watch a' 'watch b' end 'put a 1 >/dev/null' 'put b 1 >/dev/null'

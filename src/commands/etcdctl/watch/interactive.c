@@ -115,7 +115,7 @@ void watch_interactive(struct shell *s, struct job *j, const struct parsed *p)
 				 "watch -i takes no key: type `watch KEY` on the following lines");
 		return;
 	}
-	if (!command_client(s, j, p))
+	if (!command_client(s, j, p) || !watch_check_format(s, j))
 		return;
 	j->kept = command_keep(s, p->block);
 	j->id = (int64_t)s->w->watches.n + 1; /* the number of its first watcher */

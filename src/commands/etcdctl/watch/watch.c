@@ -58,13 +58,8 @@ static void watch_run(struct shell *s, struct job *j, const struct parsed *p)
 		command_fail(s, j, STATUS_BAD_ARGS, "%s", wrong);
 		return;
 	}
-	if (!command_client(s, j, p))
+	if (!command_client(s, j, p) || !watch_check_format(s, j))
 		return;
-	if (watch_prints_as_etcdctl(s, j) &&
-	    (j->print.format == FORMAT_TABLE || j->print.format == FORMAT_PROTOBUF)) {
-		command_no_form(s, j);
-		return;
-	}
 	wrong = watch_read(s, p, &o);
 	if (wrong) {
 		command_fail(s, j, STATUS_BAD_ARGS, "%s", wrong);
@@ -83,8 +78,8 @@ const struct command_row cmd_watch = {
     .summary = "Starts a background watcher (w1, w2, ...) on a key or prefix",
     .description =
 	"`unwatch w1` cancels the watcher w1. An event is printed on one line. It has etcdctl's "
-	"format "
-	"with -w json, -w fields, --hex, a filter, or the simulator's `set watch-output etcdctl`.",
+	"format with -w json, -w fields, --hex, a filter, or the simulator's `set watch-output "
+	"etcdctl`.",
     .example = "watch /registry/pods/ --prefix --rev=5",
     .stream = true,
     .runs_alone = true,
