@@ -334,8 +334,8 @@ void kubectl_ask(struct kubectl *k, struct kube_request r, kubectl_step *next)
 	k->next = next;
 	if (writes && (kubectl_dry_run(k) == DRY_RUN_CLIENT || kubectl_on(k, "local")))
 		pretend(k, &r);
-	else if (kubectl_has_cluster(k) && has_address(k, &r) && avoids_default_objects(k, &r) &&
-		 is_allowed(k, &r) && is_readable(k, &r))
+	else if (kubectl_has_cluster(k) && has_address(k, &r) && is_allowed(k, &r) &&
+		 avoids_default_objects(k, &r) && is_readable(k, &r))
 		send_request(k, &r);
 }
 
