@@ -109,7 +109,7 @@ static size_t required_operands(const struct command_row *row)
 {
 	size_t n = 0;
 
-	for (const char *c = row->usage; *c && *c != '|'; c++)
+	for (const char *c = row->usage; *c && *c != '|' && strncmp(c, "[<", 2) != 0; c++)
 		n += *c == '<';
 	return n ? n
 		 : row->subject == SUBJECT_WATCH; /* the key of watch is optional only with -i */

@@ -86,7 +86,8 @@ class Rules(Case):
 
     def test_a_required_operand_may_begin_with_a_hash(self):
         self.assertEqual(self.store('put k1 #fff', 'put #t 1', 'get --rev 2 #t', 'get #t | grep #t', 'watch #t -- put k2 #f', 'del #t',
-                                    'txn if value("k1") = #fff then put k3 #f get #t', 'lock L put k4 #f', 'put k5 v #note',
+                                    'txn if value("k1") = #fff then put k3 #f get #t', 'lock L put k4 #f', 'whatif put k8 #f',
+                                    'put k5 v #note',
                                     "get a '#z'", 'put k6 1', 'del k6 # old', 'put k7 1', 'etcdctl del k7 #old'),
                          {'k1': '#fff', 'k2': '#f', 'k3': '#f', 'k4': '#f', 'k5': 'v'})
 
