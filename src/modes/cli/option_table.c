@@ -217,7 +217,7 @@ const struct option_row option_table[] = {
     {.name = "members", .shortest = 1, .modes = CLUSTER, .value = "N", CUSTOM(set_members),
      .initial = "3", .expected = "a number from 1 to 9", .example = "5",
      .help = "set the cluster size, 1 to 9",
-     .details = "Built-in demos ignore this option."},
+     .details = "A built-in demo keeps its own size, and says so; the option then applies to `new`."},
     {.name = "seed", .shortest = 1, .modes = CLUSTER, .value = "N", CUSTOM(set_seed),
      .initial = "1", .expected = "a number from 0 to 9223372036854775807", .example = "2",
      .help = "set the random seed"},

@@ -103,6 +103,8 @@ int start_screen(struct arguments *a, struct buf *err)
 	buf_add(&notices, buf_str(&said), strcspn(buf_str(&said), "\n"));
 	buf_put_on_new_line(&notices, buf_bytes(err));
 	uo.said = buf_str(&notices);
+	if (!draws && err->n)
+		message(err, 0);
 	buf_free(err);
 	status = draws ? ui_run(s, &uo) : UI_NO_SCREEN;
 	if (status == UI_NO_SCREEN)

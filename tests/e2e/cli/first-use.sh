@@ -16,6 +16,8 @@ for demo in 1 10 11; do
 	is "members of demo $demo" "$(grep -c ', started, ' "$work/out")" 3
 	has "$work/out" '`new` gives you 5'
 done
+"$ETCDSCOPE" demo 1 --members=5 </dev/null >/dev/null 2>"$work/out"
+has "$work/out" '`new` gives you 5'
 
 # Work is kept though the home cannot be written.
 (XDG_STATE_HOME=/dev/null TMPDIR=$work && export TMPDIR && talk 'put mine 1\ndemo 2')
