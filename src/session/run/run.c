@@ -295,8 +295,7 @@ static void note_migration(struct run *r, const char *name, struct bytes before,
 		buf_clear(&note);
 		buf_printf(
 		    &note,
-		    "%s:%zu: note: this release rejects the line, so it is rewritten; it was: ",
-		    name, n);
+		    "%s:%zu: note: the line is rewritten to keep its meaning; it was: ", name, n);
 		text_safe(&note,
 			  command_has_password(old) ? BYTES("a command with a password") : old,
 			  false);
