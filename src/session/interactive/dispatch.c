@@ -349,17 +349,17 @@ static bool is_undo(const struct session *s, const struct command_line *l)
 	       !s->sourcing && !s->host;
 }
 
-/* At a terminal, `undo` without arguments takes back only the last typed line.  Returns true if that
+/* At a terminal, `undo` without arguments takes back nothing before the last typed line.  Returns true if that
  * was no command, and has been dealt with.  In a pipe, comments describe the commands around them. */
 static bool undo_other_line(struct session *s, const struct command_line *l, struct buf *message)
 {
 	if (!is_undo(s, l) || l->nargs || !session_is_typed_at_terminal(s))
 		return false;
-	if (!s->follows_rejected_line)
+	if (!s->undo_obstacle)
 		return session_remove_annotation(s, message);
-	buf_puts(message,
-		 "Nothing was undone: the last line was rejected. Type `undo` again to take "
-		 "back what came before it.");
+	buf_printf(message,
+		   "Nothing was undone: %s. Type `undo` again to take back what came before it.",
+		   s->undo_obstacle);
 	return true;
 }
 
@@ -390,7 +390,10 @@ static enum session_result finish_undo(struct session *s, const struct command_l
 	if (s->after_command)
 		s->after_command(s->after_command_arg, !is_inside);
 	session_choose_unplayed(s, l);
-	session_drop_later_commands(s);
+	if (is_typed && player_undo_detour(s->player))
+		session_write_place(s);
+	else
+		session_drop_later_commands(s);
 	session_sync(s, err);
 	return SESSION_OK;
 }
@@ -406,7 +409,7 @@ static enum session_result run_parsed(struct session *s, const struct command_li
 	struct undo_start start = {player_at(s->player), player_inputs_begun(s->player)};
 	bool is_undone = undo_other_line(s, l, &message);
 
-	s->follows_rejected_line = false;
+	s->undo_obstacle = NULL;
 	if (is_undone) {
 		player_set_line_status(s->player, 0);
 		session_sync(s, &message);

@@ -195,7 +195,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	bool is_read = line_reader_read(r, buf_bytes(&text), BYTES(""),
 					attempt_takes_program(player_attempt(s->player)), err);
 	enum session_result result = is_read ? SESSION_OK : SESSION_ERROR;
-	bool names_variables = false;
+	bool names_variables = false, sets_variable = r->pasted.variables.committed.n > 0;
 
 	journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
@@ -228,8 +228,12 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 		player_reject_line(s->player, r->status.last = SCRIPT_STATUS_REJECTED);
 	bool has_failed = result == SESSION_ERROR || (r->count && !session_succeeded(s));
 
-	s->follows_rejected_line = has_failed && !(is_read && r->command.row == &cmd_back) &&
-				   position_cmp(player_at(s->player), before) == 0;
+	if (position_cmp(player_at(s->player), before) != 0)
+		s->undo_obstacle = NULL;
+	else if (has_failed && !(is_read && r->command.row == &cmd_back))
+		s->undo_obstacle = "the last line was rejected";
+	else
+		s->undo_obstacle = sets_variable ? "the last line only changed a variable" : NULL;
 	if (has_returned && r->count == 1) /* CLIENT now lists the program */
 		s->bytes_after_steps = 0;
 	line_reader_printed(r, buf_bytes(out));

@@ -76,7 +76,7 @@ struct session {
 	struct last_filters *last_filters; /* see session_defer_filters */
 	bool sourcing;			   /* the command comes from a script, through `source` */
 	unsigned loads;			   /* see session_loads */
-	bool follows_rejected_line; /* the last typed line failed, and nothing has run since */
+	const char *undo_obstacle;  /* why the last typed line cannot be undone; NULL: it can */
 	bool has_annotations;	    /* session_annotate has kept a line since the last load */
 	struct app *screen;	    /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;

@@ -178,9 +178,10 @@ const struct command_row cmd_back = {
 	"returns to them. "
 	"Typed as `undo`, it begins the new branch at once, so `save` omits them; "
 	"in a sourced file, `serve` and `connect`, it only goes back. "
-	"At a terminal, `undo` alone takes back the last line, even if that is narration, a "
-	"question or "
-	"a rejected line, and the default unit is the command once you have added one to a script. "
+	"At a terminal, `undo` alone takes back narration or a question that you have just typed, "
+	"and nothing after a rejected line or an assignment. "
+	"There, the default unit is the command once you have added one to a script, and undoing "
+	"the command that left a demo returns to the demo. "
 	"`undo` never drops a script's later steps: a terminal rejects it, and a pipe only goes "
 	"back.",
     .example = "back event 3",

@@ -476,6 +476,35 @@ void player_prepare_forward(struct player *p)
 		player_leave_empty_branch(p);
 }
 
+/* Returns the input of `script` at which the next command left it; SIZE_MAX if that command did not. */
+static size_t detour_start(const struct player *p, const struct branch *script)
+{
+	size_t n = p->at.input;
+
+	if (!script->script || n == p->b->inputs.n || branch_shares_input(p->b, script, n))
+		return SIZE_MAX;
+	/* The player may have inserted commands before it, such as `stepping off`. */
+	for (; n && !branch_shares_input(p->b, script, n - 1); n--) {
+		const struct input *in = p->b->inputs.v[n - 1];
+
+		if (in->typed || in->by_key || in->setup)
+			return SIZE_MAX;
+	}
+	return n < script->inputs.n && input_is_addition(script->inputs.v[n]) ? SIZE_MAX : n;
+}
+
+bool player_undo_detour(struct player *p)
+{
+	for (const struct branch *b = p->b; !p->under_way && (b = player_parent_of(p, b));) {
+		size_t n = detour_start(p, b);
+
+		if (n != SIZE_MAX)
+			return player_switch(p, b->name) &&
+			       (p->at.input == n || player_seek(p, (struct player_position){n, 0}));
+	}
+	return false;
+}
+
 void player_keep_lessons(struct player *p, bool on)
 {
 	p->keeps_lessons = on;

@@ -167,6 +167,9 @@ bool player_has_script_from(const struct player *p, size_t first);
 /* After a move back, leaves the later commands to another branch, as a typed command would.  Does
  * nothing inside a command. */
 void player_drop_later_commands(struct player *p);
+/* If the next command is the one that left a script, returns to where it left.  Otherwise
+ * returns false. */
+bool player_undo_detour(struct player *p);
 /* In an empty branch, switches to the same position in its parent. */
 void player_leave_empty_branch(struct player *p);
 /* Call it before a move forward.  At the end of an empty branch, it returns to the parent's commands. */

@@ -216,11 +216,12 @@ class UndoAndSave(Case):
 class UndoOtherLines(Case):
     TEXTS = '# mine', '#? mine', '#= mine', '#mine', 'say mine', 'ask mine'
     REJECTED = 'pit a 1', 'put b', 'kill S9', 'show nothing', 'demo missing.scope'
+    ASSIGNMENTS = 'L=5', 'export M=6', 'unset L'
 
     def test_only_the_last_line_is_taken_back(self):
         for front_end in FRONT_ENDS:
             expected = self.session(front_end, 'put a 1', '# kept')
-            undone = [line for typed in self.TEXTS + self.REJECTED for line in (typed, 'undo')]
+            undone = [line for typed in self.TEXTS + self.REJECTED + self.ASSIGNMENTS for line in (typed, 'undo')]
             self.assertEqual(self.session(front_end, 'put a 1', '# kept', *undone), expected, front_end)
 
     def test_each_further_undo_takes_back_one_more(self):
@@ -262,6 +263,28 @@ class UndoOfAScriptsStep(Case):
             self.pipe(*place, 'save before.scope', 'undo', 'save after.scope')
             self.assertEqual(self.read('after.scope'), self.read('before.scope'), place)
         self.assertNotIn('\na\n', self.pipe(*self.PLACES[1], 'undo', 'get a').stdout)
+
+
+class UndoOfADetour(Case):
+    PLACES = (['demo lesson.scope'], ['demo lesson.scope', 'goto 1'], ['demo 1', 'goto 3'], ['demo 3', 'goto 2.2'],
+              ['demo script.scope', 'goto end', 'goto 1'])
+    DETOURS = ['get a', 'undo'], ['put x 1', 'kill S2', 'undo', 'undo'], ['put x 1; put y 1', 'undo 2']
+
+    def test_the_lesson_is_whole_and_continues(self):
+        for front_end, place in itertools.product(FRONT_ENDS, self.PLACES):
+            expected = self.session(front_end, *place, 'continue')
+            for detour in self.DETOURS:
+                self.assertEqual(self.session(front_end, *place, *detour, 'continue'), expected, (front_end, place, detour))
+
+    def test_repl_names_the_command(self):
+        for place in self.PLACES:
+            self.assertIn('Undone: get a', self.printed_at_terminal(*place, 'get a', 'undo'), place)
+
+    def test_a_new_cluster_is_no_detour(self):
+        self.assertEqual(commands(self.session('screen', *self.PLACES[1], 'new', 'put x 1', 'undo')), ['new --etcd=3.6'])
+
+    def test_its_branch_keeps_the_command(self):
+        self.assertEqual(commands(self.session('screen', *self.PLACES[1], 'put x 1', 'undo', 'branch b')), ['put a 1', 'put x 1'])
 
 
 class CutStep(Case):

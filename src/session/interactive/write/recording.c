@@ -379,7 +379,7 @@ void session_annotate(struct session *s, struct bytes line)
 	journal_annotation(s->journal, line, &s->warning);
 	player_annotate(s->player, line);
 	s->has_annotations = true;
-	s->follows_rejected_line = false;
+	s->undo_obstacle = NULL;
 	session_record_annotation(s, line);
 }
 
