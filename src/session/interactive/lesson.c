@@ -10,6 +10,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/stored_positions.h"
+#include "session/script/from.h"
 #include "session/script/migrate.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
@@ -78,6 +79,20 @@ static size_t written_number(const struct player *p, size_t i, enum lesson_conte
 	while (i-- > 0)
 		number += is_written(p, i, content);
 	return number;
+}
+
+bool lesson_needs_file(const struct player *p)
+{
+	struct buf script = {0};
+	bool found = false;
+
+	for (size_t i = 0; i < player_branches(p); i++)
+		if (is_written(p, i, LESSON_CURRENT))
+			player_write_own(p, i, &script);
+	for (struct bytes rest = buf_bytes(&script), line; !found && scope_next_line(&rest, &line);)
+		found = from_is_in(line);
+	buf_free(&script);
+	return found;
 }
 
 /* Removes the answers, and the narration of steps with a question, which gives them away.  Each

@@ -176,7 +176,7 @@ const struct command_row cmd_back = {
 	"forward. "
 	"If you type a command instead, they are kept in another branch; the `branch` command "
 	"returns to them. "
-	"Typed as `undo`, it begins the new branch at once, so `save` omits them; "
+	"Typed as `undo`, it takes them out of this branch at once, so `save` omits them; "
 	"in a sourced file, `serve` and `connect`, it only goes back. "
 	"At a terminal, `undo` alone takes back narration or a question that you have just typed, "
 	"and nothing after a rejected line or an assignment. "

@@ -116,19 +116,33 @@ static struct from from_of(const struct command_line *l)
 	return f;
 }
 
+/* Parses the line into l, into which the result points. */
+static struct from from_of_line(struct command_line *l, struct bytes line)
+{
+	bool is_new = bytes_find(line, BYTES("--from")) && command_line_peek(l, line) &&
+		      l->row->layer == LAYER_STAGE;
+
+	return is_new ? from_of(l) : (struct from){0};
+}
+
+bool from_is_in(struct bytes line)
+{
+	struct command_line l = {0};
+	bool names_file = from_of_line(&l, line).path.n > 0;
+
+	command_line_free(&l);
+	return names_file;
+}
+
 void from_record(struct buf *out, struct bytes line)
 {
 	struct buf why = {0}, hex = {0};
 	struct command_line l = {0};
+	struct from f = from_of_line(&l, line);
 
 	buf_put_bytes(out, line);
-	if (!bytes_find(line, BYTES("--from")))
-		return;
-	if (command_line_read(&l, line, &why) && l.row && l.row->layer == LAYER_STAGE) {
-		struct from f = from_of(&l);
-		if (f.path.n && !f.sha256.n && digest(f.path, &hex, &why))
-			add_digest(out, line, buf_str(&hex));
-	}
+	if (f.path.n && !f.sha256.n && digest(f.path, &hex, &why))
+		add_digest(out, line, buf_str(&hex));
 	command_line_free(&l);
 	buf_free(&why);
 	buf_free(&hex);

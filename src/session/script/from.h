@@ -25,6 +25,8 @@ bool from_is_meant(const struct from *f, struct buf *why);
  * line.  On failure returns false with the reason in `why`, and the simulation is unchanged. */
 bool from_fill(struct shell *sh, struct bytes path, struct buf *notes, struct buf *why);
 
+/* Returns true if the line is a `new --from=FILE`. */
+bool from_is_in(struct bytes line);
 /* Appends a command line for a recording.  A `new --from=FILE` without --sha256 gets that flag, so
  * that it replays only with the same file. */
 void from_record(struct buf *out, struct bytes line);

@@ -419,6 +419,12 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 			struct buf *err)
 {
 	struct buf page = {0}, text = {0};
+
+	if (lesson_needs_file(s->player)) {
+		buf_puts(err, "a page cannot read the file of `new --from`: use `save FILE`, or "
+			      "export a picture or a worksheet");
+		return false;
+	}
 	bool ok = ready_page(&page, err);
 
 	if (ok)
