@@ -245,7 +245,8 @@ static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t 
 	buf_put_bytes(&out, full_name(word));
 	put_sorted(&out, rest);
 	*pattern = keep(e, buf_bytes(&out));
-	if (!pattern_check_command((struct bytes){pattern->p + name_at, pattern->n - name_at},
+	if (pattern_check_comment(e, text, line) &&
+	    !pattern_check_command((struct bytes){pattern->p + name_at, pattern->n - name_at},
 				   name_suffices, &err))
 		exercise_fail(e, line, "%s", err.p);
 	buf_free(&out);
@@ -261,7 +262,6 @@ bool parse_allow(struct exercise *e, struct bytes text, size_t line)
 		return exercise_fail(e, line,
 				     "missing commands: expected `allow get, put, faults`");
 	pattern_check_typography(e, text, line);
-	pattern_check_comment(e, text, line);
 	while (!e->error && bytes_split(&text, ',', &item)) {
 		if (bytes_is(without_outer_whitespace(item), "faults"))
 			pattern = BYTES("faults");
@@ -396,7 +396,8 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 	if (c->kind == CONDITION_RESPONSE)
 		return parse_command_pattern(e, text, line, false, &c->subject);
 	c->subject = keep(e, text);
-	return e->reads_trace = true;
+	e->reads_trace = true;
+	return pattern_check_trace(e, text, line);
 }
 
 static bool is_in_history(const struct exercise_condition *c)

@@ -2,7 +2,6 @@
 
 #include <ctype.h>
 
-#include "base/split.h"
 #include "commands/etcdctl/rows.h"
 #include "etcd/api/version.h"
 #include "session/attempt/pattern.h"
@@ -10,6 +9,7 @@
 #include "shell/interpreter/shell.h"
 #include "shell/interpreter/spelling.h"
 #include "shell/interpreter/syntax/parse.h"
+#include "sim/cluster/client/address.h"
 
 /* The word up to its first wildcard or variable. */
 static struct bytes literal_start(struct bytes word)
@@ -27,37 +27,82 @@ static bool is_flag(struct bytes word)
 	       (word.p[1] == '-' || isalpha((unsigned char)word.p[1]));
 }
 
-static bool rejects_example(const struct command_row *row, const struct flag_row *f,
-			    struct bytes value)
+/* Runs the line on a new cluster. */
+static bool version_rejects(unsigned version, struct bytes line)
 {
-	struct buf line = {0}, ignored = {0};
+	struct buf ignored = {0};
 	struct config cfg;
 
 	config_init(&cfg);
-	cfg.etcd_version = ETCD_NEWEST;
+	cfg.etcd_version = version;
 	struct shell *sh = shell_new(&cfg, NULL);
 
-	buf_printf(&line, "%s --%s=", row->example, f->name);
-	spelling_put_word(&line, value);
-	shell_begin(sh, buf_bytes(&line), &ignored);
+	shell_begin(sh, line, &ignored);
 	bool rejects = sh->rejections > 0;
 
 	shell_free(sh);
-	buf_free(&line);
 	buf_free(&ignored);
 	return rejects;
 }
 
-/* Only the command knows the values that it takes besides the listed ones. */
-static bool rejects_keyword(const struct command_row *row, const struct flag_row *f,
-			    struct bytes value)
+static bool is_rejected(struct bytes line)
 {
-	struct bytes listed = value;
+	return version_rejects(ETCD_NEWEST, line) && version_rejects(ETCD_OLDEST, line);
+}
 
-	for (struct bytes rest = bytes_of(f->values); bytes_split(&rest, '|', &listed);)
-		if (bytes_eq(listed, value))
-			return false;
-	return rejects_example(row, f, value) && !rejects_example(row, f, listed);
+/* Returns true if the line is rejected, but not with `valid` in place of its bytes from `at` on. */
+static bool has_invalid_end(struct buf *line, size_t at, struct bytes valid)
+{
+	if (!is_rejected(buf_bytes(line)))
+		return false;
+	line->n = at;
+	spelling_put_word(line, valid);
+	return !is_rejected(buf_bytes(line));
+}
+
+/* Only the command knows the values that it takes.  Those of the simulator's commands may depend on the
+ * cluster, unless they are keywords. */
+static bool rejects_value(const struct command_row *row, const struct flag_row *f,
+			  struct bytes value)
+{
+	struct bytes valid = bytes_of(flag_default(f));
+	struct buf line = {0};
+
+	if (flag_has_keyword_values(f))
+		valid = (struct bytes){f->values, strcspn(f->values, "|")};
+	else if (f->type != FLAG_STRING || row->group != GROUP_ETCDCTL)
+		return false;
+	buf_printf(&line, "%s --%s=", row->example, f->name);
+	size_t at = line.n;
+
+	spelling_put_word(&line, value);
+	bool rejects = has_invalid_end(&line, at, valid);
+
+	buf_free(&line);
+	return rejects;
+}
+
+/* Returns true if etcdctl rejects the arguments up to the first flag or wildcard, but takes a single
+ * number.  Which members there are depends on the cluster. */
+static bool rejects_arguments(const struct command_row *row, struct bytes words)
+{
+	struct buf line = {0};
+
+	if (row->group != GROUP_ETCDCTL || row->is_program || row == &cmd_lock ||
+	    (row->arguments && strstr(row->arguments, "@member")))
+		return false;
+	buf_printf(&line, "%s -- ", row->name);
+	size_t at = line.n;
+
+	for (struct bytes word; (word = pattern_next_word(&words)).n && !is_flag(word) &&
+				pattern_is_literal(word) && literal_start(word).n == word.n;) {
+		spelling_put_word(&line, word);
+		buf_putc(&line, ' ');
+	}
+	bool rejects = line.n > at && has_invalid_end(&line, at, BYTES("1"));
+
+	buf_free(&line);
+	return rejects;
 }
 
 /* Replaces `out` with the spelling of one flag as it is typed; empty if the command rejects it. */
@@ -71,8 +116,7 @@ static void spell_flag(struct buf *out, const struct command_row *row, struct by
 		ok = parse_flags(&p, row, &word, 1, out);
 	}
 	for (size_t i = 0; ok && i < row->nflags; i++)
-		if (p.own[i].set && flag_has_keyword_values(&row->flags[i]))
-			ok = !rejects_keyword(row, &row->flags[i], p.own[i].text);
+		ok = !p.own[i].set || !rejects_value(row, &row->flags[i], p.own[i].text);
 	buf_clear(out);
 	if (ok)
 		spelling_put_flags(out, &p);
@@ -159,6 +203,7 @@ static bool begins_with_command(struct bytes words)
 static bool check_words(const struct command_row *row, struct bytes words, bool name_suffices,
 			struct buf *err)
 {
+	const struct bytes all = words;
 	struct bytes word = pattern_next_word(&words);
 	bool lacks_argument = needs_argument(row) && (word.n ? is_flag(word) : !name_suffices);
 	struct buf spelled = {0};
@@ -179,6 +224,9 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 	if (lacks_argument && !err->n)
 		buf_printf(err, "%s without an argument can never match: expected `%s *`",
 			   row->name, row->name);
+	if (!err->n && rejects_arguments(row, all))
+		buf_printf(err, "%s can never match with these arguments: expected `%s`", row->name,
+			   row->usage);
 	if (row->layer != LAYER_SHELL && !name_suffices && !err->n)
 		buf_printf(err, "%s can never match: expected a command that acts on the cluster",
 			   row->name);
@@ -216,6 +264,35 @@ bool pattern_check_command(struct bytes pattern, bool name_suffices, struct buf 
 			return true;
 	}
 	return false;
+}
+
+/* Returns false, and invalidates the exercise, unless the word can match one of the names. */
+static bool check_choice(struct exercise *e, struct bytes word, const struct buf *names,
+			 size_t line)
+{
+	struct bytes rest = buf_bytes(names);
+
+	for (struct bytes name; (name = pattern_next_word(&rest)).n;)
+		if (pattern_matches(word, name, name) || memchr(word.p, '$', word.n))
+			return true;
+	return exercise_fail(e, line, "\"%.*s\" can never match: expected one of%s", (int)word.n,
+			     word.p, names->p);
+}
+
+bool pattern_check_trace(struct exercise *e, struct bytes pattern, size_t line)
+{
+	struct bytes place = pattern_next_word(&pattern), kind = pattern_next_word(&pattern);
+	struct buf places = {0}, kinds = {0};
+
+	for (unsigned i = 0; i < ADDRESS_REAL; i++)
+		buf_printf(&places, " %s", link_end_name(i));
+	for (enum trace_kind k = 0; k <= TRACE_LOG; k++)
+		buf_printf(&kinds, " %s", trace_kind_name(k));
+	if (!bytes_is(place, "*") && check_choice(e, place, &places, line))
+		check_choice(e, kind, &kinds, line);
+	buf_free(&places);
+	buf_free(&kinds);
+	return !e->error;
 }
 
 static bool is_in_set_up(const struct exercise *e, struct bytes word)

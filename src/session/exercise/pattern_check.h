@@ -8,6 +8,8 @@
  * (shell/interpreter/spelling.h).  With `name_suffices`, a command's name alone does.  Otherwise
  * replaces `err` with what is wrong. */
 bool pattern_check_command(struct bytes pattern, bool name_suffices, struct buf *err);
+/* Returns false, and invalidates the exercise, if no trace line begins with the pattern's first two words. */
+bool pattern_check_trace(struct exercise *e, struct bytes pattern, size_t line);
 /* Returns false, and invalidates the exercise, if the pattern has the word `#`, and neither the task
  * nor a command that has been read has that character. */
 bool pattern_check_comment(struct exercise *e, struct bytes pattern, size_t line);
