@@ -201,6 +201,7 @@ const char *web_error(void)
 
 static void write_all_branches(struct player *p)
 {
+	page.saved_inputs = player_end(p).input;
 	lesson_write(p, LESSON_ALL_BRANCHES, &page.answer);
 }
 
@@ -208,7 +209,6 @@ const char *web_lesson(int all_branches)
 {
 	app_end_motion(&page.app);
 	app_stop_clock(&page.app);
-	page.saved_inputs = player_end(page.app.p).input;
 	buf_clear(&page.answer);
 	if (all_branches)
 		player_without_resting(page.app.p, write_all_branches);

@@ -9,7 +9,7 @@ struct web_state {
 	struct app app;
 	struct plain listener;
 	struct buf room, answer, error;
-	size_t saved_inputs; /* when web_lesson was last called */
+	size_t saved_inputs; /* of the current branch, when all branches were last written */
 };
 
 extern struct web_state page;

@@ -315,6 +315,20 @@ async function crashDuringALongCommand() {
   }
 }
 
+// The page stores nothing while only the clock runs, but the end of a long command is new work.
+async function longCommandUnderTheClock()
+{
+	await open(page);
+	await run("put a 1");
+	await key("Escape");
+	await key("a");
+	await until("the running clock", () => value("calls.web_is_moving()"));
+	await value(
+	    `act(() => { callWith("wait 2000\\n", calls.web_paste); if (!calls.web_is_busy()) throw Error("too short"); keepWork(); })`);
+	await until("the stored wait",
+		    async () => (await storedWork()).join().includes("wait 2000\n"));
+}
+
 async function commandsInACounterexample() {
   await open(page);
   await run("exercise counter", "put /n 5", "submit");
@@ -441,8 +455,9 @@ async function releasedStorage() {
   server.close();
 }
 
-check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork, twoTabs, teachersPage, teachersLessonLeftAtOnce,
-  fullStorage, anotherComputer,
-  uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses, namesOfObjectProperties, damagedStorage, files,
-  savedFileIsOpened, longCommand, crashDuringALongCommand, commandsInACounterexample, links,
-  linkNamesItsAttempt, linksChangeNothing, releasedStorage);
+check(firstSpaceOnAStillPage, firstSpaceDuringTheOpening, fiveExercises, startingAgainKeepsWork,
+      twoTabs, teachersPage, teachersLessonLeftAtOnce, fullStorage, anotherComputer,
+      uncheckedSolutionsAreLeftOut, whatPassesIsRestored, solutionThatNoLongerPasses,
+      namesOfObjectProperties, damagedStorage, files, savedFileIsOpened, longCommand,
+      crashDuringALongCommand, longCommandUnderTheClock, commandsInACounterexample, links,
+      linkNamesItsAttempt, linksChangeNothing, releasedStorage);
