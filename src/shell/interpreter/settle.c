@@ -168,7 +168,7 @@ static void resume_late(struct shell *s, struct job *j)
 		struct output_marker marker = {&s->late_parts,
 					       {.begin = s->late.n,
 						.request = j->number,
-						.command = j->command,
+						.command = output_command(j->command, j->number),
 						.kind = output_first_kind(line),
 						.is_late = true}};
 

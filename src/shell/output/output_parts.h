@@ -41,6 +41,13 @@ struct output_part {
 	bool is_late;  /* it follows the command's own output, and bypasses its filters */
 };
 
+/* Returns output_part.command for the lines of request rN.  A command that a watch runs has no number,
+ * and gets one that no other command has. */
+static inline uint32_t output_command(uint32_t command, uint64_t request)
+{
+	return command ? command : -(uint32_t)request;
+}
+
 /* The parts of a text that is kept beside them, in order.  Starts zeroed; free it with vec_free. */
 struct output_parts {
 	struct output_part *v;

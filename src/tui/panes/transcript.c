@@ -61,7 +61,8 @@ static void put_scene_command(const struct scene *s, struct buf *out)
 struct origin_of_request {
 	const char
 	    *text; /* with its `as NAME` if it runs in the background; NULL: it is not known */
-	uint32_t command; /* its number */
+	uint32_t command; /* its number; 0: a watch runs it */
+	uint64_t request;
 };
 
 static struct origin_of_request origin_of(const struct scene *s, uint64_t number,
@@ -71,8 +72,8 @@ static struct origin_of_request origin_of(const struct scene *s, uint64_t number
 	struct player_input typed = player_background_command(s->p, number);
 
 	if (typed.text || !label)
-		return (struct origin_of_request){typed.text, typed.command};
-	return (struct origin_of_request){label->text, label->command};
+		return (struct origin_of_request){typed.text, typed.command, number};
+	return (struct origin_of_request){label->text, label->command, number};
 }
 
 /* The call of request rN; NULL if it is not among the latest. */
@@ -85,8 +86,10 @@ static const struct call *numbered_call(const struct world *w, uint64_t number)
 }
 
 /* Attributes the reply from `begin` on to a command, unless that is the exchange's own. */
-static void mark_origin(struct exchange *e, size_t begin, uint32_t command)
+static void mark_origin(struct exchange *e, size_t begin, struct origin_of_request origin)
 {
+	uint32_t command = output_command(origin.command, origin.request);
+
 	if (command != e->number)
 		output_mark(&e->parts, (struct output_part){
 					   .begin = begin, .end = e->reply.n, .command = command});
@@ -105,7 +108,7 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
 	canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
 	buf_puts(&e->reply, ": ");
-	mark_origin(e, begin, origin.command);
+	mark_origin(e, begin, origin);
 	buf_free(&typed);
 	buf_free(&brief);
 }
@@ -192,7 +195,7 @@ static void add_pending(struct exchange *own, struct exchange *other, const stru
 		put_origin(e, origin);
 		buf_printf(&e->reply, "waiting for %s to respond ...",
 			   address_name(call_address(call)));
-		mark_origin(e, begin, origin.command);
+		mark_origin(e, begin, origin);
 		buf_putc(&e->reply, '\n');
 		shown++;
 	}

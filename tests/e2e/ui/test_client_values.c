@@ -425,6 +425,25 @@ static void a_candidate_and_an_observer_both_show_the_leader(void **state)
 	rig_close(&r);
 }
 
+static void each_command_of_a_watch_has_its_own_row(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"watch a -- get a; watch a -- get a; put a 1", "   OK\n   get a: a  1 … more"},
+	    {"watch a -- put b 2 --endpoints=S3; pause-member S3; put a 1", "   OK\n   put b 2 "},
+	    {"lease grant 3; put a 1 --lease=1; watch a -- put b 2; wait 5",
+	     "(mod 3)\n   put b 2: OK\n"}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, cases[i][0]);
+		assert_contains(rig_draw(&r, 80, 40), cases[i][1]);
+		rig_close(&r);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -433,6 +452,7 @@ int main(void)
 	    cmocka_unit_test(a_value_shares_no_row_with_another_request),
 	    cmocka_unit_test(no_row_joins_the_output_of_two_commands),
 	    cmocka_unit_test(a_candidate_and_an_observer_both_show_the_leader),
+	    cmocka_unit_test(each_command_of_a_watch_has_its_own_row),
 	    cmocka_unit_test(a_path_as_a_value_keeps_its_prefix),
 	    cmocka_unit_test(the_prompts_of_txn_leave_room_for_its_result),
 	    cmocka_unit_test(a_value_that_occurs_in_the_command_is_kept),
