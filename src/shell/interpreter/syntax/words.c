@@ -8,6 +8,7 @@
 #include "base/go/hex.h"
 #include "base/text.h"
 #include "shell/interpreter/screen_setting.h"
+#include "shell/interpreter/syntax/filter_words.h"
 
 /* A limit, so that a typing mistake does not take all memory. */
 #define REPEAT_MAX (64u << 20)
@@ -329,104 +330,14 @@ bool words_unquote(struct buf *out, struct bytes word)
 	return ok;
 }
 
-/* head [-N] [-n N], tail, grep [-v] TEXT, wc -l, cat: the words of one filter. */
-/* What follows `auger`, with its flag in any of the usual spellings. */
-static bool read_auger(struct pipe *p, const struct bytes *w, size_t n, struct buf *err)
-{
-	static const char *const flags[] = {"-o", "-o=", "--output", "--output="};
-	struct bytes form = n == 1 ? BYTES("yaml") : BYTES("");
-
-	for (size_t i = 0; n > 1 && i < sizeof flags / sizeof *flags; i++) {
-		struct bytes flag = bytes_of(flags[i]);
-
-		if (n == 3 && bytes_eq(w[1], flag))
-			form = w[2];
-		if (n == 2 && bytes_starts(w[1], flag))
-			form = (struct bytes){w[1].p + flag.n, w[1].n - flag.n};
-	}
-	p->kind = bytes_is(form, "json") ? PIPE_JSON : PIPE_YAML;
-	p->sees_only_value = true;
-	if ((bytes_is(form, "json") || bytes_is(form, "yaml")) && bytes_is(w[0], "decode"))
-		return true;
-	buf_puts(err, "unsupported auger command: expected `auger decode [-o yaml|json]`");
-	return false;
-}
-
-static struct pipe kubectl_pipe(struct words *l, const struct bytes *w, size_t n)
-{
-	buf_clear(&l->piped);
-	for (size_t i = 0; i < n; i++) {
-		buf_put_bytes(&l->piped, w[i]);
-		buf_putc(&l->piped, 0);
-	}
-	return (struct pipe){.kind = PIPE_KUBECTL, .text = buf_bytes(&l->piped)};
-}
-
-static bool read_pipe(struct words *l, const struct bytes *w, size_t n, struct buf *err)
-{
-	struct pipe p = {.count = 10};
-
-	if (n == 0) {
-		buf_puts(err, "missing filter after |: expected head, tail, grep, wc -l or cat");
-		return false;
-	}
-	bool head = bytes_is(w[0], "head");
-	if (head || bytes_is(w[0], "tail")) {
-		p.kind = head ? PIPE_HEAD : PIPE_TAIL;
-		struct bytes number = n == 3 && bytes_is(w[1], "-n") ? w[2]
-				      : n == 2			     ? w[1]
-								     : (struct bytes){0};
-		if (n == 2 && number.n > 1 && number.p[0] == '-')
-			number = number.p[1] == 'n' ? (struct bytes){number.p + 2, number.n - 2}
-						    : (struct bytes){number.p + 1, number.n - 1};
-		if (n > 1 && !go_parse_uint(number, 10, &p.count, NULL)) {
-			buf_printf(
-			    err,
-			    "invalid argument for %s: expected 0 to 2^64-1 lines, as in `%s -5`",
-			    head ? "head" : "tail", head ? "head" : "tail");
-			return false;
-		}
-	} else if (bytes_is(w[0], "grep")) {
-		if (!grep_parse(&p.grep, &p.text, w + 1, n - 1, err))
-			return false;
-		p.kind = PIPE_GREP;
-	} else if (bytes_is(w[0], "hexdump") && n == 2 && bytes_is(w[1], "-C")) {
-		p.kind = PIPE_HEXDUMP;
-	} else if (bytes_is(w[0], "wc") && n == 2 && bytes_is(w[1], "-l")) {
-		p.kind = PIPE_COUNT;
-	} else if (bytes_is(w[0], "cat") && n == 1) {
-		p.kind = PIPE_CAT;
-	} else if (bytes_is(w[0], "base64") && n == 2 &&
-		   (bytes_is(w[1], "-d") || bytes_is(w[1], "--decode"))) {
-		p.kind = PIPE_BASE64;
-	} else if (bytes_is(w[0], "kubectl")) {
-		p = kubectl_pipe(l, w + 1, n - 1);
-	} else if (bytes_is(w[0], "auger")) {
-		if (!read_auger(&p, w + 1, n - 1, err))
-			return false;
-	} else {
-		buf_printf(err,
-			   "cannot pipe into \"%.*s\": no host program is run; head [-N], tail "
-			   "[-N], grep [-v] TEXT, wc -l, cat, base64 -d, hexdump -C and auger "
-			   "decode are built in",
-			   (int)w[0].n, w[0].p);
-		return false;
-	}
-	if (l->npipes == PIPES_MAX) {
-		buf_printf(err, "too many filters: at most %d", PIPES_MAX);
-		return false;
-	}
-	l->pipes[l->npipes++] = p;
-	return true;
-}
-
 /* Takes the words from the first | on off the command and reads them as filters. */
 static bool read_pipes(struct words *l, size_t from, const size_t *bars, size_t nbars,
 		       struct buf *err)
 {
 	for (size_t i = 0; i < nbars; i++) {
 		size_t begin = bars[i], end = i + 1 < nbars ? bars[i + 1] : l->words.n;
-		if (!read_pipe(l, begin < end ? &l->words.v[begin] : NULL, end - begin, err))
+		if (!filter_words_read(l, begin < end ? &l->words.v[begin] : NULL, end - begin,
+				       err))
 			return false;
 	}
 	if (nbars)
