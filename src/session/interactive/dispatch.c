@@ -14,6 +14,7 @@
 #include "session/interactive/host.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/typed.h"
+#include "session/interactive/undo.h"
 
 /* --- commands of the screen */
 
@@ -342,62 +343,6 @@ static enum session_result run_explicit(struct session *s, const struct command_
 	return session_run_here(s, l, out, err);
 }
 
-/* In a journal or a sourced script, and with a host, `undo` is only another name of `back`. */
-static bool is_undo(const struct session *s, const struct command_line *l)
-{
-	return l->row == &cmd_back && bytes_is(l->args[-1], "undo") && !s->restoring &&
-	       !s->sourcing && !s->host;
-}
-
-/* At a terminal, `undo` without arguments takes back nothing before the last typed line.  Returns true if that
- * was no command, and has been dealt with.  In a pipe, comments describe the commands around them. */
-static bool undo_other_line(struct session *s, const struct command_line *l, struct buf *message)
-{
-	if (!is_undo(s, l) || l->nargs || !session_is_typed_at_terminal(s))
-		return false;
-	if (!s->undo_obstacle)
-		return session_remove_annotation(s, message);
-	buf_printf(message,
-		   "Nothing was undone: %s. Type `undo` again to take back what came before it.",
-		   s->undo_obstacle);
-	return true;
-}
-
-/* Where an `undo` began. */
-struct undo_start {
-	struct player_position at;
-	size_t inputs_begun;
-};
-
-/* After the move, takes the commands out of the branch.  If a script's later steps would go with them,
- * a pipe has only gone back, and a terminal returns to the start and rejects the `undo`. */
-static enum session_result finish_undo(struct session *s, const struct command_line *l,
-				       struct undo_start start, struct buf *err)
-{
-	bool is_typed = session_is_typed_at_terminal(s), is_inside = player_at(s->player).event > 0;
-	bool drops_steps = !is_inside && player_has_script_from(s->player, start.inputs_begun) &&
-			   !(is_typed && player_has_undone_additions(s->player));
-
-	if (drops_steps && is_typed) {
-		player_seek(s->player, start.at);
-		session_write_place(s);
-		buf_puts(err, "cannot undo here without dropping the script's later steps: type "
-			      "`back` to step back");
-		return SESSION_ERROR;
-	}
-	if (drops_steps)
-		return SESSION_OK;
-	if (s->after_command)
-		s->after_command(s->after_command_arg, !is_inside);
-	session_choose_unplayed(s, l);
-	if (is_typed && player_undo_detour(s->player))
-		session_write_place(s);
-	else
-		session_drop_later_commands(s);
-	session_sync(s, err);
-	return SESSION_OK;
-}
-
 /* `err` may hold the warnings of the line's earlier commands.  Handlers take any message in their
  * buffer for their own, so each gets an empty one. */
 static enum session_result run_parsed(struct session *s, const struct command_line *l,
@@ -419,8 +364,8 @@ static enum session_result run_parsed(struct session *s, const struct command_li
 	} else if (command_line_read(&explicit_line, buf_bytes(&text), &message)) {
 		result = run_explicit(s, &explicit_line, out, &message);
 	}
-	if (result == SESSION_OK && is_undo(s, l) && !is_undone)
-		result = finish_undo(s, l, start, &message);
+	if (result == SESSION_OK && !is_undone)
+		result = undo_finish(s, l, start, &message);
 	buf_put_on_new_line(err, buf_bytes(&message));
 	command_line_free(&explicit_line);
 	buf_free(&text);

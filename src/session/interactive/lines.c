@@ -181,6 +181,58 @@ static bool is_misencoded(const struct session *s, const struct command_line *l,
 	return true;
 }
 
+/* Runs the reader's current command.  Sets *names_variables if it needs the note on variables. */
+static enum session_result run_command(struct session *s, bool *names_variables, struct buf *out,
+				       struct buf *err)
+{
+	struct line_reader *r = &s->reader;
+	struct player_position start = player_at(s->player);
+	size_t printed = out->n;
+
+	if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
+		s->is_reporting = true;
+	s->warned_bytes = err->n;
+	enum session_result result = is_misencoded(s, &r->command, err)
+					 ? SESSION_ERROR
+					 : session_run_parsed(s, &r->command, out, err);
+
+	if (result == SESSION_ERROR && script_status_is_handled(r)) {
+		tell_host(s, session_error(s, err));
+		report_rest(s, result, &r->command, err);
+	}
+	result = sourced_note_status(s, r, result,
+				     output_slice(session_output(s, out), printed, SIZE_MAX));
+	*names_variables |= needs_note_on_variables(s, start);
+	if (!s->host)
+		unknown_lease_note(r, player_shell(s->player));
+	if (s->after_command)
+		s->after_command(s->after_command_arg, false);
+	return result;
+}
+
+/* For a line that has not moved the player; see undo_obstacle in struct session. */
+static const char *undo_obstacle(const struct session *s, enum session_result result, bool is_read,
+				 bool sets_variable)
+{
+	bool has_failed = result == SESSION_ERROR || (s->reader.count && !session_succeeded(s));
+
+	if (has_failed && !(is_read && s->reader.command.row == &cmd_back))
+		return "the last line was rejected";
+	return sets_variable ? "the last line only changed a variable" : NULL;
+}
+
+static void put_line_warnings(struct session *s, struct bytes line, bool names_variables,
+			      struct buf *err)
+{
+	if (s->reader.is_typed)
+		pasted_lookalikes(line, err);
+	pasted_warn_of_host(line, &s->noted_host, err);
+	if (names_variables)
+		variables_put_note(err, &s->reader.pasted.variables);
+	if (bytes_is(line, "etcdctl"))
+		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
+}
+
 /* The stages of a typed line, once its block is complete. */
 static enum session_result run_block(struct session *s, struct buf *out, struct buf *err)
 {
@@ -199,53 +251,21 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 
 	journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
-	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err)) {
-		struct player_position start = player_at(s->player);
-		size_t printed = out->n;
-
-		if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
-			s->is_reporting = true;
-		s->warned_bytes = err->n;
-		result = is_misencoded(s, &r->command, err)
-			     ? SESSION_ERROR
-			     : session_run_parsed(s, &r->command, out, err);
-		if (result == SESSION_ERROR && script_status_is_handled(r)) {
-			tell_host(s, session_error(s, err));
-			report_rest(s, result, &r->command, err);
-		}
-		result = sourced_note_status(
-		    s, r, result, output_slice(session_output(s, out), printed, SIZE_MAX));
-		names_variables |= needs_note_on_variables(s, start);
-		if (!s->host)
-			unknown_lease_note(r, player_shell(s->player));
-		if (s->after_command)
-			s->after_command(s->after_command_arg, false);
-	}
+	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err))
+		result = run_command(s, &names_variables, out, err);
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
 		result = SESSION_OK;
 	if (result == SESSION_ERROR)
 		player_reject_line(s->player, r->status.last = SCRIPT_STATUS_REJECTED);
-	bool has_failed = result == SESSION_ERROR || (r->count && !session_succeeded(s));
+	bool has_moved = position_cmp(player_at(s->player), before) != 0;
 
-	if (position_cmp(player_at(s->player), before) != 0)
-		s->undo_obstacle = NULL;
-	else if (has_failed && !(is_read && r->command.row == &cmd_back))
-		s->undo_obstacle = "the last line was rejected";
-	else
-		s->undo_obstacle = sets_variable ? "the last line only changed a variable" : NULL;
+	s->undo_obstacle = has_moved ? NULL : undo_obstacle(s, result, is_read, sets_variable);
 	if (has_returned && r->count == 1) /* CLIENT now lists the program */
 		s->bytes_after_steps = 0;
 	line_reader_printed(r, buf_bytes(out));
-	if (result != SESSION_ERROR) {
-		if (r->is_typed)
-			pasted_lookalikes(buf_bytes(&text), err);
-		pasted_warn_of_host(buf_bytes(&text), &s->noted_host, err);
-		if (names_variables)
-			variables_put_note(err, &r->pasted.variables);
-	}
-	if (result != SESSION_ERROR && bytes_is(buf_bytes(&text), "etcdctl"))
-		buf_puts(err, "warning: etcdctl needs a command; `help` lists them");
+	if (result != SESSION_ERROR)
+		put_line_warnings(s, buf_bytes(&text), names_variables, err);
 	tell_host(s, result == SESSION_ERROR ? session_error(s, err) : NULL);
 	report_rest(s, result, is_read ? &r->command : NULL, err);
 	if (is_read && result == SESSION_ERROR && r->next < r->count)
