@@ -87,6 +87,13 @@ for damage in '\0\0put b 2' '\0\0\n+ x\n!' '.\0\0put b 2' 'put b 2'; do
 	keeps_journal 'line 4 of the journal is damaged'
 done
 
+# Only the last command can have been running.  Only wait and step can come from a key.
+journal '> put a 1' '> put b 1' '> put c 1' . '> user add eve:secret'
+restores_as 'commands without their end marks' 'put a 1;put b 1;put c 1'
+has "$work/err" "stopped before \`user add ...\`"
+journal '> put a 1' . '> put b 1' . '> back' '~' . '> put c 1' .
+restores_as 'a move that is marked as made by a key' 'put a 1;put c 1'
+
 # The commands that were typed on a cluster which cannot be restored become comments.
 for load in '< /missing.scope' '> new --from=missing.db'; do
 	journal '> put a 1' . "$load" . '@ main 0 0' '> del a' . '> new' . '> put b 1' .
@@ -106,6 +113,19 @@ exec 3>&-
 has "$state"/journal-* "w $("$ETCDSCOPE" --version | cut -d ' ' -f 2)"
 restores_as 'typing errors' 'put a 1;put c 1'
 is 'status after typing errors' $status 0
+
+# The name of the session's script has a newline.
+odd="$work/two
+lines.scope"
+echo 'put a 1' >"$odd"
+rm -rf "$state"
+"$ETCDSCOPE" repl "$odd" <"$work/input" >"$work/out" 2>&1 &
+exec 3>"$work/input"
+printf '%s\n' 'goto end' 'put b 1' "save $work/odd.scope" >&3
+until [ -e "$work/odd.scope" ]; do sleep 0.05; done
+kill -KILL $! && wait
+exec 3>&-
+restores_as 'a script whose name has a newline' 'put a 1;put b 1'
 
 # The script of the session was edited after the crash.
 echo 'put a 2' >"$work/s.scope"

@@ -175,12 +175,13 @@ void journal_interrupt(struct journal *j, const char *branch, struct player_posi
 	put(j, err);
 }
 
-void journal_begin(struct journal *j, struct bytes text, struct buf *err)
+/* Writes a record whose text may have several lines. */
+static void put_text(struct journal *j, const char *mark, struct bytes text, struct buf *err)
 {
 	if (!j)
 		return;
 	j->used = true;
-	buf_puts(fresh_line(j), "> ");
+	buf_puts(fresh_line(j), mark);
 	for (const char *newline; text.n && (newline = memchr(text.p, '\n', text.n));) {
 		size_t n = (size_t)(newline + 1 - text.p);
 		buf_add(&j->line, text.p, n);
@@ -190,6 +191,11 @@ void journal_begin(struct journal *j, struct bytes text, struct buf *err)
 	buf_put_bytes(&j->line, text);
 	buf_putc(&j->line, '\n');
 	put(j, err);
+}
+
+void journal_begin(struct journal *j, struct bytes text, struct buf *err)
+{
+	put_text(j, "> ", text, err);
 }
 
 void journal_variable(struct journal *j, struct bytes name, const char *value, bool exported,
@@ -215,11 +221,7 @@ void journal_untyped(struct journal *j, struct buf *err)
 
 void journal_load(struct journal *j, const char *path, struct buf *err)
 {
-	if (!j)
-		return;
-	j->used = true;
-	buf_printf(fresh_line(j), "< %s\n", path);
-	put(j, err);
+	put_text(j, "< ", bytes_of(path), err);
 }
 
 void journal_script(struct journal *j, struct bytes text, struct buf *err)

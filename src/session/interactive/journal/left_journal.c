@@ -83,7 +83,7 @@ static void amend_record(struct record *last, char mark, struct bytes rest)
 		last->untyped = true;
 		break;
 	case '+':
-		if (last->kind == RECORD_COMMAND) {
+		if (last->kind == RECORD_COMMAND || last->kind == RECORD_LOAD) {
 			buf_putc(&last->text, '\n');
 			buf_put_bytes(&last->text, rest);
 		}
@@ -195,6 +195,17 @@ static bool has_text(const struct left_journal *l)
 	return false;
 }
 
+/* A command that another follows has ended, even if its mark is missing or damaged. */
+static void end_earlier_commands(struct left_journal *l)
+{
+	bool is_followed = false;
+
+	for (size_t i = l->records.n; i-- > 0;) {
+		l->records.v[i].ended |= is_followed;
+		is_followed |= l->records.v[i].kind == RECORD_COMMAND;
+	}
+}
+
 /* Returns NULL, or why it cannot be restored. */
 static const char *read_journal(struct left_journal *l)
 {
@@ -214,6 +225,7 @@ static const char *read_journal(struct left_journal *l)
 	for (size_t number = 2; scope_next_line(&rest, &line); number++)
 		if (line.n)
 			read_record(l, line, number);
+	end_earlier_commands(l);
 	struct record *last = l->records.n ? &l->records.v[l->records.n - 1] : NULL;
 	if (last && last->kind == RECORD_LOAD && !last->ended)
 		buf_clear(&last->script); /* a power cut may have taken the rest of it */

@@ -7,6 +7,7 @@
  * Scripts and demos are restored from the journal's copy; the notice says which have changed.
  */
 #include "base/text.h"
+#include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
@@ -332,7 +333,9 @@ static bool replay(struct restoring *g, const struct record *r, struct buf *err)
 	case RECORD_COMMAND:
 		if (g->lacks_cluster && !replaces_cluster(r))
 			return false;
-		return r->untyped ? pass_time(s, buf_bytes(&r->text), err) : run_command(g, r, err);
+		if (r->untyped && (row_of(r) == &cmd_wait || row_of(r) == &cmd_step))
+			return pass_time(s, buf_bytes(&r->text), err);
+		return run_command(g, r, err);
 	}
 	return true;
 }
@@ -407,9 +410,11 @@ static void tell(const struct restoring *g)
 	if (g->errors > 1)
 		buf_printf(b, "first of %zu errors: ", g->errors);
 	buf_put_bytes(b, buf_bytes(&g->first_error));
-	if (g->unended)
-		buf_printf(b, "; stopped before `%s`, which never ended",
-			   buf_str(&g->unended->text));
+	if (g->unended) {
+		buf_puts(b, "; stopped before `");
+		put_command(b, g->unended);
+		buf_puts(b, "`, which never ended");
+	}
 	if (g->aside.n)
 		buf_printf(b, "; nothing is being recorded: %s", buf_str(&g->aside));
 	buf_put_bytes(b, buf_bytes(&g->changed));
