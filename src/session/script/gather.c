@@ -160,7 +160,7 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 	if (g->text.n)
 		return go_on(g, line);
 	enum line_kind kind = scope_line_kind(line);
-	bool is_end = g->may_end && bytes_is(without_leading_blanks(line), "end");
+	bool is_end = g->may_end && bytes_is(without_outer_blanks(line), "end");
 
 	if (kind == LINE_NARRATION && !reader->is_typed)
 		transcript_note_comment(&reader->note, g->line,

@@ -31,6 +31,9 @@ a
 1'
 has "$work/err" 'pit'
 
+talk 'txn\n\nput a 2\n\n\nend \n'
+is 'a space after the end of a transaction' "$status $(cat "$work/err")" '0 '
+
 # The input ends in a transaction: as in a script, that is a mistake.
 talk 'put a 1\ntxn\nput a 2\n'
 is 'status of an open transaction' $status 2
