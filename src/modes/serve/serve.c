@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/os/message.h"
+#include "base/text_form.h"
 #include "modes/serve/activity/narrate.h"
 #include "modes/serve/control/control.h"
 #include "modes/serve/control/cut.h"
@@ -26,17 +27,23 @@ static bool serve_screen(void *serving, int ms)
 /* Is the script a recording, and the very file that --record names? */
 static bool goes_on(const struct serve_options *o)
 {
-	char title[sizeof RECORDING_TITLE] = "";
+	struct buf start = {0};
 	struct stat script, record;
 
 	if (!o->script || stat(o->script, &script) != 0 || stat(o->record, &record) != 0 ||
 	    script.st_dev != record.st_dev || script.st_ino != record.st_ino)
 		return false;
 	FILE *file = fopen(o->script, "re");
-	bool recorded =
-	    file && fgets(title, sizeof title, file) && strcmp(title, RECORDING_TITLE) == 0;
-	if (file)
-		fclose(file);
+	if (!file)
+		return false;
+	char raw[4 * sizeof RECORDING_TITLE]; /* enough for the title in UTF-16 */
+
+	buf_add(&start, raw, fread(raw, 1, sizeof raw, file));
+	fclose(file);
+	text_decode(&start);
+	bool recorded = bytes_starts(buf_bytes(&start), BYTES(RECORDING_TITLE));
+
+	buf_free(&start);
 	return recorded;
 }
 

@@ -76,6 +76,14 @@ class Released(Case):
         self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 6], 1)
         self.assertGreater(self.grant(), 2 ** 53)
 
+    def test_a_recording_that_an_editor_has_converted_continues(self):
+        for encoding, newline in ("utf-8", "\r\n"), ("utf-8-sig", "\n"), ("utf-16", "\r\n"):
+            with open(self.file("session.scope"), "w", encoding=encoding, newline=newline) as f:
+                f.write(TITLE + "put k v\n")
+            server = self.serve(f.name)
+            self.assertEqual(self.connect().call("KV/Range", {1: "k"})[2, 5], b"v")
+            server.stop()
+
     def test_a_recorded_lease_id_collision_stays_an_error(self):
         self.serve(self.file("old.scope", "as c1 grpc S1 -- lease grant 600 --id=1\nas c1 grpc S1 -- lease grant 600\n"))
         self.assertEqual([lease[1] for lease in self.connect().call("Lease/LeaseLeases", {}).all(2)], [1])
