@@ -65,12 +65,18 @@ static bool is_specific(const struct known_error *e)
 	return !e->is_generic && !e->is_universal;
 }
 
+/* The name of a failed step is not an error: by itself it tells neither the program nor the cause. */
+static bool is_only_error(const struct finder *f, const struct match *m)
+{
+	return f->input == FINDER_MESSAGE && m->literal_bytes == f->text.n &&
+	       m->error->rank != RANK_STEP;
+}
+
 /* Whether the line has a specific error or a word of etcd's, or is a message of only an error. */
 static bool names_etcd(const struct finder *f)
 {
 	for (size_t i = 0; i < f->matches.n; i++)
-		if (is_specific(f->matches.v[i].error) ||
-		    (f->input == FINDER_MESSAGE && f->matches.v[i].literal_bytes == f->text.n))
+		if (is_specific(f->matches.v[i].error) || is_only_error(f, &f->matches.v[i]))
 			return true;
 	return has_any(buf_bytes(&f->lower), words_of_etcd);
 }

@@ -42,6 +42,14 @@ static bool identifies(struct bytes text, size_t pattern_bytes)
 	       (text.n >= FRAGMENT_BYTES_MIN && 2 * text.n >= pattern_bytes);
 }
 
+/* A prefix such as "etcdserver: mvcc: " does not count. */
+static bool is_most_of(struct bytes text, struct bytes pattern)
+{
+	const char *colon = bytes_last(pattern, ':');
+
+	return 2 * text.n > (size_t)(pattern.p + pattern.n - colon) - strlen(": ");
+}
+
 static const struct known_error *find_fragment(const struct pattern_index *index, struct bytes text)
 {
 	const struct known_error *e, *best = NULL;
@@ -50,14 +58,16 @@ static const struct known_error *find_fragment(const struct pattern_index *index
 	size_t letters;
 
 	for (size_t i = 0; (pattern = pattern_index_at(index, i, &e)); i++) {
-		if (strlen(pattern) < text.n || !part_holds(pattern, text, &letters))
+		if (e->rank == RANK_STEP || strlen(pattern) < text.n ||
+		    !part_holds(pattern, text, &letters))
 			continue;
 		bool of_server = bytes_starts(bytes_of(pattern), BYTES(OF_SERVER));
 		/* Most people leave out the "etcdserver: " of an error. */
 		if (of_server && letters == text.n + strlen(OF_SERVER))
 			return e;
 		is_ambiguous = is_ambiguous || (best && best != e);
-		is_identified = is_identified || of_server || identifies(text, letters);
+		is_identified = is_identified || identifies(text, letters) ||
+				(of_server && is_most_of(text, bytes_of(pattern)));
 		best = e;
 	}
 	return is_identified && !is_ambiguous ? best : NULL;

@@ -203,8 +203,7 @@ static const struct known_error rows[] = {
 	       "container|error=nil|<nil>",
      .rank = RANK_STEP},
     {DATASTORE,
-     .patterns = PATTERNS("{lease|session} {lost|expired|is expired|has expired}",
-			  "{keepalive|keep alive|keep-alive}<~> {failed|error|stream ended}",
+     .patterns = PATTERNS("{keepalive|keep alive|keep-alive}<~> {failed|error|stream ended}",
 			  FAILED_TO " revoke <~>lease",
 			  FAILED_TO " {grant|keep|renew|refresh|create}<~> {lease|session}"),
      .unless =

@@ -1,6 +1,16 @@
 /* Errors of the client library and etcdctl. */
 #include "explain/errors.h"
 
+#define SESSION_LOST                                                                               \
+	.title = "the program lost its session",                                                   \
+	.cause =                                                                                   \
+	    "The program's lease is no longer renewed. Usually it expired, because etcd was slow " \
+	    "or unreachable or the program stalled. Closing the client or revoking the lease has " \
+	    "the same effect.",                                                                    \
+	.commands = {CHECK_STATUS},                                                                \
+	.fix = "Read etcd's log at that time, and check its disk latency.", .rank = RANK_WRAPPER,  \
+	.demos = {6, 31}
+
 static const struct known_error rows[] = {
     {.title = "the message exceeds a gRPC limit",
      .patterns = PATTERNS("trying to send message larger than max", "grpc: message too large (",
@@ -195,18 +205,14 @@ static const struct known_error rows[] = {
      .fix = "Check the members, the scheme and their --advertise-client-urls. For a 404, use "
 	    "Patroni's etcd3 section, and set enable-grpc-gateway in etcd's configuration file.",
      .rank = RANK_WRAPPER},
-    {.title = "the program lost its session",
+    {SESSION_LOST,
      .patterns = PATTERNS("keepalive channel closed", "session expired; possible network partition",
 			  "fail to retry keepAliveOnce", "connection lost detected, shuting down",
 			  "etcdclient: leases keep alive halted",
-			  "{disconnected from|disconnect with} etcd<text>exit"),
-     .cause = "The program's lease is no longer renewed. Usually it expired, because etcd was slow "
-	      "or unreachable or the program stalled. Closing the client or revoking the lease has "
-	      "the same effect.",
-     .commands = {CHECK_STATUS},
-     .fix = "Read etcd's log at that time, and check its disk latency.",
-     .rank = RANK_WRAPPER,
-     .demos = {6, 31}},
+			  "{disconnected from|disconnect with} etcd<text>exit")},
+    {SESSION_LOST, .patterns = PATTERNS("{lease|session} {lost|expired|is expired|has expired}"),
+     .unless = "ssh|aws|s3 |dhcp|pam_|logind|keepalived|coordination.k8s|release|/creds/",
+     .is_generic = true},
     {.title = "the client cannot reach etcd",
      .patterns = PATTERNS("failed to create etcd client", "failed to connect to etcd",
 			  "error connecting to etcd", "unable to connect to etcd",

@@ -43,7 +43,7 @@ static const struct known_error rows[] = {
      .avoid = "Resuming a watch at the compact revision: it silently skips changes.",
      .demos = {3, 4}},
     {.patterns = PATTERNS("etcdserver: mvcc: required revision is a future revision",
-			  "mvcc: required revision is a future revision"),
+			  "mvcc: required revision is a future revision", "<^>future revision<$>"),
      .unless = "hash kv|fetch hash|hash-kv|hash of peer|get hashkv",
      .cause = "The store has not reached the requested revision. The number is wrong or from "
 	      "another cluster, the member lags or has restarted empty, or a restore has moved the "
