@@ -85,7 +85,7 @@ static void several_commands(void **state)
 	check("etcdctl get a 2>/dev/null | head -1", "get a 2>/dev/null | head -1");
 	check("etcdctl put a 1 # why", "put a 1");
 	check("if etcdctl get a; then etcdctl put b 1; fi",
-	      "if is unsupported shell syntax, so nothing was run: type the commands one by one");
+	      "if is unsupported shell syntax: type the commands one by one");
 	check("etcdctl get a > x", "> x is not supported, because it writes a host file: redirect "
 				   "the output of etcdscope itself");
 }

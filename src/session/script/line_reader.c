@@ -487,6 +487,8 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	    !read_open_watch(r, line, is_program, err)) {
 		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;
 		explain_rejection(line, err);
+		if (!r->is_plain && pasted_is_list(line))
+			buf_puts(err, " (no command of the line was run)");
 		return false;
 	}
 	r->count = r->is_plain ? 1 : r->commands.v.n;

@@ -31,6 +31,7 @@ static void begin_command(struct pasted_scan *c, struct bytes rest)
 	struct bytes line = how == COMPOUND ? pasted_line_start(rest) : BYTES("");
 	struct bytes w = word_at(c);
 
+	c->commands++;
 	c->own = c->own && how == OWN;
 	if (pasted_is_one_of(w, leads)) {
 		pasted_next_word(&rest);
@@ -215,6 +216,14 @@ bool pasted_is_open(struct bytes text)
 
 	pasted_line(text, &open);
 	return open;
+}
+
+bool pasted_is_list(struct bytes text)
+{
+	struct pasted_scan c = scan_new(text);
+
+	scan_command(&c, text.n);
+	return c.commands > 1;
 }
 
 /* Advances *c to the last line, and returns the state at the end of the text.  That state is not

@@ -11,6 +11,7 @@ struct pasted_scan {
 	struct bytes s;
 	size_t at;
 	size_t mark_at, mark_length; /* the delimiter of an unfinished here-document */
+	size_t commands;	     /* that have begun, including filters */
 	int depth;		     /* the nesting of compound commands, such as if ... fi */
 	char quote;		     /* the open quote, or 0 */
 	bool escapes;		     /* a backslash escapes inside that quote */

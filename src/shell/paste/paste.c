@@ -221,10 +221,11 @@ static bool refuse_compound(struct reading *r)
 	struct bytes rest = r->s;
 
 	if (bytes_is(pasted_next_word(&rest), "set"))
-		pasted_next_word(&rest);
-	return pasted_refuse(
-	    r, "%.*s is unsupported shell syntax, so nothing was run: type the commands one by one",
-	    (int)(rest.p - r->s.p), r->s.p);
+		return pasted_refuse(
+		    r, "shell options are not supported: remove the `set`, and append "
+		       "`|| exit` to each command whose failure must end the script");
+	return pasted_refuse(r, "%.*s is unsupported shell syntax: type the commands one by one",
+			     (int)(rest.p - r->s.p), r->s.p);
 }
 
 /* A program's assignments are commands, and its words have the quotes of scripts even after etcdctl. */

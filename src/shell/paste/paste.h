@@ -68,6 +68,8 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 size_t pasted_line(struct bytes text, bool *open);
 /* Returns true if the text's first command line is incomplete. */
 bool pasted_is_open(struct bytes text);
+/* Returns true if the first command line has several commands or a filter, valid or not. */
+bool pasted_is_list(struct bytes text);
 /* Returns the kind of block that the line's last command opens, or BLOCK_NONE. */
 enum shell_block pasted_block(struct bytes text);
 

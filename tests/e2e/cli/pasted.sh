@@ -88,9 +88,20 @@ refused 'etcdctl get x | grep x && etcdctl put k 1' 'cannot be the condition'
 refused 'etcdctl get x --rev=9 && A=1; etcdctl put k $A' 'cannot set a variable after'
 refused 'printf %05d 1 | etcdctl put k' 'printf %0 is not supported'
 refused 'etcdctl put k ^' 'is a Windows line continuation'
-for first in 'f() {' '(' 'set -e' 'alias etcdctl=echo'; do
+for first in 'f() {' '(' 'alias etcdctl=echo'; do
 	refused "$first
 etcdctl put k 1" "is unsupported shell syntax"
+done
+for options in -e '-euo pipefail' +x; do
+	refused "set $options" 'append `|| exit` to each command'
+done
+for line in 'sleep 15; etcdctl --endpoints=S2 gte k' 'put k 1; get k >log' 'etcdctl get k >log; put k 1' \
+	'frobnicate && put k 1' 'put k 1 & get $(date)'; do
+	refused "$line" '(no command of the line was run)'
+done
+for line in 'etcdctl gte k' 'etcdctl gte "a; b" # c; d' 'put k 1; get k --unknown'; do
+	echo "$line" | talk
+	is "claims that nothing of $line was run" "$(grep -c 'no command' "$work/err")" 0
 done
 refused 'put k @repeat(67108865,x)' 'at most 67108864 bytes'
 refused 'put k @repeat(5, x)' '@repeat(N,TEXT)'

@@ -89,7 +89,10 @@ static bool is_rejected_by_pipe(const char *command, struct buf *error)
 	bool is_step =
 	    buf_read_file(&saved, "steps.scope") == 0 && strstr(buf_str(&saved), command);
 
-	buf_add(error, buf_str(&output), strcspn(buf_str(&output), "\n"));
+	/* A paste says in its own words that nothing was run. */
+	const char *text = buf_str(&output), *rest = strstr(text, " (no command of the line");
+
+	buf_add(error, text, rest ? (size_t)(rest - text) : strcspn(text, "\n"));
 	buf_free(&lines);
 	buf_free(&output);
 	buf_free(&saved);
