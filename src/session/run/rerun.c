@@ -292,23 +292,45 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	return ok;
 }
 
-/* The script has quit before item i.  Returns false if a later command has recorded lines, which nothing
- * would compare or update.  After a difference, the quit may be that difference's consequence. */
-static bool check_rest_unrecorded(const struct rerun *x, size_t i, struct buf *err)
+/* Whether the script has quit before a command of its line, or of the items from i on.  Prose may follow. */
+static bool has_unreached_command(const struct rerun *x, size_t i)
 {
-	if (x->o->mode == RUN_TRANSCRIPT || (x->o->mode == RUN_VERIFY && x->differs))
-		return true;
+	const struct line_reader *r = &x->runner.reader;
+
+	for (size_t k = r->next; k < r->count; k++)
+		if (r->commands.v.v[k].when == PASTED_ALWAYS)
+			return true;
 	for (; i < x->scope.items.n; i++) {
 		const struct scope_item *it = &x->scope.items.v[i];
 
-		if (it->output.n || it->trace.n) {
-			scope_error(err, x->scope.name, it->line,
-				    "this command has recorded output, but the script quits before "
-				    "it: remove the output, or the `quit` or `exit`");
-			return false;
-		}
+		if (it->output.n || it->trace.n || (is_command(it) && !pasted_is_prose(it->text)))
+			return true;
 	}
-	return true;
+	return false;
+}
+
+/* The script has quit before item i.  Returns false if it reports a failure, or has commands that nothing
+ * would compare or update.  After a difference, the quit may be that difference's consequence. */
+static bool check_quit(const struct rerun *x, size_t i, struct buf *err)
+{
+	const struct line_reader *r = &x->runner.reader;
+
+	if (x->o->mode == RUN_TRANSCRIPT || (x->o->mode == RUN_VERIFY && x->differs))
+		return true;
+	if (r->status.exit) {
+		scope_error(err, x->scope.name, r->line, "");
+		buf_printf(err,
+			   "the script exits here with status %d: expected 0; `etcdscope run` "
+			   "prints its output",
+			   r->status.exit);
+		return false;
+	}
+	if (!has_unreached_command(x, i))
+		return true;
+	scope_error(err, x->scope.name, r->line,
+		    "the script ends here, before its last command: remove the `quit` or `exit`, "
+		    "or the commands after it");
+	return false;
 }
 
 static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
@@ -332,7 +354,7 @@ static bool rerun_items(struct rerun *x, struct sink *flow, struct buf *err)
 		}
 	}
 	if (ok && x->runner.reader.has_quit)
-		ok = check_rest_unrecorded(x, seen, err);
+		ok = check_quit(x, seen, err);
 	if (ok && x->runner.violated && x->o->mode == RUN_TRANSCRIPT && x->left.n)
 		keep(x,
 		     bytes_of("# An invariant was violated: the commands below were not run.\n"));

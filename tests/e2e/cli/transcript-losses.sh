@@ -2,6 +2,7 @@
 # e2e/ui/prompt pastes such texts.
 . tests/e2e/cli/expect.inc
 cd "$work" || exit 1
+of_update=0
 
 expect() # the number of lines OK, the note, and the transcript's lines
 {
@@ -16,7 +17,8 @@ expect() # the number of lines OK, the note, and the transcript's lines
 		esac >out 2>err
 		is "$mode: $*" "$? $(grep -cx OK out) $(sed 's/^.*note: //' err)" "0 $oks $note"
 	done
-	{ "$ETCDSCOPE" run --update t.scope && "$ETCDSCOPE" run --verify t.scope; } >log 2>&1 || complain "$(cat log)"
+	{ "$ETCDSCOPE" run --update t.scope && "$ETCDSCOPE" run --verify t.scope; } >log 2>&1
+	is "--update and --verify: $* $(cat log)" $? "$of_update"
 }
 
 put='$ etcdctl put a 1' add='$ etcdctl user add root' missing='a password is missing below line 1'
@@ -46,10 +48,12 @@ expect 0 '' "$add" 'Password of root:' 'Password of root:'
 has out 'User root created'
 
 stopped='stopped at `exit`: any lines after line 2 did not run'
+expect 2 '' "$put || exit 1" "$put"
+of_update=2
 expect 1 "$stopped" "$put" '$ exit' "$put"
 expect 1 "$stopped" 'etcdctl put a 1' 'exit' 'etcdctl put a 2'
-expect 2 '' "$put || exit 1" "$put"
 expect 1 '' 'put a 1' 'exit' 'put a 2'
+of_update=0
 
 id=694d730ac75a2c0b grant='etcdctl lease grant 60'
 for use in 'lease timetolive ' 'lease keep-alive ' 'lease revoke ' 'put a 1 --lease='; do

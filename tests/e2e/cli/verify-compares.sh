@@ -18,9 +18,30 @@ gives() # STATUS-OF-VERIFY STATUS-OF-UPDATE LINE...
 
 for command in quit exit 'exit 0' 'wait 1 && quit'; do
 	gives 2 2 'put a 1' '| OK' "$command" 'get a' '| never compared'
-	has err 'a.scope:4: this command has recorded output, but the script quits before it'
-	gives 0 0 'put a 1' '| OK' "$command" 'get a'
+	has err 'a.scope:3: the script ends here, before its last command'
+	gives 2 2 'put a 1' '| OK' "$command" 'get a'
+	gives 2 2 'put a 1' '| OK' "$command; get a"
+	gives 0 0 'put a 1' '| OK' "$command" '# a comment' 'Some notes.'
 done
+for later in '$ etcdctl get a' 'sleep 1; kill S1' 'kubectl get pods' 'A=1 etcdctl get a' check; do
+	gives 2 2 quit "$later"
+done
+gives 0 0 'wait 1 && exit || get a'
+future='| Error: etcdserver: mvcc: required revision is a future revision'
+for command in 'exit 1' exit; do
+	gives 1 2 "get a --rev=9 || $command" 'put a 1'
+	has err 'a.scope:1: the script exits here with status 1'
+	gives 2 2 "get a --rev=9 || $command" "$future" 'put a 1'
+	gives 2 2 "get a --rev=9 || $command" "$future"
+done
+gives 2 2 'get a --rev=9 || quit' "$future" 'put a 1'
+gives 0 0 'get a --rev=9 || true' "$future"
+gives 2 2 'put a 1' '| OK' 'exit 3'
+printf '%s\n' 'put a 1' '| OK' quit 'del a' '# recorded by etcdscope 1.0.20' >old.scope
+try run old.scope
+is 'run of an old script with a command after quit' "$status $(cat out)" '0 OK'
+printf '%s\n' 'demo old.scope' 'goto end' 'get a --print-value-only' | "$ETCDSCOPE" repl >out 2>err
+is 'the same as a demo' "$? $(tail -n 1 out)" '0 1'
 gives 2 2 quit 'wait 1' '~ 0.000 S1 never compared'
 gives 1 0 'put a 1' '| OK' quit '| never printed'
 gives 0 0 'put a 1 || exit 1' '| OK' 'del a' '| 1'
