@@ -80,10 +80,10 @@ grades fail question 'submit no'
 grades fail question 'submit *'
 
 printf '%s\n' '# Typo' '#! exercise typo make' '#? Write.' '#! allow put' '#! goal It commits.' \
-	'#!   response put *' '#!   and trace S? comit *' >typo.scope
+	'#!   response put *' '#!   and trace S? commit 99' >typo.scope
 repl 'demo typo.scope' 'put a 1' goals
 has out '  6  match       response put *'
-has out '  7  no match    and trace S? comit *'
+has out '  7  no match    and trace S? commit 99'
 
 # A teacher's mistake is named with its line.
 mistake() # lines from line 7, of which the first is wrong
