@@ -237,6 +237,20 @@ static bool filters_discarded_output(struct bytes line)
 	       (command_row_of(line) || pasted_calls_etcdctl(line));
 }
 
+/* The text of say or ask was one word between any two quotes, as in `say S1's log; watch S2's`. */
+static void quote_text(struct migration *m, struct bytes line)
+{
+	struct bytes name = {line.p, words_raw_length(line)};
+	struct bytes text =
+	    without_leading_blanks((struct bytes){line.p + name.n, line.n - name.n});
+
+	copy_to(m, text.p, 0);
+	text.n = (size_t)(find_bare(m, ";&|") - text.p);
+	text = without_trailing_blanks(text);
+	copy_to(m, text.p, text.n);
+	words_put_quoted(&m->out, text);
+}
+
 static void migrate_line(struct migration *m, struct bytes line)
 {
 	struct pasted_commands commands = {0};
@@ -261,6 +275,8 @@ static void migrate_line(struct migration *m, struct bytes line)
 			migrate_command(m, &commands, i);
 	} else if (filters_discarded_output(line)) {
 		drop_filters(m);
+	} else if (!is_why && pasted_takes_text(line) && !words_have_open_quote(line)) {
+		quote_text(m, line);
 	}
 	pasted_commands_free(&commands);
 	buf_free(&ignored);

@@ -7,6 +7,7 @@
  *   quit now                           quit
  *   wait 1 2s                          wait 12s
  *   why no leader; put a 1             why no leader
+ *   say S1's log; watch S2's           say "S1's log; watch S2's"
  *   txn then put a 1; put b 2          txn then put a 1 && put b 2
  *   new  (below a word of output)      new;
  *
