@@ -168,8 +168,7 @@ static void explain_no_difference(const struct history_call *call, const struct 
 bool history_diff(const struct history_call *call, struct diff_side from, struct diff_side to)
 {
 	struct selection selection = selection_read(call->shell, call->p, KEY_ARGUMENT);
-	bool script = flag_named(call->p, "script").number && !call->json, found = false,
-	     complete = true;
+	bool script = flag_named(call->p, "script").number, found = false, complete = true;
 	struct diff_script writer = {.call = call,
 				     .target = from.store,
 				     .plan.store = to.store,
@@ -177,6 +176,11 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 
 	if (!selection_check(&selection, from.store, to.store, call->message))
 		return false;
+	if (script && call->json) {
+		buf_puts(call->message, "--script prints a shell script, not JSON: add -w simple, "
+					"or remove --script");
+		return false;
+	}
 	if (script && (from.store->damaged || to.store->damaged)) {
 		buf_puts(call->message, "the file is damaged, and the script would delete keys "
 					"whose rows are lost: `undelete --rev` only adds keys");

@@ -78,6 +78,8 @@ done
 ask "$work/k.db" 'undelete compact_rev_key\ndiff end start --script\n'
 has "$work/out" 'Made from a DAMAGED file'
 has "$work/err" 'the script would delete keys'
+ask tests/fixtures/plain.db 'diff start end --script -w json\n'
+has "$work/err" '--script prints a shell script, not JSON'
 head -c 300 tests/fixtures/plain.db >"$work/short.db"
 ask "$work/short.db" 'get a\n'
 has "$work/err" 'the file is truncated'
