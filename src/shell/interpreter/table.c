@@ -319,6 +319,14 @@ static const struct command_row *find_exact(struct command_table table, struct b
 	return NULL;
 }
 
+const struct command_row *command_named(struct bytes word)
+{
+	const struct command_row *row =
+	    word.n ? find_exact(command_table_registered(), word) : NULL;
+
+	return row && bytes_is(word, row->name) ? row : NULL;
+}
+
 /* The command whose name is that of row and a second word. */
 static const struct command_row *find_longer(struct command_table table,
 					     const struct command_row *row, struct bytes second)

@@ -250,6 +250,8 @@ enum command_mode command_mode(void);
 bool command_is_available(const struct command_row *row);
 /* Whether `help all`, completion and suggestions offer the command. */
 bool command_is_listed(const struct command_row *row);
+/* Returns the command whose whole name is the word, or NULL. */
+const struct command_row *command_named(struct bytes word);
 /* Whether the word begins the two-word names of some commands, as lease does. */
 bool command_is_group(struct bytes word);
 /* Appends the lines of the list of that name, if there is one.  Those that do not begin with prefix may

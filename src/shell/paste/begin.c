@@ -20,13 +20,10 @@ bool pasted_names_command(struct bytes w)
 
 bool pasted_is_full_name(struct bytes w)
 {
-	struct buf ignored = {0};
-	size_t used;
-	const struct command_row *row = w.n > 2 ? command_find(&w, 1, &used, &ignored) : NULL;
+	const struct command_row *row = w.n > 2 ? command_named(w) : NULL;
 
-	buf_free(&ignored);
 	return pasted_is_etcdctl(w) || (w.n && command_is_group(w)) ||
-	       (row && row->group != GROUP_KEYS && bytes_is(w, row->name));
+	       (row && row->group != GROUP_KEYS);
 }
 
 bool pasted_takes_text(struct bytes command)

@@ -193,9 +193,10 @@ struct stray stray_find(struct bytes command, size_t from, bool is_program)
 	if (stray.word.n) {
 		const struct command_row *row = command_line_peek(&l, command) ? l.row : NULL;
 		struct context in = {.is_program = is_program,
-				     .is_range = row && deletes_range(&l),
-				     .comment = row ? find_comment(&l, command.p + from) : NULL};
+				     .is_range = row && deletes_range(&l)};
 
+		if (row && memchr(command.p + from, '#', command.n - from))
+			in.comment = find_comment(&l, command.p + from);
 		stray = row && row->takes_text ? (struct stray){0} : search(command, from, row, in);
 	}
 	command_line_free(&l);
