@@ -70,7 +70,7 @@ static bool take_line(void *arg, struct bytes line)
 {
 	struct prompt *p = arg;
 
-	line.n -= line.n && line.p[line.n - 1] == '\r';
+	line = gather_without_cr(line);
 	p->has_run = p->has_run || line.n;
 	enum gather_result result = gather_line(&p->lines, &p->in->reader, line);
 

@@ -496,8 +496,11 @@ static grade_list grade_file(struct grade_request request, struct bytes file)
 	buf_put_bytes(&text, file);
 	script_decode(&text);
 	migrate_file(&text);
-	if (text_invalid_line(buf_bytes(&text))) {
+	size_t invalid = text_invalid_line(buf_bytes(&text));
+
+	if (invalid) {
 		vec_push(&grades, grade_unread(text_read_error(EILSEQ)));
+		grades.v[0].line = (int64_t)invalid;
 	} else {
 		grades = grade_text(request, buf_bytes(&text));
 		retry_as_ascii(&grades, request, buf_bytes(&text));

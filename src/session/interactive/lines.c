@@ -460,8 +460,7 @@ enum session_result session_exec(struct session *s, struct bytes line, struct bu
 {
 	uint64_t interrupts = player_interrupts(s->player);
 
-	if (line.n && line.p[line.n - 1] == '\r') /* from a file of Windows */
-		line.n--;
+	line = gather_without_cr(line);
 	buf_clear(&s->notice);
 	begin_line(s);
 	enum session_result result = exec_line(s, line, out, err);

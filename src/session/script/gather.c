@@ -147,6 +147,12 @@ static enum gather_result go_on_in_piped_watch(struct gathered *g, struct bytes 
 	return result;
 }
 
+struct bytes gather_without_cr(struct bytes line)
+{
+	line.n -= line.n && memchr(line.p, '\r', line.n) == line.p + line.n - 1;
+	return line;
+}
+
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line)
 {
 	g->line++;
@@ -165,7 +171,7 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 	if (kind == LINE_NARRATION && !reader->is_typed)
 		transcript_note_comment(&reader->note, g->line,
 					(struct bytes){line.p + 1, line.n - 1});
-	if (kind != LINE_COMMAND && kind != LINE_WRONG)
+	if (kind != LINE_COMMAND && kind != LINE_WRONG && kind != LINE_CR)
 		return GATHER_SKIPPED;
 	g->may_end = false;
 	return is_end ? GATHER_SKIPPED : begin(g, reader, line);

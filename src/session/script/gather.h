@@ -36,6 +36,8 @@ enum gather_result {
 	GATHER_COMPLETE /* give the text to line_reader_read */
 };
 
+/* Removes the CR of a CR LF.  A line with further CRs keeps it, so that line_reader_read rejects it. */
+struct bytes gather_without_cr(struct bytes line);
 /* Takes the next line, without its line ending. */
 enum gather_result gather_line(struct gathered *g, struct line_reader *reader, struct bytes line);
 /* Call it at the end of the input.  Returns true if it has shortened `text` to a complete command;

@@ -470,7 +470,11 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	r->was_fronted = r->pasted.fronted;
 	r->was_prompted = r->pasted.prompted;
 	r->echo.has_key = r->echo.expects_key = r->follows_answer = false;
-	r->is_misread = !line_reader_check_doubt(r, line, err);
+	bool ends_in_cr = line.n && line.p[line.n - 1] == '\r';
+
+	if (ends_in_cr)
+		buf_puts(err, scope_cr);
+	r->is_misread = ends_in_cr || !line_reader_check_doubt(r, line, err);
 	if (r->is_misread)
 		return false;
 	bool is_quoted = pasted_has_bare_prompt(line);

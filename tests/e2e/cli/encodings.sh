@@ -59,13 +59,23 @@ rejected "$work/utf32.scope" 1
 printf '\377\376#\0\n\0\075\330b\0\n\0' >"$work/half-a-pair.scope"
 rejected "$work/half-a-pair.scope" 2
 
+# In a pipe, CR alone ends no line either.
+for text in '# c\rget a\r' 'get a\rget b\r' 'get a\r\r\n' "# it's\rget a\r"; do
+	for mode in 'run -' repl --plain 'open tests/fixtures/plain.db'; do
+		# shellcheck disable=SC2086 # a mode may have an argument
+		printf '%b' "$text" | "$ETCDSCOPE" $mode >"$work/out" 2>&1
+		is "status of $mode for $text" $? 2
+		has "$work/out" 'unexpected carriage return'
+	done
+done
+
 # Other files that the program reads.
 mkdir -p "$XDG_DATA_HOME/etcdscope/demos"
 cp "$work/cp1252.scope" "$XDG_DATA_HOME/etcdscope/demos/waerme.scope"
 at_prompt 'demo waerme'
 has "$work/err" 'its encoding is invalid'
 try run --grade "$work/cp1252.scope"
-has "$work/out" 'its encoding is invalid'
+has "$work/out" 'cp1252.scope:2: rejected: its encoding is invalid'
 try run --grade --exercises="$XDG_DATA_HOME/etcdscope/demos" "$work/clean"
 has "$work/err" 'waerme.scope: its encoding is invalid'
 printf '{\n"name": "gr\374n"}\n' >"$work/theme.json"

@@ -361,7 +361,7 @@ enum inspect_result query_run_line(struct inspector *in, struct bytes line,
 	enum inspect_result result = INSPECT_OK;
 
 	in->shell->exit_status = STATUS_OK;
-	if (bytes_starts(line, BYTES("#")))
+	if (bytes_starts(line, BYTES("#")) && line.p[line.n - 1] != '\r')
 		return INSPECT_OK;
 	if (!line_reader_read(reader, line, BYTES(""), false, message))
 		result = INSPECT_REFUSED;
