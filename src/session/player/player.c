@@ -481,7 +481,7 @@ static size_t detour_start(const struct player *p, const struct branch *script)
 {
 	size_t n = p->at.input;
 
-	if (!script->script || n == p->b->inputs.n || branch_shares_input(p->b, script, n))
+	if (!script->script || branch_shares_input(p->b, script, n))
 		return SIZE_MAX;
 	/* The player may have inserted commands before it, such as `stepping off`. */
 	for (; n && !branch_shares_input(p->b, script, n - 1); n--) {
@@ -495,11 +495,17 @@ static size_t detour_start(const struct player *p, const struct branch *script)
 
 bool player_undo_detour(struct player *p)
 {
-	for (const struct branch *b = p->b; !p->under_way && (b = player_parent_of(p, b));) {
-		size_t n = detour_start(p, b);
+	if (p->under_way || p->at.input == p->b->inputs.n)
+		return false;
+	for (const struct branch *b = p->b, *parent; (parent = player_parent_of(p, b));
+	     b = parent) {
+		/* The parent then continues with what an earlier `undo` took back. */
+		if (b->began_empty && !branch_shares_input(p->b, parent, p->at.input))
+			return false;
+		size_t n = detour_start(p, parent);
 
 		if (n != SIZE_MAX)
-			return player_switch(p, b->name) &&
+			return player_switch(p, parent->name) &&
 			       (p->at.input == n || player_seek(p, (struct player_position){n, 0}));
 	}
 	return false;

@@ -283,6 +283,13 @@ class UndoOfADetour(Case):
     def test_a_new_cluster_is_no_detour(self):
         self.assertEqual(commands(self.session('screen', *self.PLACES[1], 'new', 'put x 1', 'undo')), ['new --etcd=3.6'])
 
+    def test_what_an_earlier_undo_took_back_stays_out(self):
+        for front_end, script in itertools.product(FRONT_ENDS, ['script.scope', 'lesson.scope']):
+            for earlier in ['undo'], ['put k 1', 'undo 2']:
+                start = f'demo {script}', 'goto end', *earlier
+                saved = self.session(front_end, *start, 'put x 1', 'undo')
+                self.assertEqual([line for line in commands(saved) if line.startswith('put')], ['put a 1'], (front_end, start))
+
     def test_its_branch_keeps_the_command(self):
         self.assertEqual(commands(self.session('screen', *self.PLACES[1], 'put x 1', 'undo', 'branch b')), ['put a 1', 'put x 1'])
 
