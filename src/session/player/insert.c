@@ -20,16 +20,18 @@ static struct input *input_of_item(const struct scope_item *it)
 	return in;
 }
 
+/* The lines of its text are joined, so that the item remains one input. */
 static struct input *narration_of_say(const struct scope_item *it)
 {
 	struct command_line l = {0};
 	struct buf text = {0};
 
 	if (command_line_peek(&l, it->text))
-		for (size_t i = 0; i < l.nargs; i++) {
-			buf_puts(&text, i ? " " : "");
-			text_safe(&text, l.args[i], false);
-		}
+		for (size_t i = 0; i < l.nargs; i++)
+			for (struct bytes rest = l.args[i], line; scope_next_line(&rest, &line);) {
+				buf_puts(&text, text.n ? " " : "");
+				text_safe(&text, line, false);
+			}
 	struct input *in = input_new(ITEM_NARRATION, buf_bytes(&text), it->line);
 
 	command_line_free(&l);
