@@ -108,7 +108,9 @@ static void remove_answers(struct buf *script)
 		const struct scope_item *it = &scope.items.v[i];
 		if (it->kind == ITEM_QUESTION)
 			asked = it->text.n > 0;
-		if (it->kind != ITEM_ANSWER && !(it->kind == ITEM_NARRATION && asked)) {
+		bool narrates = it->kind == ITEM_NARRATION || scope_item_is_say(it);
+
+		if (it->kind != ITEM_ANSWER && !(narrates && asked)) {
 			buf_puts(&kept, it->kind == ITEM_QUESTION    ? "#? "
 					: it->kind == ITEM_NARRATION ? "# "
 								     : "");

@@ -1,6 +1,5 @@
 #include "session/player/insert.h"
 
-#include "base/text.h"
 #include "session/script/escape.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
@@ -20,25 +19,6 @@ static struct input *input_of_item(const struct scope_item *it)
 	return in;
 }
 
-/* The lines of its text are joined, so that the item remains one input. */
-static struct input *narration_of_say(const struct scope_item *it)
-{
-	struct command_line l = {0};
-	struct buf text = {0};
-
-	if (command_line_peek(&l, it->text))
-		for (size_t i = 0; i < l.nargs; i++)
-			for (struct bytes rest = l.args[i], line; scope_next_line(&rest, &line);) {
-				buf_puts(&text, text.n ? " " : "");
-				text_safe(&text, line, false);
-			}
-	struct input *in = input_new(ITEM_NARRATION, buf_bytes(&text), it->line);
-
-	command_line_free(&l);
-	buf_free(&text);
-	return in;
-}
-
 void branch_add_script(struct branch *b, const struct scope *s)
 {
 	size_t since = 0, commands = 0;
@@ -46,13 +26,8 @@ void branch_add_script(struct branch *b, const struct scope *s)
 	for (size_t i = 0; i < s->items.n; i++) {
 		const struct scope_item *it = &s->items.v[i];
 		bool command = it->kind == ITEM_COMMAND;
-		const struct command_row *row =
-		    it->row || !command ? it->row : command_row_of(it->text);
-		bool narrates = s->has_questions && b->starts.n && row && row->annotates &&
-				strcmp(row->annotates, "#") == 0;
-		struct input *in = narrates ? narration_of_say(it) : input_of_item(it);
-
-		in->row = narrates ? NULL : row;
+		struct input *in = input_of_item(it);
+		in->row = it->row || !command ? it->row : command_row_of(it->text);
 		if (s->has_questions)
 			in->recorded_size = recorded_output_size(it->output);
 		branch_insert(b, b->inputs.n, in, it->kind == ITEM_QUESTION);

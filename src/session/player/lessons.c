@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/blanks.h"
 #include "session/player/exercises.h"
 #include "session/player/insert.h"
 #include "session/script/rows.h"
@@ -168,6 +169,25 @@ void player_return_to_exercise(struct player *p)
 
 /* --- a copy of the script */
 
+/* As a command, its text would appear in CLIENT. */
+static void narrate_says(struct scope *s)
+{
+	for (size_t i = 0; i < s->items.n; i++) {
+		struct scope_item *it = &s->items.v[i];
+
+		if (!scope_item_is_say(it))
+			continue;
+		size_t name = words_raw_length(it->text);
+		struct bytes text =
+		    without_outer_blanks((struct bytes){it->text.p + name, it->text.n - name});
+		bool is_quoted =
+		    text.n > 1 && strchr("\"'", text.p[0]) && words_quoted_length(text) == text.n;
+
+		text = is_quoted ? (struct bytes){text.p + 1, text.n - 2} : text;
+		*it = (struct scope_item){.kind = ITEM_NARRATION, .line = it->line, .text = text};
+	}
+}
+
 struct player *player_copy_script(const struct player *p)
 {
 	struct player *copy = player_new(&p->stage.base);
@@ -179,8 +199,10 @@ struct player *player_copy_script(const struct player *p)
 	player_set_catalog(copy, p->stage.catalog);
 	player_interrupt_on(copy, p->interrupt);
 	player_write_from(p, 0, true, &text);
-	if (scope_parse(&scope, player_title(p), buf_bytes(&text), &err) &&
-	    player_load(copy, &scope, &err)) {
+	bool is_parsed = scope_parse(&scope, player_title(p), buf_bytes(&text), &err);
+
+	narrate_says(&scope);
+	if (is_parsed && player_load(copy, &scope, &err)) {
 		player_set_title(copy, player_title(p));
 	} else {
 		player_free(copy);

@@ -60,7 +60,7 @@ struct bytes player_annotations(const struct player *p, size_t branch, size_t le
 bool player_restore_annotations(struct player *p, size_t left, struct bytes lines);
 
 /* Returns a new player at the start of the current branch's script, with p's title and interrupt
- * flag.  Free it with player_free.  Returns NULL if the branch is empty. */
+ * flag.  Each `say` is narration in it.  Free it with player_free.  Returns NULL if the branch is empty. */
 struct player *player_copy_script(const struct player *p);
 
 #endif

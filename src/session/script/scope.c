@@ -25,6 +25,13 @@ bool scope_next_line(struct bytes *rest, struct bytes *line)
 	return bytes_split(rest, '\n', line);
 }
 
+bool scope_item_is_say(const struct scope_item *it)
+{
+	const struct command_row *row = it->kind == ITEM_COMMAND ? command_row_of(it->text) : NULL;
+
+	return row && row->annotates && strcmp(row->annotates, "#") == 0;
+}
+
 struct bytes scope_shown(struct bytes text)
 {
 	struct extent extent = {0};

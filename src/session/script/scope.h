@@ -42,6 +42,9 @@ struct scope_item {
 	const struct command_row *row; /* set by a resolver (resolver.h) */
 };
 
+/* Returns true if the item is a `say` command. */
+bool scope_item_is_say(const struct scope_item *it);
+
 struct scope {
 	const char *name;  /* for messages */
 	struct bytes text; /* the file; items point into it */

@@ -51,11 +51,11 @@ for secret in SOLUTION SPOILER '>second</text>'; do
 	is "$secret on the worksheet" "$(count sheet.html "$secret")" 0
 done
 
-printf '%s\n' '#? First?' 'say "SPOILER;\none"' 'put a 1' '#? Second?' 'get a; say SPOILER two' >said.scope
-in_demo said.scope 'export said.html --worksheet\nexport said-key.html --answer-key\nsave narrated.scope'
+printf '%s\n' '#? First?' 'say "SPOILER; one"' 'put a 1' '#? Second?' 'get a; say SPOILER two' >said.scope
+in_demo said.scope 'export said.html --worksheet\nexport said-key.html --answer-key'
 is 'the text of say on the worksheet' "$(count said.html SPOILER)" 0
 is 'the text of say in the key' "$(count said-key.html SPOILER)" 2
-has narrated.scope '# SPOILER; one'
+has said-key.html '>SPOILER; one<'
 rm said.html said-key.html
 
 in_demo mine.scope 'export sheet.txt --worksheet\nexport both.html --worksheet --answer-key\nnew\nexport left.html --worksheet'

@@ -16,7 +16,7 @@ scripts()
 lesson = json.loads(re.search(r" id=\"lesson\">([^<]*)", open("hw.html", encoding="utf-8").read())[1])
 text = lambda part: base64.b64decode(part["script"]).decode()
 print("; ".join("".join(map(text, lesson["branches"])).splitlines()))
-print(text(lesson["exercise"]))'
+print(text(lesson.get("exercise", {"script": ""})))'
 }
 
 # usage: expect COMMANDS NOTE LINE...
@@ -48,6 +48,9 @@ expect "$stale" "$omits" 'demo e14' 'kill S3' 'goto start' 'set view S2' 'export
 expect "$worked" 'hw.html contains the loaded attempt' 'demo worked.scope' 'export hw.html'
 expect "$worked" "$omits" 'demo worked.scope' next 'kill S2' 'goto end' 'export hw.html'
 expect "$stale" '' 'demo worked.scope' 'export hw.html --no-answers'
+
+printf '%s\n' '#? Why?' 'put a 1; say Because.' '#?' 'say Context.' >said.scope
+expect '#? Why?; put a 1; ; #? ; say Context.' '' 'demo said.scope' 'export hw.html --no-answers'
 
 printf '%s\n' 'demo e14' 'kill S3' 'export hw.html --force' | "$ETCDSCOPE" repl >printed 2>&1
 [ "$(scripts | sed -n 1p)" = "$stale" ]
