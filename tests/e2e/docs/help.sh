@@ -71,7 +71,8 @@ for pair in fsynced:durable revoked:lease publish:URLs batch:bbolt NotReady:tain
 	say "help ${pair%:*}" | grep -q "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
 # A command, then a word of what learners ask about it.
-for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev get:mod_revision watch:unwatch 'set etcd:terminal'; do
+for pair in 'lease grant:election' lease:DELETE compaction:CompactRevision history:--rev get:mod_revision watch:unwatch 'set etcd:terminal' \
+	'lease checkpoint:lease-checkpoint' 'snapshot count:snapshot-count' 'member foo:promote'; do
 	say "help ${pair%:*}" | grep -q -e "${pair#*:}" || fail "help ${pair%:*} does not mention ${pair#*:}"
 done
 say help | grep -q 'unwatch w1' || fail 'help does not say how to cancel a watch'

@@ -232,7 +232,7 @@ static void help_command(struct command_table table, struct bytes name, struct b
 		put_row_in_mode(out, r, version);
 	else if (advice && (n == 1 || !help_search(table, name, out)))
 		buf_printf(out, "unknown topic: %s\n", advice);
-	else if (!advice && (names_command(table, words[0]) || !help_search(table, name, out)))
+	else if (!advice && (names_command(table, name) || !help_search(table, name, out)))
 		buf_printf(out, "%s\n",
 			   n > 1 && !names_command(table, words[0])
 			       ? "unknown topic: expected one command, term or setting\n"
