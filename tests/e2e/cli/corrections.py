@@ -547,6 +547,12 @@ class Continuing(Case):
             self.assertEqual(self.run_program([PROGRAM, 'repl', *arguments], lines).returncode, 2)
         self.assertEqual(self.read('script.scope'), SCRIPT)
 
+    def test_the_advice_after_another_demo_returns_to_a_typed_lesson(self):
+        printed = self.printed_at_terminal('# Title', '#? One?', '#= Yes.', 'put a 1', 'demo 3')
+        advice = re.findall('`([^`]*)`', ' '.join(printed.split()).partition('to return to')[2])[:2]
+        self.printed_at_terminal('demo 3', *advice, 'save returned.scope')
+        self.assertEqual(self.read('returned.scope'), self.read('etcdscope/work-1.scope'))
+
 
 class StartUp(Case):
     def test_moment_ends(self):

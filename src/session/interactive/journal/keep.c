@@ -285,10 +285,11 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 		return true;
 	if (keep(s, &k, &reasons)) {
 		put_subject(told, k.commands);
-		buf_printf(told, "kept: to return to %s, type `new`, then `source ",
-			   pronoun(k.commands));
+		/* After `new`, a title and the first question would no longer begin the script. */
+		buf_printf(told, "kept: to return to %s, type `%s ", pronoun(k.commands),
+			   s->has_annotations ? "demo" : "new`, then `source");
 		spelling_put_word(told, buf_bytes(&k.path));
-		buf_putc(told, '`');
+		buf_puts(told, s->has_annotations ? "`, then `goto end`" : "`");
 		put_other_branches(told, &k, s);
 	} else if (!is_all_recorded(s) && !is_all_saved(s)) {
 		ok = may_discard(s, reasons.p, told, err);
