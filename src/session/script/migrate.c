@@ -251,6 +251,17 @@ static void quote_text(struct migration *m, struct bytes line)
 	words_put_quoted(&m->out, text);
 }
 
+/* `timeout -s INT 5` before etcdctl was ignored.  Returns false if the line lacks it. */
+static bool drop_timeout(struct migration *m, struct bytes line)
+{
+	if (!pasted_calls_etcdctl(line) || !take_out(m, BYTES("timeout ")))
+		return false;
+	while (m->rest.p < m->line_end && !islower((unsigned char)m->rest.p[0]) &&
+	       !strchr("./$", m->rest.p[0]))
+		copy_to(m, m->rest.p, words_raw_length(m->rest));
+	return true;
+}
+
 static void migrate_line(struct migration *m, struct bytes line)
 {
 	struct pasted_commands commands = {0};
@@ -273,6 +284,8 @@ static void migrate_line(struct migration *m, struct bytes line)
 	} else if (pasted_read(NULL, line, &commands, &ignored)) {
 		for (size_t i = 0; i < commands.v.n; i++)
 			migrate_command(m, &commands, i);
+	} else if (drop_timeout(m, line)) {
+		migrate_line(m, (struct bytes){m->rest.p, (size_t)(m->line_end - m->rest.p)});
 	} else if (filters_discarded_output(line)) {
 		drop_filters(m);
 	} else if (!is_why && pasted_takes_text(line) && !words_have_open_quote(line)) {

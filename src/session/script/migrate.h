@@ -4,6 +4,7 @@
  *   watch k | wc -l                    watch k
  *   watch k | head -1                  watch k
  *   get k >/dev/null | wc -l           get k >/dev/null
+ *   timeout 5 etcdctl get k            etcdctl get k
  *   quit now                           quit
  *   wait 1 2s                          wait 12s
  *   why no leader; put a 1             why no leader

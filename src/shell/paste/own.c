@@ -77,7 +77,13 @@ static bool put_known(struct reading *r, struct buf *out, char quote)
 	if (s.n > 1u + braces)
 		name.n = pasted_name((struct bytes){name.p, s.n - 1 - braces});
 	const char *value = quote == '\'' || !name.n ? NULL : pasted_value(r, name);
-	if (!value || (braces && (name.n + 2 == s.n || name.p[name.n] != '}')))
+	struct bytes rest = {name.p + name.n, value ? s.n - 1 - braces - name.n : 0};
+	/* Of ${NAME:-VALUE}, only the name counts. */
+	const char *end = bytes_starts(rest, BYTES(":-")) && value[0]
+			      ? bytes_find(pasted_line_start(rest), BYTES("}"))
+			      : rest.p;
+
+	if (!value || (braces && (!rest.n || !end || *end != '}')))
 		return false;
 	if (quote)
 		buf_putc(out, quote);
@@ -85,7 +91,7 @@ static bool put_known(struct reading *r, struct buf *out, char quote)
 		pasted_put_word(out, bytes_of(value));
 	if (quote)
 		buf_putc(out, quote);
-	pasted_skip(r, 1 + name.n + 2u * braces);
+	pasted_skip(r, braces ? (size_t)(end + 1 - s.p) : 1 + name.n);
 	return true;
 }
 

@@ -46,7 +46,7 @@ static bool is_script(const struct reading *r, size_t i)
 	       pasted_is_one_of(without_path(pasted_word(r, i - 2)), shells);
 }
 
-/* A starter, its option or that option's value, a variable, the seconds of timeout. */
+/* A starter, its option or that option's value, a variable, or a number. */
 static bool has_reason(const struct reading *r, size_t i)
 {
 	struct bytes w = pasted_word(r, i);
@@ -150,6 +150,11 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 					     "%.*s may mean another cluster, so nothing was sent: "
 					     "type only the etcdctl command",
 					     (int)w.n, w.p);
+		if (bytes_is(without_path(w), "timeout") &&
+		    !(i && is_option(pasted_word(r, i - 1))))
+			return pasted_refuse(r, "timeout is not simulated: remove it; "
+						"--command-timeout limits a request, and "
+						"`unwatch` or `kill` ends a stream");
 		take_variable(p, w);
 		ssh = ssh || bytes_is(w, "ssh");
 		names = names || pasted_is_one_of(without_path(w), remote);

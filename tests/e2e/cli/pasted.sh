@@ -142,7 +142,7 @@ gives() # lines as printf's %b has them, the output in one line
 	done
 }
 for front in '> ' '❯ ' '➜  ~ ' 'controlplane $ ' '(venv) $ ' 'node1:~ # ' 'host:~ bob$ ' '[root@n ~]#' '$' \
-	'timeout 5 ' 'k exec etcd -- ' 'kubectl exec -c etcdctl p -- ' 'docker-compose exec etcd ' 'ssh n1 ' \
+	'time ' 'k exec etcd -- ' 'kubectl exec -c etcdctl p -- ' 'docker-compose exec etcd ' 'ssh n1 ' \
 	'```sh\n' '$env:ETCDCTL_API=3\n' 'export ETCDCTL_ENDPOINTS=\n' 'sleep 1; '; do
 	gives "${front}etcdctl put k 1\nget k" 'OK k 1'
 done
@@ -153,6 +153,12 @@ gives 'etcdctl lease grant 9\nlease 694d77aa9e38260f granted with TTL(9s)\netcdc
 gives '$ etcdctl get theirs\ntheirs\nsome value\n$ etcdctl put k 1' OK
 gives '$ etcdctl put k <<E\n> a\n> E\nget k' 'OK k a '
 gives 'put k 1\netcdctl get k --keys-only | grep -v "^$"' 'OK k'
+gives 'X=7\nput k ${X:-5}"${X:-a b}"$X:-1\nget k' 'OK k 777:-1'
+for line in 'timeout 3 etcdctl lease keep-alive 1 &' 'sudo timeout -s INT 2 etcdctl watch a' 'sh -c "timeout 1 etcdctl put k 1"'; do
+	echo "$line" | "$ETCDSCOPE" repl >"$work/out" 2>"$work/err"
+	is "status of $line" $? 2
+	has "$work/err" 'timeout is not simulated'
+done
 gives 'time S2\nput k 1' OK # short for timeout
 gives "etcdctl put k '@repeat(2,x)'\nget k" 'OK k @repeat(2,x)'
 

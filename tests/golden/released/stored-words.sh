@@ -66,12 +66,12 @@ has updated.scope "etcdctl put quote '—anon'"
 try run --verify saved.scope updated.scope
 is 'the status of --verify after --update' $status 0
 
-cp "$stored/said.scope" .
+cp "$stored/hand-written.scope" .
 for mode in --verify --update --verify; do
-	try run $mode said.scope
-	is "the status of $mode of narration with apostrophes" $status 0
+	try run $mode hand-written.scope
+	is "the status of $mode of apostrophes and timeout" $status 0
 done
-has said.scope "say \"S1's log; watch S2's\""
+has hand-written.scope "say \"S1's log; watch S2's\""
 
 { cat "$stored/served.scope" && echo "$probe"; } >served.scope
 try run served.scope
