@@ -66,7 +66,10 @@ static size_t special_length(struct bytes s)
 static void escape_substitutions(struct buf *out, struct bytes quoted)
 {
 	for (size_t i = 0; i < quoted.n; i++) {
-		if (quoted.p[i] == '`' || (quoted.p[i] == '$' && quoted.p[i + 1] == '('))
+		struct bytes rest = {quoted.p + i, quoted.n - i};
+
+		if (quoted.p[i] == '`' || bytes_starts(rest, BYTES("$(")) ||
+		    (bytes_starts(rest, BYTES("${")) && !special_length(rest)))
 			buf_putc(out, '\\');
 		else if (quoted.p[i] == '\\')
 			buf_putc(out, quoted.p[i++]);
@@ -121,11 +124,29 @@ static struct bytes as_written(const struct migration *m, struct bytes word)
 	return word;
 }
 
+/* Returns the first word from that offset on that is stray, or has a ${NAME:-VALUE}, which was text. */
+static struct bytes find_former_text(const struct migration *m, struct bytes command, size_t from)
+{
+	struct bytes stray = stray_find(command, from, m->is_program).word;
+	const char *end = stray.n ? stray.p : command.p + command.n;
+
+	if (m->is_program || !bytes_find(command, BYTES(":-")) || pasted_takes_text(command))
+		return stray;
+	for (struct bytes w = {command.p + from, 0}; (w.p += w.n) < end;) {
+		if (*w.p == '\n' && w.p[-1] != '\\') /* a block follows */
+			break;
+		w.n = words_raw_length((struct bytes){w.p, (size_t)(end - w.p)});
+		if (bytes_find(w, BYTES("${")) && bytes_find(w, BYTES(":-")))
+			return w;
+	}
+	return stray;
+}
+
 static void quote_words(struct migration *m, struct bytes command)
 {
 	size_t from = 0;
 
-	for (struct bytes word; (word = stray_find(command, from, m->is_program).word).n;) {
+	for (struct bytes word; (word = find_former_text(m, command, from)).n;) {
 		from = (size_t)(word.p + word.n - command.p);
 		if (word.p[0] != '|' &&
 		    (take_out(m, word) || take_out(m, word = as_written(m, word))))
@@ -251,17 +272,6 @@ static void quote_text(struct migration *m, struct bytes line)
 	words_put_quoted(&m->out, text);
 }
 
-/* `timeout -s INT 5` before etcdctl was ignored.  Returns false if the line lacks it. */
-static bool drop_timeout(struct migration *m, struct bytes line)
-{
-	if (!pasted_calls_etcdctl(line) || !take_out(m, BYTES("timeout ")))
-		return false;
-	while (m->rest.p < m->line_end && !islower((unsigned char)m->rest.p[0]) &&
-	       !strchr("./$", m->rest.p[0]))
-		copy_to(m, m->rest.p, words_raw_length(m->rest));
-	return true;
-}
-
 static void migrate_line(struct migration *m, struct bytes line)
 {
 	struct pasted_commands commands = {0};
@@ -284,8 +294,6 @@ static void migrate_line(struct migration *m, struct bytes line)
 	} else if (pasted_read(NULL, line, &commands, &ignored)) {
 		for (size_t i = 0; i < commands.v.n; i++)
 			migrate_command(m, &commands, i);
-	} else if (drop_timeout(m, line)) {
-		migrate_line(m, (struct bytes){m->rest.p, (size_t)(m->line_end - m->rest.p)});
 	} else if (filters_discarded_output(line)) {
 		drop_filters(m);
 	} else if (!is_why && pasted_takes_text(line) && !words_have_open_quote(line)) {
@@ -324,20 +332,85 @@ static void mark_doubtful_word(struct migration *m, const struct scope *s,
 	buf_free(&text);
 }
 
-bool migrate_lines(struct buf *text)
+static void migrate_item(struct migration *m, const struct scope *s, const struct scope_item *it)
 {
-	if (!text->n || command_mode() == IN_CONNECT)
-		return false;
+	migrate_line(m, it->text);
+	mark_doubtful_word(m, s, it);
+}
+
+/* Whether the parser rejects the timeout at `kept`.  The line's others become `time`, which it accepts. */
+static bool is_rejected_timeout(struct bytes line, const char *kept)
+{
+	struct pasted_commands commands = {0};
+	struct buf changed = {0}, err = {0};
+
+	for (const char *at; (at = bytes_find(line, BYTES("timeout")));) {
+		size_t n = (size_t)(at - line.p) + strlen("timeout");
+
+		buf_add(&changed, line.p, at == kept ? n : n - strlen("out"));
+		line = (struct bytes){line.p + n, line.n - n};
+	}
+	buf_put_bytes(&changed, line);
+	bool is_rejected = !pasted_read(NULL, buf_bytes(&changed), &commands, &err) &&
+			   bytes_is(buf_bytes(&err), PASTED_TIMEOUT_ERROR);
+
+	pasted_commands_free(&commands);
+	buf_free(&changed);
+	buf_free(&err);
+	return is_rejected;
+}
+
+/* Returns what follows the options and the duration with which s begins. */
+static struct bytes after_duration(struct bytes s)
+{
+	for (bool is_value = false, is_done = false;;) {
+		s = without_leading_blanks(s);
+		struct bytes w = {s.p, s.n ? words_raw_length(s) : 0};
+
+		if (is_done || !w.n || w.p[0] == '\\' || bytes_find(w, BYTES("etcd")))
+			return s;
+		is_done = !is_value && w.p[0] != '-';
+		is_value = bytes_is(w, "-s") || bytes_is(w, "--signal") || bytes_is(w, "-k") ||
+			   bytes_is(w, "--kill-after");
+		s = (struct bytes){s.p + w.n, s.n - w.n};
+	}
+}
+
+/* `timeout -s INT 5` before etcdctl was ignored.  The parser decides which words are that program. */
+static void drop_timeouts(struct migration *m, const struct scope *s, const struct scope_item *it)
+{
+	enum { MOST_TRIALS = 64 };
+	struct bytes rest = it->text;
+	const char *at;
+
+	(void)s;
+	for (int i = 0; i < MOST_TRIALS && (at = bytes_find(rest, BYTES("timeout"))); i++) {
+		const char *start = rest.p;
+		size_t n = (size_t)(at - rest.p) + strlen("timeout");
+
+		rest = (struct bytes){rest.p + n, rest.n - n};
+		if (is_rejected_timeout(it->text, at)) {
+			while (at > start && !strchr(" \t\n;&|\"'", at[-1]))
+				at--; /* its path */
+			rest = after_duration(rest);
+			copy_to(m, at, (size_t)(rest.p - at));
+			/* A line that begins with ~ is a recorded one. */
+			buf_puts(&m->out, bytes_starts(rest, BYTES("~")) ? "env " : "");
+		}
+	}
+}
+
+static bool rewrite(struct buf *text, void (*change)(struct migration *, const struct scope *,
+						     const struct scope_item *))
+{
 	struct migration m = {.rest = buf_bytes(text)};
 	struct buf ignored = {0};
 	struct scope s;
 
 	scope_parse(&s, "", m.rest, &ignored);
 	for (size_t i = 0; i < s.items.n; i++)
-		if (s.items.v[i].kind == ITEM_COMMAND) {
-			migrate_line(&m, s.items.v[i].text);
-			mark_doubtful_word(&m, &s, &s.items.v[i]);
-		}
+		if (s.items.v[i].kind == ITEM_COMMAND)
+			change(&m, &s, &s.items.v[i]);
 	buf_put_bytes(&m.out, m.rest);
 	bool has_changed = !bytes_eq(buf_bytes(&m.out), buf_bytes(text));
 
@@ -347,6 +420,17 @@ bool migrate_lines(struct buf *text)
 	buf_free(text);
 	*text = m.out;
 	return has_changed;
+}
+
+bool migrate_lines(struct buf *text)
+{
+	if (!text->n || command_mode() == IN_CONNECT)
+		return false;
+	/* This pass comes first, since a rejected line opens no block. */
+	bool has_changed =
+	    bytes_find(buf_bytes(text), BYTES("timeout")) && rewrite(text, drop_timeouts);
+
+	return rewrite(text, migrate_item) || has_changed;
 }
 
 bool migrate_file(struct buf *text)

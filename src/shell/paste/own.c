@@ -83,7 +83,9 @@ static bool put_known(struct reading *r, struct buf *out, char quote)
 			      ? bytes_find(pasted_line_start(rest), BYTES("}"))
 			      : rest.p;
 
-	if (!value || (braces && (!rest.n || !end || *end != '}')))
+	if (!value ||
+	    (braces && (!rest.n || !end || *end != '}' ||
+			pasted_has_any((struct bytes){rest.p, (size_t)(end - rest.p)}, "$`'\"\\"))))
 		return false;
 	if (quote)
 		buf_putc(out, quote);

@@ -56,6 +56,11 @@ struct bytes pasted_command(const struct pasted_commands *c, size_t i);
 bool pasted_next(const struct pasted_commands *c, size_t *next, bool succeeded,
 		 struct bytes *command);
 
+/* The message of pasted_read for `timeout 5 etcdctl ...`. */
+#define PASTED_TIMEOUT_ERROR                                                                       \
+	"timeout is not simulated: remove it and its duration; --command-timeout limits a "        \
+	"request, and `unwatch` or `kill` ends a stream"
+
 /* Returns true if the text has no shell syntax, and so needs no pasted_read.  Nearly all lines are
  * plain. */
 bool pasted_is_plain(struct bytes text);

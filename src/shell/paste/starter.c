@@ -150,11 +150,8 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 					     "%.*s may mean another cluster, so nothing was sent: "
 					     "type only the etcdctl command",
 					     (int)w.n, w.p);
-		if (bytes_is(without_path(w), "timeout") &&
-		    !(i && is_option(pasted_word(r, i - 1))))
-			return pasted_refuse(r, "timeout is not simulated: remove it; "
-						"--command-timeout limits a request, and "
-						"`unwatch` or `kill` ends a stream");
+		if (bytes_is(without_path(w), "timeout"))
+			return pasted_refuse(r, PASTED_TIMEOUT_ERROR);
 		take_variable(p, w);
 		ssh = ssh || bytes_is(w, "ssh");
 		names = names || pasted_is_one_of(without_path(w), remote);

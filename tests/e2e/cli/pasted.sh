@@ -154,7 +154,8 @@ gives '$ etcdctl get theirs\ntheirs\nsome value\n$ etcdctl put k 1' OK
 gives '$ etcdctl put k <<E\n> a\n> E\nget k' 'OK k a '
 gives 'put k 1\netcdctl get k --keys-only | grep -v "^$"' 'OK k'
 gives 'X=7\nput k ${X:-5}"${X:-a b}"$X:-1\nget k' 'OK k 777:-1'
-for line in 'timeout 3 etcdctl lease keep-alive 1 &' 'sudo timeout -s INT 2 etcdctl watch a' 'sh -c "timeout 1 etcdctl put k 1"'; do
+gives 'X=7\nput k ${X:-${Y}}\nget k' 'OK k ${X:-${Y}}'
+for line in 'timeout 3 etcdctl lease keep-alive 1 &' 'sudo -E timeout -s INT 2 etcdctl watch a' 'sh -c "timeout 1 etcdctl put k 1"'; do
 	echo "$line" | "$ETCDSCOPE" repl >"$work/out" 2>"$work/err"
 	is "status of $line" $? 2
 	has "$work/err" 'timeout is not simulated'
