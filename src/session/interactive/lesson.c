@@ -83,14 +83,18 @@ static size_t written_number(const struct player *p, size_t i, enum lesson_conte
 
 bool lesson_needs_file(const struct player *p)
 {
-	struct buf script = {0};
+	struct buf script = {0}, ignored = {0};
+	struct scope scope;
 	bool found = false;
 
 	for (size_t i = 0; i < player_branches(p); i++)
 		if (is_written(p, i, LESSON_CURRENT))
 			player_write_own(p, i, &script);
-	for (struct bytes rest = buf_bytes(&script), line; !found && scope_next_line(&rest, &line);)
-		found = from_is_in(line);
+	scope_parse(&scope, "lesson", buf_bytes(&script), &ignored);
+	for (size_t i = 0; !found && i < scope.items.n; i++)
+		found = scope.items.v[i].kind == ITEM_COMMAND && from_is_in(scope.items.v[i].text);
+	scope_free(&scope);
+	buf_free(&ignored);
 	buf_free(&script);
 	return found;
 }

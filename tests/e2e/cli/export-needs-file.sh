@@ -5,8 +5,9 @@ cd "$work" || exit 1
 printf '%s\n' 'new --from plain.db' '#? Stored?' 'put a 1' >lesson.scope
 
 for lines in 'new --from=plain.db;export p.html' 'new --from=plain.db;new;put a 1;export p.html' \
-	'demo lesson.scope;export p.html --no-answers' 'demo lesson.scope;new;export p.html'; do
-	echo "$lines" | tr ';' '\n' | "$ETCDSCOPE" repl >out 2>err
+	'demo lesson.scope;export p.html --no-answers' 'demo lesson.scope;new;export p.html' \
+	'new \;--from=plain.db;export p.html'; do
+	printf '%s\n' "$lines" | tr ';' '\n' | "$ETCDSCOPE" repl >out 2>err
 	is "status of $lines" $? 2
 	has err 'a page cannot read the file of `new --from`'
 	[ ! -e p.html ] || complain "$lines wrote the page"
