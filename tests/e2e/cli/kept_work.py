@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
-KEPT = re.compile(r'Your (\d+) commands? (?:is|are) kept: .*?`(?:source|etcdscope) ([^`]+)`(.*)')
+KEPT = re.compile(r'Your (\d+) commands? (?:is|are) kept: .*?`(?:source|demo|etcdscope) ([^`]+)`(.*)')
 CORRECTED = 'put a 1', 'put a 2', 'back', 'put b 3', 'put b 4'
 
 
@@ -83,7 +83,7 @@ class Text(Case):
         (self.directory / 'talk.scope').write_text('set etcd 3.6\nput a 1\nput b 1\n')
 
     def assert_text_kept(self, printed, line):
-        [path] = re.findall(r'Your text is kept: .*?`(?:source|etcdscope) ([^`]+)`', printed)
+        [path] = re.findall(r'Your text is kept: .*?`(?:source|demo|etcdscope) ([^`]+)`', printed)
         self.assertIn(line, pathlib.Path(path).read_text().splitlines())
 
     def test_each_kind_is_kept_without_a_command(self):
