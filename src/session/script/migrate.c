@@ -66,10 +66,7 @@ static size_t special_length(struct bytes s)
 static void escape_substitutions(struct buf *out, struct bytes quoted)
 {
 	for (size_t i = 0; i < quoted.n; i++) {
-		struct bytes rest = {quoted.p + i, quoted.n - i};
-
-		if (quoted.p[i] == '`' || bytes_starts(rest, BYTES("$(")) ||
-		    (bytes_starts(rest, BYTES("${")) && !special_length(rest)))
+		if (quoted.p[i] == '`' || (quoted.p[i] == '$' && quoted.p[i + 1] == '('))
 			buf_putc(out, '\\');
 		else if (quoted.p[i] == '\\')
 			buf_putc(out, quoted.p[i++]);
@@ -124,29 +121,11 @@ static struct bytes as_written(const struct migration *m, struct bytes word)
 	return word;
 }
 
-/* Returns the first word from that offset on that is stray, or has a ${NAME:-VALUE}, which was text. */
-static struct bytes find_former_text(const struct migration *m, struct bytes command, size_t from)
-{
-	struct bytes stray = stray_find(command, from, m->is_program).word;
-	const char *end = stray.n ? stray.p : command.p + command.n;
-
-	if (m->is_program || !bytes_find(command, BYTES(":-")) || pasted_takes_text(command))
-		return stray;
-	for (struct bytes w = {command.p + from, 0}; (w.p += w.n) < end;) {
-		if (*w.p == '\n' && w.p[-1] != '\\') /* a block follows */
-			break;
-		w.n = words_raw_length((struct bytes){w.p, (size_t)(end - w.p)});
-		if (bytes_find(w, BYTES("${")) && bytes_find(w, BYTES(":-")))
-			return w;
-	}
-	return stray;
-}
-
 static void quote_words(struct migration *m, struct bytes command)
 {
 	size_t from = 0;
 
-	for (struct bytes word; (word = find_former_text(m, command, from)).n;) {
+	for (struct bytes word; (word = stray_find(command, from, m->is_program).word).n;) {
 		from = (size_t)(word.p + word.n - command.p);
 		if (word.p[0] != '|' &&
 		    (take_out(m, word) || take_out(m, word = as_written(m, word))))

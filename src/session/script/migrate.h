@@ -1,7 +1,6 @@
 /* Migrates text that a release before 1.0.21 stored, so that its lines keep their meaning:
  *
  *   put k >=1.2                        put k '>=1.2'
- *   put k ${X:-5}                      put k '${X:-5}'
  *   watch k | wc -l                    watch k
  *   watch k | head -1                  watch k
  *   get k >/dev/null | wc -l           get k >/dev/null
