@@ -114,10 +114,13 @@ async function open(page) {
 }
 const reload = async () => (await load("Page.reload"), started());
 
+// The screen follows a new size of the window, or a new row of buttons, only in the next frame.
+const refitted = () => value("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+
 async function resize(width, height, deviceScaleFactor = 1) {
   await ask("Emulation.setDeviceMetricsOverride", { width, height, deviceScaleFactor, mobile: width < 800 });
   await ask("Emulation.setTouchEmulationEnabled", { enabled: width < 800 });
-  await value("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+  await refitted();
 }
 
 // ---- keys
@@ -152,6 +155,7 @@ async function paste(text) {
 
 // The middle of a visible button with this label, or else of this text on the screen.
 async function find(text) {
+  await refitted();
   const point = await value(`((text) => {
     const button = [...document.querySelectorAll("dialog[open] button"), ...document.querySelectorAll("button")].find((b) => b.offsetWidth && b.textContent.startsWith(text));
     const row = [...$("screen").children].find((row) => row.textContent.includes(text)), r = (button ?? row)?.getBoundingClientRect();
