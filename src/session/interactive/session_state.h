@@ -76,9 +76,9 @@ struct session {
 	struct last_filters *last_filters; /* see session_defer_filters */
 	bool sourcing;			   /* the command comes from a script, through `source` */
 	unsigned loads;			   /* see session_loads */
-	const char *undo_obstacle;  /* why the last typed line cannot be undone; NULL: it can */
-	bool has_annotations;	    /* session_annotate has kept a line since the last load */
-	struct app *screen;	    /* for the handlers of LAYER_SCREEN; NULL: there is none */
+	const char *undo_obstacle; /* why the last typed line cannot be undone; NULL: it can */
+	bool has_annotations;	   /* session_annotate has kept a line since the last load */
+	struct app *screen;	   /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;
 	size_t bytes_after_steps; /* printed since a command last moved the player */

@@ -19,7 +19,7 @@
 #endif
 
 /* In musl, both ends of a line are word boundaries. */
-#define ESCAPED_LETTERS (REG_STARTEND ? "wWsSbB" : "wWsS")
+#define ESCAPED_LETTERS (REG_STARTEND != 0 ? "wWsSbB" : "wWsS")
 #define BASIC_SPECIALS "\\.[*^$"
 
 /* regcomp and regexec can take exponential time for back-references and nested repeats. */
