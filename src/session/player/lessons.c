@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "base/blanks.h"
+#include "base/text.h"
 #include "session/player/exercises.h"
 #include "session/player/insert.h"
 #include "session/script/rows.h"
@@ -169,30 +169,43 @@ void player_return_to_exercise(struct player *p)
 
 /* --- a copy of the script */
 
-/* As a command, its text would appear in CLIENT. */
-static void narrate_says(struct scope *s)
+/* Appends the arguments of a command as one line of text. */
+static void put_said(struct buf *out, struct bytes command)
 {
-	for (size_t i = 0; i < s->items.n; i++) {
-		struct scope_item *it = &s->items.v[i];
+	struct command_line l = {0};
+	const char *separator = "";
 
-		if (!scope_item_is_say(it))
-			continue;
-		size_t name = words_raw_length(it->text);
-		struct bytes text =
-		    without_outer_blanks((struct bytes){it->text.p + name, it->text.n - name});
-		bool is_quoted =
-		    text.n > 1 && strchr("\"'", text.p[0]) && words_quoted_length(text) == text.n;
+	if (command_line_peek(&l, command))
+		for (size_t i = 0; i < l.nargs; i++)
+			for (struct bytes rest = l.args[i], line; scope_next_line(&rest, &line);) {
+				buf_puts(out, separator);
+				text_safe(out, line, false);
+				separator = " ";
+			}
+	command_line_free(&l);
+}
 
-		text = is_quoted ? (struct bytes){text.p + 1, text.n - 2} : text;
-		*it = (struct scope_item){.kind = ITEM_NARRATION, .line = it->line, .text = text};
-	}
+/* As a command, the text of `say` would appear in CLIENT.  The new items point into `texts`. */
+static void narrate_says(struct scope *s, struct buf *texts)
+{
+	for (size_t i = 0; i < s->items.n; i++)
+		if (scope_item_is_say(&s->items.v[i])) {
+			put_said(texts, s->items.v[i].text);
+			buf_putc(texts, '\n');
+		}
+	struct bytes rest = buf_bytes(texts), text;
+
+	for (size_t i = 0; i < s->items.n; i++)
+		if (scope_item_is_say(&s->items.v[i]) && scope_next_line(&rest, &text))
+			s->items.v[i] = (struct scope_item){
+			    .kind = ITEM_NARRATION, .line = s->items.v[i].line, .text = text};
 }
 
 struct player *player_copy_script(const struct player *p)
 {
 	struct player *copy = player_new(&p->stage.base);
 	struct shell_hooks hooks = {.picture = p->stage.hooks.picture, .arg = copy};
-	struct buf text = {0}, err = {0};
+	struct buf text = {0}, said = {0}, err = {0};
 	struct scope scope;
 
 	player_set_hooks(copy, hooks, p->stage.format);
@@ -201,7 +214,7 @@ struct player *player_copy_script(const struct player *p)
 	player_write_from(p, 0, true, &text);
 	bool is_parsed = scope_parse(&scope, player_title(p), buf_bytes(&text), &err);
 
-	narrate_says(&scope);
+	narrate_says(&scope, &said);
 	if (is_parsed && player_load(copy, &scope, &err)) {
 		player_set_title(copy, player_title(p));
 	} else {
@@ -210,6 +223,7 @@ struct player *player_copy_script(const struct player *p)
 	}
 	scope_free(&scope);
 	buf_free(&text);
+	buf_free(&said);
 	buf_free(&err);
 	return copy;
 }

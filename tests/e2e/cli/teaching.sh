@@ -51,11 +51,14 @@ for secret in SOLUTION SPOILER '>second</text>'; do
 	is "$secret on the worksheet" "$(count sheet.html "$secret")" 0
 done
 
-printf '%s\n' '#? First?' 'say "SPOILER; one"' 'put a 1' '#? Second?' 'get a; say SPOILER two' >said.scope
+printf '%s\n' '#? First?' 'say "SPOILER; one"' 'put a 1' '#? Second?' 'say ""' \
+	'get a; say SPOILER "two" of three' 'say "a\\b\nc"' >said.scope
 in_demo said.scope 'export said.html --worksheet\nexport said-key.html --answer-key'
 is 'the text of say on the worksheet' "$(count said.html SPOILER)" 0
 is 'the text of say in the key' "$(count said-key.html SPOILER)" 2
 has said-key.html '>SPOILER; one<'
+has said-key.html 'SPOILER "two" of three'
+has said-key.html 'a\b c'
 rm said.html said-key.html
 
 in_demo mine.scope 'export sheet.txt --worksheet\nexport both.html --worksheet --answer-key\nnew\nexport left.html --worksheet'
