@@ -282,12 +282,14 @@ bool line_splits_txn(const struct pasted_commands *c, size_t i)
 static bool check_words(const struct line_reader *r, size_t i, struct buf *err)
 {
 	struct bytes command = pasted_command(&r->commands, i);
-	struct stray stray = stray_find(command, 0, r->pasted.is_program);
+	struct strays strays = stray_find(command, r->pasted.is_program);
+	bool has_stray = strays.n > 0;
 
-	if (stray.word.n) {
-		stray_put_error(err, stray, command_has_password(command));
+	if (has_stray)
+		stray_put_error(err, strays.v[0], command_has_password(command));
+	vec_free(&strays);
+	if (has_stray)
 		return false;
-	}
 	if (!line_splits_txn(&r->commands, i))
 		return true;
 	buf_puts(err,

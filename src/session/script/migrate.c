@@ -123,14 +123,16 @@ static struct bytes as_written(const struct migration *m, struct bytes word)
 
 static void quote_words(struct migration *m, struct bytes command)
 {
-	size_t from = 0;
+	struct strays strays = stray_find(command, m->is_program);
 
-	for (struct bytes word; (word = stray_find(command, from, m->is_program).word).n;) {
-		from = (size_t)(word.p + word.n - command.p);
+	for (size_t i = 0; i < strays.n; i++) {
+		struct bytes word = strays.v[i].word;
+
 		if (word.p[0] != '|' &&
 		    (take_out(m, word) || take_out(m, word = as_written(m, word))))
 			put_as_text(&m->out, word);
 	}
+	vec_free(&strays);
 }
 
 /* Returns the command's filters, with the space before them, if they are now rejected or end it. */

@@ -6,13 +6,18 @@
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
 
+struct comments {
+	VEC(const char *) starts; /* in the order of the line */
+	size_t next;		  /* the first that the search has not passed */
+};
+
 /* What the rules depend on, besides the word itself. */
 struct context {
 	bool is_program;
-	bool is_strictest;   /* the command has not been parsed yet */
-	bool is_range;	     /* the command deletes a range, so no name after an operator is safe */
-	bool is_condition;   /* of a txn, which explains its own mistakes with < and > */
-	const char *comment; /* the result of find_comment */
+	bool is_strictest; /* the command has not been parsed yet */
+	bool is_range;	   /* the command deletes a range, so no name after an operator is safe */
+	bool is_condition; /* of a txn, which explains its own mistakes with < and > */
+	struct comments *comments;
 };
 
 static struct bytes after(struct bytes s, size_t n)
@@ -115,17 +120,16 @@ static size_t required_operands(const struct command_row *row)
 		 : row->subject == SUBJECT_WATCH; /* the key of watch is optional only with -i */
 }
 
-/* Returns the first bare word such as #old, from `from` on, that is not a required operand of the command
- * or of one within it, as in `lock L put k #fff`.  The line would also be valid with it as a comment. */
-static const char *find_comment(const struct command_line *l, const char *from)
+/* Finds each bare word such as #old that is not a required operand of the command or of one within it, as
+ * in `lock L put k #fff`.  The line would also be valid with it as a comment. */
+static void find_comments(const struct command_line *l, struct comments *found)
 {
 	const struct command_row *row = l->row;
 	size_t due = required_operands(row), used;
 	struct buf ignored = {0};
-	const char *found = NULL;
 
 	/* put warns of the words that it ignores. */
-	for (size_t i = 0; i < l->nargs && !found && !l->row->warn; i += used) {
+	for (size_t i = 0; i < l->nargs && !l->row->warn; i += used) {
 		struct bytes w = l->args[i];
 
 		used = flag_width(row, l->args + i, l->nargs - i);
@@ -135,7 +139,8 @@ static const char *find_comment(const struct command_line *l, const char *from)
 		if (due || !w.n) {
 			due -= due > 0;
 		} else if (w.p[0] == '#') {
-			found = i && w.p >= from && w.p < l->text.p + l->text.n ? w.p : NULL;
+			if (i && w.p >= l->text.p && w.p < l->text.p + l->text.n)
+				vec_push(&found->starts, w.p);
 		} else {
 			const struct command_row *inner =
 			    command_find(l->args + i, l->nargs - i, &used, &ignored);
@@ -148,18 +153,25 @@ static const char *find_comment(const struct command_line *l, const char *from)
 		}
 	}
 	buf_free(&ignored);
-	return found;
 }
 
-/* find_comment cannot see a word with quotes, as in `del a #Bob's and Al's`. */
+/* Call it with the words in their order. */
+static bool is_among(struct comments *c, struct bytes word)
+{
+	while (c->next < c->starts.n && c->starts.v[c->next] < word.p)
+		c->next++;
+	return c->next < c->starts.n && c->starts.v[c->next] == word.p;
+}
+
+/* find_comments cannot see a word with quotes, as in `del a #Bob's and Al's`. */
 static bool may_be_comment(struct bytes word, struct context in)
 {
 	return word.p[0] == '#' &&
-	       (in.is_strictest || word.p == in.comment || pasted_has_any(word, "'\""));
+	       (in.is_strictest || is_among(in.comments, word) || pasted_has_any(word, "'\""));
 }
 
-static struct stray search(struct bytes command, size_t from, const struct command_row *row,
-			   struct context in)
+static void search(struct strays *found, struct bytes command, const struct command_row *row,
+		   struct context in)
 {
 	for (struct bytes rest = command; rest.n && rest.p[0] != '\n';) {
 		size_t joined = pasted_continuation(rest);
@@ -168,7 +180,7 @@ static struct stray search(struct bytes command, size_t from, const struct comma
 		rest = after(rest, word.n);
 		if (row && row->has_clauses && (bytes_is(word, "if") || bytes_is(word, "then")))
 			in.is_condition = bytes_is(word, "if");
-		if (word.p < command.p + from || joined || (!rest.n && bytes_is(word, "\\")))
+		if (joined || (!rest.n && bytes_is(word, "\\")))
 			continue;
 		const char *reason = may_be_comment(word, in)
 					 ? "may be a comment: put a space after its #"
@@ -177,30 +189,34 @@ static struct stray search(struct bytes command, size_t from, const struct comma
 		bool ends_group = row && row->group == GROUP_FAULTS && word.p[word.n - 1] == '|';
 
 		if (reason && !ends_group)
-			return (struct stray){word, reason};
+			vec_push(found, ((struct stray){word, reason}));
 	}
-	return (struct stray){0};
 }
 
-struct stray stray_find(struct bytes command, size_t from, bool is_program)
+struct strays stray_find(struct bytes command, bool is_program)
 {
+	struct strays found = {0};
+
+	search(&found, command, NULL,
+	       (struct context){.is_program = is_program, .is_strictest = true, .is_range = true});
+	if (!found.n) /* few commands fail the strictest rules, so few are parsed here */
+		return found;
+
 	struct command_line l = {0};
-	struct stray stray = search(
-	    command, from, NULL,
-	    (struct context){.is_program = is_program, .is_strictest = true, .is_range = true});
+	struct comments comments = {0};
+	const struct command_row *row = command_line_peek(&l, command) ? l.row : NULL;
 
-	/* Few commands fail the strictest rules, so few are parsed here. */
-	if (stray.word.n) {
-		const struct command_row *row = command_line_peek(&l, command) ? l.row : NULL;
-		struct context in = {.is_program = is_program,
-				     .is_range = row && deletes_range(&l)};
-
-		if (row && memchr(command.p + from, '#', command.n - from))
-			in.comment = find_comment(&l, command.p + from);
-		stray = row && row->takes_text ? (struct stray){0} : search(command, from, row, in);
-	}
+	found.n = 0;
+	if (row && memchr(command.p, '#', command.n))
+		find_comments(&l, &comments);
+	if (!row || !row->takes_text)
+		search(&found, command, row,
+		       (struct context){.is_program = is_program,
+					.is_range = row && deletes_range(&l),
+					.comments = &comments});
+	vec_free(&comments.starts);
 	command_line_free(&l);
-	return stray;
+	return found;
 }
 
 void stray_put_error(struct buf *err, struct stray stray, bool may_be_password)

@@ -73,6 +73,15 @@ for mode in --verify --update --verify; do
 done
 has hand-written.scope "say \"S1's log; watch S2's\""
 
+# The release took each word with a # as a key.
+printf '%s\n' 'put #c 1' '| OK' 'put !b 2' '| OK' 'txn then del !a #b && del #b #d' '| SUCCESS' '|' '| 1' '| 1' \
+	'# recorded by etcdscope 1.0.20' >signs.scope
+for mode in --verify --update; do
+	try run $mode signs.scope
+	is "the status of $mode of number signs" $status 0
+done
+has signs.scope "txn then del !a '#b' && del #b '#d'"
+
 { cat "$stored/served.scope" && echo "$probe"; } >served.scope
 try run served.scope
 # shellcheck disable=SC2016
