@@ -155,7 +155,7 @@ static void find_comments(const struct command_line *l, struct comments *found)
 	buf_free(&ignored);
 }
 
-/* Call it with the words in their order. */
+/* Returns true if the word begins at one of the starts.  It skips the earlier ones, so words must come in order. */
 static bool is_among(struct comments *c, struct bytes word)
 {
 	while (c->next < c->starts.n && c->starts.v[c->next] < word.p)
