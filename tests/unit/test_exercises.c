@@ -11,6 +11,9 @@
 #include "session/exercise/grade.h"
 #include "session/exercise/open.h"
 #include "session/attempt/pattern.h"
+#include "session/exercise/pattern_check.h"
+#include "shell/interpreter/shell.h"
+#include "shell/interpreter/spelling.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -102,8 +105,21 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 {
 	static const char *const cases[][2] = {
 	    {"response del --prefix /", "arguments before flags"},
-	    {"response del --prefix *", "without an argument"},
-	    {"response as A put -> OK", "without an argument"},
+	    {"response del --prefix *", "expected `del * --prefix *`"},
+	    {"response as A put -> OK", "expected `put *`"},
+	    {"response put /a", "expected `put /a *`"},
+	    {"response put /a* --lease=* -> OK", "expected `put /a* * --lease=*`"},
+	    {"allow put /a", "expected `put /a *`"},
+	    {"response kill", "expected `kill *`"},
+	    {"response kill --power", "expected `kill * --power`"},
+	    {"response partition", "expected `partition *`"},
+	    {"response cut S1", "expected `cut S1 *`"},
+	    {"response disk S1", "expected `disk S1 *`"},
+	    {"response clock S?", "expected `clock S? *`"},
+	    {"response watch --prefix *", "expected `watch * --prefix *`"},
+	    {"response elect e", "expected `elect e *`"},
+	    {"response role grant-permission r read --prefix", "so few arguments"},
+	    {"response heal S1", "expected `heal`"},
 	    {"response get /a --rev 2", "\"--rev\" can never match"},
 	    {"response get * --prefx *", "\"--prefx\" can never match"},
 	    {"response get * --prefix=true", "\"--prefix=true\" can never match"},
@@ -206,7 +222,14 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	    "response put /color #fff",
 	    "response get \"\" --prefix --limit=[1-9]* --[d-q]*",
 	    "response member * --learner *",
-	    "response watch --prefix *",
+	    "response watch --interactive",
+	    "response put /a --ignore-value",
+	    "response put /a --ignore-*",
+	    "response elect e --listen",
+	    "response net --delay=*",
+	    "response progress",
+	    "response heal *",
+	    "allow kill, cut, watch",
 	    "response partition S1 | S2 S3",
 	    "response lock m put * --lease=*",
 	    "response kubectl get pods -n a --all-namespaces",
@@ -227,6 +250,32 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 		assert_string_equal(e->error ? e->error : "", "");
 		exercise_free(e);
 	}
+}
+
+/* Each command's example is valid, so its spelling is a pattern that can match. */
+static void the_spelling_of_each_example_has_enough_arguments(void **state)
+{
+	struct config cfg;
+
+	(void)state;
+	config_init(&cfg);
+	struct shell *sh = shell_new(&cfg, NULL);
+
+	for (size_t i = 0; i < command_count(); i++) {
+		const struct command_row *row = command_at(i);
+		struct command_line l = {0};
+		struct buf err = {0};
+
+		if (row->layer != LAYER_SHELL)
+			continue;
+		assert_true(command_line_peek(&l, bytes_of(row->example)));
+		if (!l.client.n &&
+		    !pattern_check_command(spelling_of(sh->w, &l)->typed, false, &err))
+			assert_string_equal(err.p, "");
+		command_line_free(&l);
+		buf_free(&err);
+	}
+	shell_free(sh);
 }
 
 struct grading {
@@ -433,6 +482,7 @@ int main(void)
 	    cmocka_unit_test(the_commands_of_a_file_are_limited),
 	    cmocka_unit_test(a_pattern_that_cannot_match_is_rejected),
 	    cmocka_unit_test(an_unusual_pattern_that_can_match_is_accepted),
+	    cmocka_unit_test(the_spelling_of_each_example_has_enough_arguments),
 	    cmocka_unit_test(a_never_is_judged_at_the_end_of_the_instant),
 	};
 

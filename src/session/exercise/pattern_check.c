@@ -3,9 +3,11 @@
 #include <ctype.h>
 
 #include "commands/etcdctl/rows.h"
+#include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
 #include "session/attempt/pattern.h"
 #include "session/exercise/typography.h"
+#include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/shell.h"
 #include "shell/interpreter/spelling.h"
 #include "shell/interpreter/syntax/parse.h"
@@ -155,14 +157,45 @@ static bool can_match_flag(const struct command_row *row, struct bytes word, str
 	return can;
 }
 
-/* etcdctl's usage has a required argument in angle brackets, outside square ones. */
-static bool needs_argument(const struct command_row *row)
+/* Returns true if one of the flags can take the place of the command's last operand. */
+static bool replaces_operand(const struct command_row *row, struct bytes flags)
 {
-	const char *c = row->usage;
+	const char *name = row == &cmd_put     ? "--ignore-value"
+			   : row == &cmd_watch ? "--interactive"
+			   : row == &cmd_elect ? "--listen"
+					       : NULL;
 
-	for (int depth = 0; *c && (depth || *c != '<'); c++)
-		depth += (*c == '[') - (*c == ']');
-	return *c && row->group == GROUP_ETCDCTL && !row->is_program && !row->has_clauses;
+	for (struct bytes word; name && (word = pattern_next_word(&flags)).n;)
+		if (is_flag(word) && pattern_matches(word, bytes_of(name), BYTES("")))
+			return true;
+	return false;
+}
+
+/* Appends an error if the pattern has too few words for the command, or operands where it takes none. */
+static void check_operand_count(const struct command_row *row, struct bytes words, struct buf *err)
+{
+	struct usage_needs needs = usage_needs(row);
+	struct bytes flags = words;
+	size_t operands = 0;
+	bool is_open = false; /* a word may stand for several */
+
+	for (struct bytes rest = words, word; (word = pattern_next_word(&rest)).n && !is_flag(word);
+	     flags = rest) {
+		is_open |= bytes_is(word, "*") || memchr(word.p, '$', word.n);
+		operands++;
+	}
+	if (is_open || row->is_program || row->has_clauses)
+		return;
+	int n = (int)(words.n - flags.n);
+
+	needs.operands += row == &cmd_elect; /* its proposal is optional only with --listen */
+	if (operands + replaces_operand(row, flags) < needs.operands ||
+	    (needs.has_flag && !flags.n))
+		buf_printf(err, "%s can never match with so few arguments: expected `%s%.*s *%.*s`",
+			   row->name, row->name, n, words.p, (int)flags.n, flags.p);
+	else if (operands && command_is_own(row) && strcmp(row->usage, row->name) == 0)
+		buf_printf(err, "%s can never match with arguments: expected `%s`", row->name,
+			   row->name);
 }
 
 /* Returns what is expected instead of a word, possibly in `spelled`; NULL if it can match. */
@@ -205,7 +238,7 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 {
 	const struct bytes all = words;
 	struct bytes word = pattern_next_word(&words);
-	bool lacks_argument = needs_argument(row) && (word.n ? is_flag(word) : !name_suffices);
+	bool allows_any_arguments = name_suffices && !word.n;
 	struct buf spelled = {0};
 
 	buf_clear(err);
@@ -217,13 +250,13 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 		if (expected)
 			buf_printf(err, "\"%.*s\" can never match: expected %s", (int)word.n,
 				   word.p, expected);
-		if ((row == &cmd_lock || row == &cmd_watch) && begins_with_command(word))
+		if ((row == &cmd_lock || row == &cmd_watch || row == &cmd_grpc) &&
+		    begins_with_command(word))
 			break; /* the rest may be the command that it runs */
 		flag = is_flag(word) ? word : flag;
 	}
-	if (lacks_argument && !err->n)
-		buf_printf(err, "%s without an argument can never match: expected `%s *`",
-			   row->name, row->name);
+	if (!err->n && !allows_any_arguments && row->layer == LAYER_SHELL)
+		check_operand_count(row, all, err);
 	if (!err->n && rejects_arguments(row, all))
 		buf_printf(err, "%s can never match with these arguments: expected `%s`", row->name,
 			   row->usage);

@@ -2,6 +2,7 @@
 
 #include "base/minmax.h"
 #include "base/text.h"
+#include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
@@ -110,22 +111,12 @@ static bool deletes_range(const struct command_line *l)
 	return l->row->deletes_range && operands > 1;
 }
 
-static size_t required_operands(const struct command_row *row)
-{
-	size_t n = 0;
-
-	for (const char *c = row->usage; *c && *c != '|' && strncmp(c, "[<", 2) != 0; c++)
-		n += *c == '<';
-	return n ? n
-		 : row->subject == SUBJECT_WATCH; /* the key of watch is optional only with -i */
-}
-
 /* Finds each bare word such as #old that is not a required operand of the command or of one within it, as
  * in `lock L put k #fff`.  The line would also be valid with it as a comment. */
 static void find_comments(const struct command_line *l, struct comments *found)
 {
 	const struct command_row *row = l->row;
-	size_t due = required_operands(row), used;
+	size_t due = usage_needs(row).operands, used;
 	struct buf ignored = {0};
 
 	/* put warns of the words that it ignores. */
@@ -148,7 +139,7 @@ static void find_comments(const struct command_line *l, struct comments *found)
 			used = inner ? used : 1;
 			row = inner ? inner : row;
 			due = inner && pasted_is_full_name(w)
-				  ? required_operands(inner)
+				  ? usage_needs(inner).operands
 				  : strchr("=<>", w.p[w.n - 1]) != NULL; /* a comparison */
 		}
 	}

@@ -6,6 +6,26 @@
 
 enum { FLAGS_IN_ERROR = 6 };
 
+struct usage_needs usage_needs(const struct command_row *row)
+{
+	struct usage_needs needs = {.operands = strcmp(row->name, "watch") == 0};
+	int depth = 0;
+
+	for (const char *c = row->usage; *c && (depth || *c != '|'); c++) {
+		struct bytes rest = bytes_of(c);
+
+		depth += (*c == '[') - (*c == ']');
+		if (depth)
+			continue;
+		if (bytes_starts(rest, BYTES("<flags>")) ||
+		    (bytes_starts(rest, BYTES(" --")) && c[3] != ' '))
+			needs.has_flag = true;
+		else
+			needs.operands += *c == '<';
+	}
+	return needs;
+}
+
 void usage_put_expected(struct buf *out, const struct command_row *row)
 {
 	struct command_row help = help_row_in_mode(row);

@@ -1,9 +1,16 @@
-/* The wording of usage errors that all of etcdscope's own commands share. */
+/* A command's usage, and the wording of the usage errors that etcdscope's own commands share. */
 #ifndef SHELL_INTERPRETER_HELP_USAGE_H
 #define SHELL_INTERPRETER_HELP_USAGE_H
 
 #include "shell/interpreter/syntax/parse.h"
 
+struct usage_needs {
+	size_t operands; /* watch counts its key, which only -i replaces */
+	bool has_flag;
+};
+
+/* Returns what the first form of the command's usage has outside square brackets. */
+struct usage_needs usage_needs(const struct command_row *row);
 /* Appends ": expected `USAGE`, as in `EXAMPLE`" to the statement of what is wrong. */
 void usage_put_expected(struct buf *out, const struct command_row *row);
 /* Appends "invalid arguments", or "missing argument" if nargs is 0, and what is expected.  Returns
