@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "../suite/assert_text.h"
+#include "commands/simulator/rows.h"
 #include "session/interactive/exercise_files.h"
 #include "session/exercise/grade.h"
 #include "session/exercise/open.h"
@@ -109,6 +110,7 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"response as A put -> OK", "expected `put *`"},
 	    {"response put /a", "expected `put /a *`"},
 	    {"response put /a* --lease=* -> OK", "expected `put /a* * --lease=*`"},
+	    {"response put /a --lease=* *", "expected `put /a * --lease=* *`"},
 	    {"allow put /a", "expected `put /a *`"},
 	    {"response kill", "expected `kill *`"},
 	    {"response kill --power", "expected `kill * --power`"},
@@ -226,7 +228,12 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	    "response put /a --ignore-value",
 	    "response put /a --ignore-*",
 	    "response elect e --listen",
+	    "response put /a --endpoints=S1 *",
+	    "response watch --endpoints=* *",
 	    "response net --delay=*",
+	    "response net *loss*",
+	    "response net \\--loss=1%",
+	    "allow disk S1 *delay*",
 	    "response progress",
 	    "response heal *",
 	    "allow kill, cut, watch",
@@ -266,7 +273,7 @@ static void the_spelling_of_each_example_has_enough_arguments(void **state)
 		struct command_line l = {0};
 		struct buf err = {0};
 
-		if (row->layer != LAYER_SHELL)
+		if (row->layer != LAYER_SHELL || row == &cmd_grpc) /* no exercise allows grpc */
 			continue;
 		assert_true(command_line_peek(&l, bytes_of(row->example)));
 		if (!l.client.n &&

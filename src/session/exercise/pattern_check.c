@@ -3,7 +3,6 @@
 #include <ctype.h>
 
 #include "commands/etcdctl/rows.h"
-#include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
 #include "session/attempt/pattern.h"
 #include "session/exercise/typography.h"
@@ -165,9 +164,12 @@ static bool replaces_operand(const struct command_row *row, struct bytes flags)
 			   : row == &cmd_elect ? "--listen"
 					       : NULL;
 
-	for (struct bytes word; name && (word = pattern_next_word(&flags)).n;)
-		if (is_flag(word) && pattern_matches(word, bytes_of(name), BYTES("")))
+	for (struct bytes word; name && (word = pattern_next_word(&flags)).n;) {
+		if (pattern_matches(word, bytes_of(name), BYTES("")))
 			return true;
+		if (bytes_cmp(literal_start(word), bytes_of(name)) > 0)
+			break; /* flags are sorted, so no later wildcard can match it */
+	}
 	return false;
 }
 
@@ -182,6 +184,7 @@ static void check_operand_count(const struct command_row *row, struct bytes word
 	for (struct bytes rest = words, word; (word = pattern_next_word(&rest)).n && !is_flag(word);
 	     flags = rest) {
 		is_open |= bytes_is(word, "*") || memchr(word.p, '$', word.n);
+		needs.has_flag &= !bytes_starts(BYTES("--"), literal_start(word)); /* as *loss* */
 		operands++;
 	}
 	if (is_open || row->is_program || row->has_clauses)
@@ -250,8 +253,7 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 		if (expected)
 			buf_printf(err, "\"%.*s\" can never match: expected %s", (int)word.n,
 				   word.p, expected);
-		if ((row == &cmd_lock || row == &cmd_watch || row == &cmd_grpc) &&
-		    begins_with_command(word))
+		if ((row == &cmd_lock || row == &cmd_watch) && begins_with_command(word))
 			break; /* the rest may be the command that it runs */
 		flag = is_flag(word) ? word : flag;
 	}
