@@ -1,8 +1,9 @@
 #!/bin/sh
-# A real etcd and etcdctl (from 3.5 on also etcdutl) to compare with, in a folder: real-etcd.sh 3.4|3.5|unstable DIR
+# A real etcd and etcdctl (from 3.5 on also etcdutl) to compare with, in a folder: real-etcd.sh 3.4|3.5|unstable|3.4.16 DIR
 #
 # They are the ones installed here if these are of that series, else Debian's packages (12 has 3.4.23, 13 has 3.5.16, unstable 3.5.30 or later), fetched by apt from the
 # archive that this system uses already, and unpacked: nothing is installed and no service starts.  A second call finds them in DIR and is done.
+# Debian has no 3.4.16, so that is conda-forge's, fetched by micromamba.
 # Where that cannot be, one line says why, and the exit status is 77: a test that asks for it is skipped.
 set -u
 series=${1-} dir=${2-}
@@ -10,6 +11,7 @@ case $series in
 3.4) release=bookworm programs='etcd etcdctl' ;;
 3.5) release=trixie programs='etcd etcdctl etcdutl' ;;
 unstable) release=sid programs='etcd etcdctl' ;;
+3.4.16) release='' programs='etcd etcdctl' ;;
 *) sed -n '2s/^.*: /usage: /p' "$0" >&2 && exit 2 ;;
 esac
 [ -n "$dir" ] || { sed -n '2s/^.*: /usage: /p' "$0" >&2 && exit 2; }
@@ -47,6 +49,13 @@ case $(etcd --version 2>/dev/null) in
 esac
 
 [ "${INSTALL_DEPS-}" != no ] || skip "it is not installed, and INSTALL_DEPS=no forbids downloading it"
+if [ -z "$release" ]; then
+	command -v micromamba >/dev/null || skip 'downloading it needs micromamba'
+	micromamba create -y -q -p "$work/conda" -c conda-forge "etcd=$series" >"$work/log" 2>&1 ||
+		skip "micromamba: $(tail -n 1 "$work/log")"
+	for program in $programs; do cp "$work/conda/bin/$program" "$work/bin/"; done
+	finish
+fi
 command -v apt-get >/dev/null && command -v dpkg-deb >/dev/null || skip "it is not installed, and this system has no apt to fetch Debian's with"
 archive=$("$(dirname "$0")/../../src/tools/build/debian-archive.sh")
 [ -n "$archive" ] || skip "apt knows no archive of Debian"

@@ -14,9 +14,9 @@ class Unavailable(Exception):
 
 @functools.cache
 def programs(series):
-    """Returns the directory with the binaries of a series such as "3.5".  3.4, 3.5 and Debian's "unstable" are fetched; others must be there."""
+    """Returns the directory with the binaries of a series such as "3.5".  3.4, 3.4.16, 3.5 and Debian's "unstable" are fetched; others must be there."""
     directory = str(ROOT / "build" / ("etcd-" + series))
-    if series in ("3.4", "3.5", "unstable"):
+    if series in ("3.4", "3.4.16", "3.5", "unstable"):
         subprocess.run([ROOT / "tests/live/real-etcd.sh", series, directory])
     if not os.path.exists(directory + "/etcd"):
         raise Unavailable("build/etcd-%s has no etcd" % series)
