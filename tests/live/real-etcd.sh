@@ -39,7 +39,7 @@ finish() # whoever asked at the same time may have been faster
 }
 
 case $(etcd --version 2>/dev/null) in
-"etcd Version: $series."*)
+"etcd Version: $series"[!0-9]*)
 	installed=$(dirname "$(command -v etcd)")
 	if is_there "$installed"; then
 		for program in $programs; do ln -s "$installed/$program" "$work/bin/"; done
@@ -53,7 +53,7 @@ if [ -z "$release" ]; then
 	command -v micromamba >/dev/null || skip 'downloading it needs micromamba'
 	micromamba create -y -q -p "$work/conda" -c conda-forge "etcd=$series" >"$work/log" 2>&1 ||
 		skip "micromamba: $(tail -n 1 "$work/log")"
-	for program in $programs; do cp "$work/conda/bin/$program" "$work/bin/"; done
+	for program in $programs; do cp "$work/conda/bin/$program" "$work/bin/" || skip "the package has no $program"; done
 	finish
 fi
 command -v apt-get >/dev/null && command -v dpkg-deb >/dev/null || skip "it is not installed, and this system has no apt to fetch Debian's with"

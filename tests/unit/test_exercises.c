@@ -392,6 +392,18 @@ static void some_commands_are_denied_whatever_allow_says(void **state)
 	check_gradings(MAKE "#? Q\n#! allow *\n" GOAL, cases, COUNT(cases));
 }
 
+static void a_pattern_matches_the_undoing_of_a_full_disk(void **state)
+{
+	static const struct grading cases[] = {
+	    {"exercise t\ndisk S1 --full\ndisk S1 --full=0", VERDICT_PASS, ""},
+	    {"exercise t\ndisk S1 --full", VERDICT_FAIL, "Not met: G"},
+	};
+
+	(void)state;
+	check_gradings(MAKE "#? Q\n#! allow disk\n#! goal G\n#! response disk S1 --full=false\n",
+		       cases, COUNT(cases));
+}
+
 /* The goal is (a then b) or (c and not (d then d)). */
 static void then_binds_before_not_and_or(void **state)
 {
@@ -484,6 +496,7 @@ int main(void)
 	    cmocka_unit_test(every_spelling_of_a_solution_passes),
 	    cmocka_unit_test(no_spelling_evades_a_rule),
 	    cmocka_unit_test(some_commands_are_denied_whatever_allow_says),
+	    cmocka_unit_test(a_pattern_matches_the_undoing_of_a_full_disk),
 	    cmocka_unit_test(then_binds_before_not_and_or),
 	    cmocka_unit_test(work_is_limited),
 	    cmocka_unit_test(the_commands_of_a_file_are_limited),

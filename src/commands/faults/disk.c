@@ -28,6 +28,7 @@ static const struct flag_row flags[DISK_FLAGS] = {
 			    "value in a range such as 5-30ms"},
     [DISK_FULL] = {.name = "full",
 		   .type = FLAG_BOOL,
+		   .fallback = "false", /* so that the command's spelling keeps --full=false */
 		   .help =
 		       "simulate a full disk, so that files cannot grow; --full=false undoes this"},
     [DISK_LOSE] = {.name = "lose-unsynced",
