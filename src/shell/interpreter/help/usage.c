@@ -8,7 +8,8 @@ enum { FLAGS_IN_ERROR = 6 };
 
 struct usage_needs usage_needs(const struct command_row *row)
 {
-	struct usage_needs needs = {.operands = strcmp(row->name, "watch") == 0};
+	bool needs_key = row->group == GROUP_ETCDCTL && row->subject == SUBJECT_WATCH;
+	struct usage_needs needs = {.operands = needs_key};
 	int depth = 0;
 
 	for (const char *c = row->usage; *c && (depth || *c != '|'); c++) {
