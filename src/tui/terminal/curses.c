@@ -289,12 +289,11 @@ static void show_row(struct tty *t, const struct canvas *c, int y)
 void tty_show(struct tty *t, const struct canvas *c)
 {
 	bool all = t->all || t->shown.columns != c->columns || t->shown.rows != c->rows;
-	size_t row_size = (size_t)c->columns * sizeof(struct cell);
 
 	if (all)
 		t->row = xrealloc(t->row, (size_t)c->columns * sizeof *t->row);
 	for (int y = 0; y < c->rows && y < LINES; y++)
-		if (all || memcmp(canvas_at(c, 0, y), canvas_at(&t->shown, 0, y), row_size) != 0)
+		if (all || !canvas_same_row(c, &t->shown, y))
 			show_row(t, c, y);
 	canvas_copy(&t->shown, c);
 	t->all = false;

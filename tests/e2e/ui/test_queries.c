@@ -69,13 +69,12 @@ static size_t bytes_of_three_steps(const char *motion, unsigned delay_ms)
 
 static void a_slow_link_turns_motion_off(void **state)
 {
-	/* The last cursor movement varies by a few bytes between runs. */
-	size_t still_max = bytes_of_three_steps("off", 0) + 16;
+	size_t still = bytes_of_three_steps("off", 0);
 
 	(void)state;
-	assert_true(bytes_of_three_steps("auto", 1200) <= still_max);
-	assert_true(bytes_of_three_steps("auto", 0) > still_max);
-	assert_true(bytes_of_three_steps("on", 1200) > still_max);
+	assert_int_equal(bytes_of_three_steps("auto", 1200), still);
+	assert_true(bytes_of_three_steps("auto", 0) > still);
+	assert_true(bytes_of_three_steps("on", 1200) > still);
 }
 
 static void the_shell_gets_no_response(void **state)
