@@ -131,6 +131,7 @@ check: $(if $(T),selected-programs,test-programs)
 update:
 	$(Q)$(progress) $(MAKE) $(jobs) program
 	$(Q)$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
+	@src/tools/generate/remove-release-line.sh $(demos) $(incidents)
 	ETCDSCOPE=$(B)/etcdscope sh tests/golden/traces/demos.sh --update
 	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
 	@src/tools/generate/readme-stills.sh $(B)/etcdscope man
