@@ -54,6 +54,10 @@ enum flag_type { FLAG_BOOL, FLAG_INT64, FLAG_STRING, FLAG_DURATION };
 
 enum { FLAG_OURS = 1 }; /* as `since`: no etcdctl has the flag */
 
+/* Appends the one form that all spellings of a value share (spelling.h), such as 1 for the lease ID
+ * 0001.  Returns false, and appends nothing, if the value is invalid. */
+typedef bool value_normalizer(struct buf *out, struct bytes value);
+
 struct flag_row {
 	const char *name; /* "prefix" */
 	char shorthand;	  /* 'w'; 0: none */
@@ -67,6 +71,9 @@ struct flag_row {
 	bool chooses_format;  /* it changes only how the response is printed */
 	const char *values;   /* for completion: "simple|json|fields|table", "@key", "@member",
 			       "@lease", "@watcher"; NULL */
+
+	value_normalizer *normalize; /* of a string; NULL: each value has one spelling */
+	bool orders_arguments;	     /* with it, the order of a fault's members matters */
 };
 
 /* Does this version of etcdctl have a flag or command with such `since` and `removed`? */
@@ -166,6 +173,8 @@ struct command_row {
 	const char *versions; /* where etcd's answer depends on its version; NULL: nowhere */
 	/* completion of the positional arguments: "@key", "@member ..."; NULL */
 	const char *arguments;
+	/* Gets the arguments, joined by spaces, or else each list of members; may be NULL. */
+	value_normalizer *normalize;
 	struct command_offer offers[COMMAND_OFFERS];
 	const struct flag_row *flags;
 	size_t nflags;
