@@ -102,6 +102,31 @@ static struct exercise *load_with_line(const char *line)
 	return e;
 }
 
+static void a_stored_copy_keeps_its_slips(void **state)
+{
+	static const char *const slips[] = {"allow gte",	   "response put /a",
+					    "response put * ->OK", "response put * # why",
+					    "probe get /a -> “a”", "trace S1 aply *"};
+	struct buf text = {0};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(slips); i++) {
+		buf_clear(&text);
+		buf_printf(&text, MAKE "#? Q\n" GOAL "#! %s\n#! %s\n", i ? "tip T" : "par 1",
+			   slips[i]);
+		struct exercise *file = exercise_load("t", buf_bytes(&text));
+		struct exercise *copy = exercise_load_stored("t", buf_bytes(&text));
+
+		assert_non_null(file->error);
+		assert_contains(file->error, "t:7: ");
+		assert_null(copy->error);
+		assert_int_equal(copy->conditions.n, i ? 2 : 1);
+		exercise_free(file);
+		exercise_free(copy);
+	}
+	buf_free(&text);
+}
+
 static void a_pattern_that_cannot_match_is_rejected(void **state)
 {
 	static const char *const cases[][2] = {
@@ -501,6 +526,7 @@ int main(void)
 	    cmocka_unit_test(work_is_limited),
 	    cmocka_unit_test(the_commands_of_a_file_are_limited),
 	    cmocka_unit_test(a_pattern_that_cannot_match_is_rejected),
+	    cmocka_unit_test(a_stored_copy_keeps_its_slips),
 	    cmocka_unit_test(an_unusual_pattern_that_can_match_is_accepted),
 	    cmocka_unit_test(the_spelling_of_each_example_has_enough_arguments),
 	    cmocka_unit_test(a_never_is_judged_at_the_end_of_the_instant),

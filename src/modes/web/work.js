@@ -112,7 +112,7 @@ const precedesCorrection = (record) => isOwnAttempt(record) && record.work.exerc
 
 // The page's own exercise and the built-in ones are opened with today's rules, which are those that --grade checks.
 function withTodaysExercise({ id, work }) {
-  if (isOwnAttempt({ id, work })) return { ...work, exercise: ownExercise() };
+  if (isOwnAttempt({ id, work })) return { ...work, exercise: { ...ownExercise(), format: JSON.parse(ownLesson).format } };
   return id.startsWith("exercise ") && $("demos").firstChild ? { ...work, exercise: undefined } : work;
 }
 

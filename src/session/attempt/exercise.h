@@ -108,6 +108,8 @@ struct exercise {
 	int number; /* a built-in exercise's number; else 0 */
 	int demo;   /* the number of the demo that teaches its subject; 0: none */
 	int par;    /* the target number of commands; -1: none */
+	bool
+	    is_stored; /* it is the copy in a journal, a page or a link, which nobody can correct */
 	bool has_faults, reads_trace;
 	bool counts_turns; /* a condition uses $TURNS, so the rival may run any number of lines */
 	struct index_range set_up; /* the commands of set_ups.v[0], which the student sees */
@@ -129,11 +131,14 @@ bool exercise_is_text(struct bytes text);
 size_t exercise_heading_line(struct bytes text);
 /* Parses an exercise's file, and copies the arguments.  Never returns NULL: an invalid exercise has
  * `error` set, and still has a name and a title.  Free the result with exercise_free. */
-struct exercise *exercise_parse(const char *path, struct bytes text);
+struct exercise *exercise_parse(const char *path, struct bytes text, bool is_stored);
 void exercise_free(struct exercise *e);
 /* Marks the exercise as invalid, unless it is already.  Returns false. */
 bool exercise_fail(struct exercise *e, size_t line, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
+/* Like exercise_fail, for an author's slip that does not keep the exercise from running, such as a
+ * pattern that cannot match.  A stored copy stays valid, and the result is then true. */
+#define exercise_slip(e, ...) ((e)->is_stored ? true : exercise_fail(e, __VA_ARGS__))
 /* Appends the source without its hints, answers and comments. */
 void exercise_put_without_answers(struct buf *out, const struct exercise *e);
 

@@ -80,9 +80,9 @@ static const struct exercise_command *try_rival(struct shell *sh, const struct e
 	return failed;
 }
 
-struct exercise *exercise_load(const char *path, struct bytes text)
+/* Invalidates the exercise if a set-up or a rival's command is rejected.  Returns e. */
+static struct exercise *check_commands(struct exercise *e)
 {
-	struct exercise *e = exercise_parse(path, text);
 	struct buf err = {0};
 	struct config cfg;
 	struct stage d;
@@ -101,6 +101,16 @@ struct exercise *exercise_load(const char *path, struct bytes text)
 	stage_free(&d);
 	buf_free(&err);
 	return e;
+}
+
+struct exercise *exercise_load(const char *path, struct bytes text)
+{
+	return check_commands(exercise_parse(path, text, false));
+}
+
+struct exercise *exercise_load_stored(const char *path, struct bytes text)
+{
+	return check_commands(exercise_parse(path, text, true));
 }
 
 void exercise_open(struct stage *d, const struct exercise *e)

@@ -7,6 +7,8 @@
 /* Returns a new exercise like exercise_parse, but also marks it invalid if a set-up or a rival's
  * command is rejected. */
 struct exercise *exercise_load(const char *path, struct bytes text);
+/* Likewise for a stored copy, in which slips are accepted (exercise_slip). */
+struct exercise *exercise_load_stored(const char *path, struct bytes text);
 /* Replaces the stage's cluster, runs the first set-up and begins an attempt.  The exercise must be
  * valid, and outlive the stage and its copies. */
 void exercise_open(struct stage *d, const struct exercise *e);

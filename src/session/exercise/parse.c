@@ -390,7 +390,7 @@ static void parse_body(struct exercise *e)
 	buf_free(&err);
 }
 
-struct exercise *exercise_parse(const char *path, struct bytes text)
+struct exercise *exercise_parse(const char *path, struct bytes text, bool is_stored)
 {
 	struct exercise *e = xcalloc(1, sizeof *e);
 
@@ -398,6 +398,7 @@ struct exercise *exercise_parse(const char *path, struct bytes text)
 	e->path = heap_dup_bytes(e->arena, path, strlen(path));
 	e->source = (struct bytes){heap_dup_bytes(e->arena, text.p, text.n), text.n};
 	e->title = e->name = join_text(e, "", bytes_of(base_name(path)));
+	e->is_stored = is_stored;
 	e->par = -1;
 	if (parse_heading(e, e->source))
 		parse_body(e);

@@ -248,7 +248,7 @@ static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t 
 	if (pattern_check_comment(e, text, line) &&
 	    !pattern_check_command((struct bytes){pattern->p + name_at, pattern->n - name_at},
 				   name_suffices, &err))
-		exercise_fail(e, line, "%s", err.p);
+		exercise_slip(e, line, "%s", err.p);
 	buf_free(&out);
 	buf_free(&err);
 	return !e->error;
@@ -390,7 +390,7 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 		return !e->error;
 	}
 	if (c->kind == CONDITION_RESPONSE && !has_arrow && has_joined_arrow(text))
-		return exercise_fail(
+		exercise_slip(
 		    e, line,
 		    "an arrow is part of a word: expected a space on each side, or a final `-> *`");
 	if (c->kind == CONDITION_RESPONSE)

@@ -310,7 +310,7 @@ static bool check_choice(struct exercise *e, struct bytes word, const struct buf
 	for (struct bytes name; (name = pattern_next_word(&rest)).n;)
 		if (pattern_matches(word, name, name) || memchr(word.p, '$', word.n))
 			return true;
-	return exercise_fail(e, line, "\"%.*s\" can never match: expected one of%s", (int)word.n,
+	return exercise_slip(e, line, "\"%.*s\" can never match: expected one of%s", (int)word.n,
 			     word.p, names->p);
 }
 
@@ -352,7 +352,7 @@ bool pattern_check_comment(struct exercise *e, struct bytes pattern, size_t line
 {
 	for (struct bytes word; (word = pattern_next_word(&pattern)).n;)
 		if (bytes_is(word, "#") && !mentions_number_sign(e))
-			return exercise_fail(
+			return exercise_slip(
 			    e, line,
 			    "a pattern has no comment: remove it, or write \\# for the character");
 	return !e->error;
@@ -366,7 +366,7 @@ bool pattern_check_typography(struct exercise *e, struct bytes text, size_t line
 		typography_put_plain(&plain, word);
 		if (!bytes_eq(buf_bytes(&plain), word) && !bytes_is(buf_bytes(&plain), "->") &&
 		    word.p[0] != '\\' && !is_in_set_up(e, word))
-			exercise_fail(e, line,
+			exercise_slip(e, line,
 				      "\"%.*s\" has a typographic dash, quote or space: expected "
 				      "ASCII, or \\ before the word",
 				      (int)word.n, word.p);

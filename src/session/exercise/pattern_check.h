@@ -1,4 +1,5 @@
-/* Finds the slips that keep a pattern of an exercise from ever matching. */
+/* Finds the slips that keep a pattern of an exercise from ever matching.  They invalidate a file, but
+ * no stored copy (exercise_slip). */
 #ifndef SESSION_EXERCISE_PATTERN_CHECK_H
 #define SESSION_EXERCISE_PATTERN_CHECK_H
 

@@ -18,7 +18,7 @@ void exercises_add_builtin(struct catalog *c)
 
 		if (!exercise_is_text(text))
 			continue;
-		struct exercise *e = exercise_parse(file->name, text);
+		struct exercise *e = exercise_parse(file->name, text, false);
 		e->number = (int)strtol(file->name, NULL, 10);
 		const struct builtin *solution = builtin_solution(file->name);
 		if (solution && e->kind != EXERCISE_PREDICT) {

@@ -248,11 +248,12 @@ static bool script_of(const cJSON *branch, struct buf *out)
 	return text && go_read_base64(out, bytes_of(text), NULL);
 }
 
+/* A page puts its own exercise, with its format, in place of that of an older attempt. */
 static bool commands_of(const cJSON *lesson, const cJSON *branch, struct buf *out)
 {
 	bool ok = script_of(branch, out);
 
-	if (!number_of(lesson, "format"))
+	if (!number_of(lesson, "format") && !number_of(branch, "format"))
 		migrate_lines(out);
 	return ok;
 }
@@ -342,12 +343,12 @@ static bool type_branch(struct player *p, struct stored_positions *positions, co
 	return ok;
 }
 
-static void add_exercise(struct session *s, const cJSON *exercise)
+static void add_exercise(struct session *s, const cJSON *lesson)
 {
 	struct buf text = {0};
 
-	if (script_of(exercise, &text))
-		catalog_add(&s->exercises, exercise_load("exercise", buf_bytes(&text)));
+	if (commands_of(lesson, cJSON_GetObjectItem(lesson, "exercise"), &text))
+		catalog_add(&s->exercises, exercise_load_stored("exercise", buf_bytes(&text)));
 	buf_free(&text);
 }
 
@@ -387,7 +388,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	if (!ok)
 		buf_puts(err,
 			 "invalid session data: expected a title and branches, each with a script");
-	add_exercise(s, cJSON_GetObjectItem(root, "exercise"));
+	add_exercise(s, root);
 	if (!script.n && first_annotation(branch)) /* an empty script cannot be loaded */
 		buf_printf(&script, "set etcd %s\n", etcd_release(ETCD_OLDEST)->name);
 	if (ok && script.n) /* else it is free play in which nothing was done */

@@ -171,7 +171,8 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 
 	if (!exercise_is_text(text))
 		return load_script(s, name, text, err);
-	struct exercise *e = exercise_load(name, text);
+	struct exercise *e =
+	    s->script_then.n ? exercise_load_stored(name, text) : exercise_load(name, text);
 	if (e->error || s->host) {
 		buf_puts(err,
 			 e->error ? e->error : "exercises are not available while serving clients");
