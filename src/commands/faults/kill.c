@@ -61,16 +61,21 @@ static bool read_members(struct shell *s, struct job *j, const struct parsed *p,
 	return true;
 }
 
-/* Handles `kill rN`, which gives the client no time to clean up.  False: the line is another one. */
+/* Kills a client, which has no time to clean up.  Returns false if the line names none. */
 static bool kills_client(struct shell *s, struct job *j, const struct parsed *p)
 {
+	struct bytes name = p->args.n == 1 ? p->args.v[0] : BYTES("");
+	struct named_command named = background_named(s, name);
 	uint64_t n;
 
-	if (p->args.n != 1 || !background_number(p->args.v[0], &n))
+	if (!named.count && !background_number(name, &n))
 		return false;
-	note_ended_client(s, j, n);
-	if (!shell_kill_request(s, n, flag_bool(p, KILL_FLAG_POWER)))
-		background_reject(s, j, p->args.v[0]);
+	if (!named.job) {
+		background_reject(s, j, name);
+		return true;
+	}
+	note_ended_client(s, j, named.job);
+	shell_kill_job(s, named.job, flag_bool(p, KILL_FLAG_POWER));
 	return true;
 }
 
@@ -189,8 +194,8 @@ const struct command_row cmd_kill = {
     .usage = "kill [--power | --term] [--at=POINT] <member>... | kill <rN>",
     .summary = "Kills a member's process with SIGKILL",
     .description = "The member's connections close and its pending requests fail. Its data "
-		   "directory is kept, so `restart` can start it again. Given a background "
-		   "request, as in `kill r1`, the command kills the client that sent it.",
+		   "directory is kept, so `restart` can start it again. `kill r1` kills the "
+		   "client of a background command, as does `kill A` after `as A`.",
     .example = "kill S1",
     .offers = {{OFFER_RUNNING_MEMBER, "@", "crash it"},
 	       {OFFER_RENEWED_LEASE, "r#", "crash its client"}},

@@ -14,11 +14,9 @@ int64_t job_renewed_lease(const struct job *j)
 	return j->row == &cmd_lease_keep_alive ? j->id : 0;
 }
 
-void note_ended_client(struct shell *s, const struct job *j, uint64_t number)
+void note_ended_client(struct shell *s, const struct job *j, const struct job *ended)
 {
-	const struct job *ended = background_find(s, number);
-
-	if (ended && job_renewed_lease(ended))
+	if (job_renewed_lease(ended))
 		active_faults_add_client(
 		    &s->account.faults,
 		    (struct ended_client){.command = command_keep(s, j->text).p,
@@ -29,18 +27,17 @@ void note_ended_client(struct shell *s, const struct job *j, uint64_t number)
 
 static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p)
 {
-	uint64_t n;
-
 	if (!command_arguments(s, j, p, 1, 1))
 		return;
-	bool is_number = background_number(p->args.v[0], &n);
+	const struct job *target = background_named(s, p->args.v[0]).job;
 
-	if (is_number)
-		note_ended_client(s, j, n);
-	if (!is_number || !shell_end_request(s, n))
+	if (!target) {
 		background_reject(s, j, p->args.v[0]);
-	else
-		j->signaled = n;
+		return;
+	}
+	note_ended_client(s, j, target);
+	j->signaled = target->number;
+	shell_signal_job(s, target);
 	command_end(j);
 }
 
@@ -68,9 +65,9 @@ const struct command_row cmd_interrupt = {
     .name = "interrupt",
     .modes = IN_ANY_MODE,
     .group = GROUP_TIME,
-    .usage = "interrupt <rN>",
+    .usage = "interrupt <rN | client>",
     .summary = "Sends Ctrl-C (SIGINT) to a background command",
-    .description = "`jobs` lists the background commands with their names.",
+    .description = "`jobs` lists the names r1, r2 and so on, and `as` names a client.",
     .example = "interrupt r1",
     .offers = {{OFFER_RENEWED_LEASE, "r#", "end its client with Ctrl-C"}},
     .arguments = "@job",
@@ -81,7 +78,7 @@ const struct command_row cmd_terminate = {
     .name = "terminate",
     .hidden = true,
     .group = GROUP_TIME,
-    .usage = "terminate <rN>",
+    .usage = "terminate <rN | client>",
     .summary = "Sends SIGTERM to a background command",
     .example = "terminate r1",
     .arguments = "@job",

@@ -53,6 +53,8 @@ void why_put_job_name(struct buf *out, const struct job *j)
 {
 	if (j->number)
 		why_put_request_name(out, j->client, j->number);
+	else if (j->client)
+		text_safe(out, bytes_of(j->client), false);
 	else
 		buf_printf(out, "`%s`", j->row->name);
 }

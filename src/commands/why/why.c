@@ -1,6 +1,4 @@
 /* why: the last error in plain words, with the numbers behind it and what to do. */
-#include <inttypes.h>
-
 #include "etcd/api/bug.h"
 #include "sim/invariants/check.h"
 #include "shell/account/watch_phase.h"
@@ -249,18 +247,20 @@ static const char *quorum_clause(const struct shell *s, const struct job *j)
 	return j ? ", and nothing holds it up" : ", and nothing is held up";
 }
 
-/* `why w1` and `why r2`.  Returns false if the text is no such name. */
+/* `why w1`, `why r2` and `why CLIENT`.  Returns false if the text is no such name. */
 static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
 {
-	uint64_t n;
+	uint64_t n = 0;
+	bool is_numbered = name.n > 1 && strchr("wr", name.p[0]) &&
+			   go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL) &&
+			   n && n <= UINT32_MAX;
+	struct named_command named = background_named(s, name);
+	const struct watch_client *k = world_watch(
+	    s->w, is_numbered && name.p[0] == 'w' ? (uint32_t)n : command_find_watcher(s, name));
+	const struct job *j = named.job;
 
-	if (name.n < 2 || !strchr("wr", name.p[0]) ||
-	    !go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL) || !n ||
-	    n > UINT32_MAX)
+	if (!is_numbered && !k && !j)
 		return false;
-	const struct watch_client *k = name.p[0] == 'w' ? world_watch(s->w, (uint32_t)n) : NULL;
-	const struct job *j = name.p[0] == 'r' ? background_find(s, n) : NULL;
-
 	if (k) {
 		why_watcher(out, s, k);
 		why_put_unsent_keys(out, s->w, k);
@@ -269,7 +269,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	} else if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
-		buf_printf(out, "r%" PRIu64 " is running%s. ", n, quorum_clause(s, j));
+		why_put_job_name(out, j);
+		buf_printf(out, " is running%s. ", quorum_clause(s, j));
 		if (row_asks_api_server(j->row))
 			why_put_held_api_server(out, s);
 	}
@@ -299,13 +300,17 @@ static bool explain_lease(const struct shell *s, struct bytes text, struct buf *
 	return true;
 }
 
-static void explain_argument(const struct shell *s, struct bytes text, struct buf *out)
+static void explain_argument(struct shell *s, struct job *j, struct bytes text, struct buf *out)
 {
-	if (explain_named(s, text, out) || explain_lease(s, text, out) ||
-	    error_text_explain(text, out, ""))
+	if (explain_lease(s, text, out) || explain_named(s, text, out))
 		return;
-	buf_puts(out, "`why` takes a watcher (w1), a background command (r2), a lease (lease 1) or "
-		      "the text of an error.\n");
+	if (background_named(s, text).count)
+		background_reject(s, j, text);
+	else if (!error_text_explain(text, out, ""))
+		buf_puts(
+		    out,
+		    "`why` takes a watcher (w1), a background command (r2), a running client's "
+		    "name, a lease (lease 1) or the text of an error.\n");
 }
 
 /* The members' state is not known, so the cluster's own errors are looked up by their text. */
@@ -347,7 +352,7 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (p->args.n) {
-		explain_argument(s, p->args.v[0], out);
+		explain_argument(s, j, p->args.v[0], out);
 		return;
 	}
 	if (v)
@@ -369,12 +374,13 @@ const struct command_row cmd_why = {
     .name = "why",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "why [<watcher> | <request> | lease <ID> | <text>]",
+    .usage = "why [<watcher> | <request> | <client> | lease <ID> | <text>]",
     .summary = "Explains the last error, and what is waiting or silent now",
     .description =
 	"`why w1` explains one watcher, `why r2` one background command, and `why lease 1` one "
 	"lease. With any other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
+    .arguments = "@watcher|@job",
     .takes_text = true,
     .run = why_run,
 };

@@ -4,8 +4,10 @@
 
 #include "base/go/number.h"
 #include "base/text.h"
+#include "kube/components/control.h"
 #include "shell/interpreter/command.h"
 #include "shell/output/name.h"
+#include "sim/cluster/client/endpoint.h"
 
 enum { NAMES_IN_ERROR = 4 };
 
@@ -81,6 +83,48 @@ static bool is_listed(const struct watch_client *c)
 	return !c->gone && !c->actor;
 }
 
+static bool hides_client(const struct world *w, struct bytes name)
+{
+	uint64_t number;
+
+	return (bytes_starts(name, BYTES("w")) &&
+		go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &number, NULL)) ||
+	       bytes_is(name, "leader") || bytes_is(name, "follower") || command_member(w, name) ||
+	       endpoint_named(w, name) || kube_target_named(w, name).index;
+}
+
+/* A helper has no text, and a watch that is still being created counts as its watcher. */
+static void match_job(struct named_command *found, const struct job *j, struct bytes name)
+{
+	if (j->text.n && j->wait != WAIT_WATCHER && j->client && bytes_is(name, j->client))
+		*found = (struct named_command){.job = j, .count = found->count + 1};
+}
+
+struct named_command background_named(const struct shell *s, struct bytes name)
+{
+	struct named_command found = {0};
+	uint64_t number;
+
+	if (background_number(name, &number)) {
+		found.job = background_find(s, number);
+		found.count = found.job != NULL;
+		return found;
+	}
+	if (hides_client(s->w, name))
+		return found;
+	for (size_t i = 0; i < s->bg.n; i++)
+		match_job(&found, s->bg.v[i], name);
+	if (s->fg && s->held)
+		match_job(&found, s->fg, name);
+	for (size_t i = 0; i < s->w->watches.n && !bytes_is(name, DEFAULT_CLIENT); i++) {
+		const struct watch_client *c = &s->w->watches.v[i];
+
+		if (is_listed(c) && c->state != WATCH_IS_CANCELED && bytes_is(name, c->client))
+			found = (struct named_command){.watcher = c, .count = found.count + 1};
+	}
+	return found.count == 1 ? found : (struct named_command){.count = found.count};
+}
+
 void background_list(const struct shell *s, struct buf *out)
 {
 	size_t before = out->n, position = 0;
@@ -127,13 +171,29 @@ static void put_lack_of_names(struct buf *out, const struct shell *s)
 {
 	const struct job *unnamed = find_unnamed_command(s);
 
-	if (unnamed)
+	if (unnamed && unnamed->client)
+		buf_printf(out, "expected a client's name, such as %s", unnamed->client);
+	else if (unnamed)
 		buf_printf(out,
-			   "%s is running, but has no name; in a script, names count from the "
-			   "first `#?`",
+			   "%s is running, but has no name: start it with `as NAME`; r1, r2 and so "
+			   "on count from a script's first `#?`",
 			   unnamed->row->name);
 	else
 		buf_puts(out, "none is running");
+}
+
+/* Fails the job and returns true if several running commands have the name. */
+static bool reject_shared_name(struct shell *s, struct job *j, struct bytes name)
+{
+	size_t count = background_named(s, name).count;
+
+	if (count > 1)
+		command_fail_own(
+		    s, j, STATUS_BAD_ARGS,
+		    "%zu running commands are named \"%.*s\": start each with a name of "
+		    "its own, or use a name that `jobs` lists",
+		    count, (int)name.n, name.p);
+	return count > 1;
 }
 
 void background_reject(struct shell *s, struct job *j, struct bytes name)
@@ -141,6 +201,8 @@ void background_reject(struct shell *s, struct job *j, struct bytes name)
 	struct buf list = {0};
 	size_t position = 0, count = 0;
 
+	if (reject_shared_name(s, j, name))
+		return;
 	for (const struct job *running; (running = background_next(s, &position));)
 		if (start_item(&list, &count))
 			buf_printf(&list, "r%" PRIu64 " (%s)", running->number, running->row->name);
@@ -171,7 +233,7 @@ uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
 {
 	uint32_t number = command_find_watcher(s, name);
 
-	if (!number)
+	if (!number && !reject_shared_name(s, j, name))
 		background_reject_watcher(s, j, name);
 	j->watcher = number;
 	return number;
@@ -179,13 +241,9 @@ uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)
 
 uint32_t command_watcher_or_waiter(struct shell *s, struct job *j, struct bytes name)
 {
-	uint64_t number;
+	const struct job *waiter = background_named(s, name).job;
 
-	if (command_find_watcher(s, name) || !background_number(name, &number))
-		return command_watcher(s, j, name);
-	const struct job *waiter = background_find(s, number);
-
-	if (!waiter || !waiter->relay)
+	if (command_find_watcher(s, name) || !waiter || !waiter->relay)
 		return command_watcher(s, j, name);
 	j->watcher = waiter->relay;
 	return j->watcher;

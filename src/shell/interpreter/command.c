@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "shell/interpreter/accounting.h"
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/decoded.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/scratch.h"
@@ -530,6 +531,11 @@ static void explain_missing_member(const struct shell *s, const struct job *j, s
 	else if (command_find_watcher(s, name))
 		buf_printf(out, "%.*s is a watcher, not a member: use `drop`, `stall` or `unwatch`",
 			   n, name.p);
+	else if (background_named(s, name).job)
+		buf_printf(out,
+			   "%.*s is a client, not a member: `kill` and `interrupt` take one "
+			   "client at a time",
+			   n, name.p);
 	else
 		buf_printf(out, "unknown member \"%.*s\": expected %s, leader or follower", n,
 			   name.p, command_member_range(s->w));
@@ -624,5 +630,6 @@ uint32_t command_find_watcher(const struct shell *s, struct bytes name)
 		if (!c->gone && c->name && bytes_is(name, c->name))
 			return c->number;
 	}
-	return 0;
+	c = background_named(s, name).watcher;
+	return c ? c->number : 0;
 }

@@ -155,10 +155,10 @@ bool command_lease(struct shell *s, struct job *j, struct bytes text, int64_t *i
 void shell_begin_step(struct shell *s, struct step_goal goal);
 void shell_release_held(
     struct shell *s); /* an open command goes to the background; an open wait is dropped */
-bool shell_end_request(struct shell *s,
-		       uint64_t number); /* interrupt, terminate; false: no such request */
-/* SIGKILL: it has no last word.  silently: its connection does not close either. */
-bool shell_kill_request(struct shell *s, uint64_t number, bool silently);
+/* Sends SIGINT or SIGTERM to a command in the background, or to the held one.  It may free the job. */
+void shell_signal_job(struct shell *s, const struct job *target);
+/* The same for SIGKILL: the command cannot clean up.  silently: its connection does not close either. */
+void shell_kill_job(struct shell *s, const struct job *target, bool silently);
 uint32_t command_watcher(struct shell *s, struct job *j,
 			 struct bytes name); /* "w1"; 0: it has failed */
 /* The same without an error. */

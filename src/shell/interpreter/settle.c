@@ -308,43 +308,31 @@ void shell_add_background(struct shell *s, struct job *j)
 	put_to_sleep(s, j);
 }
 
-bool shell_end_request(struct shell *s, uint64_t number)
+void shell_signal_job(struct shell *s, const struct job *target)
 {
-	if (s->fg && s->held && s->fg->number == number) {
-		if (cancel_job(s, s->fg))
-			shell_recycle(s, s->fg);
-		else
-			shell_add_background(s, s->fg);
-		s->fg = NULL;
-		s->held = false;
-		return true;
-	}
-	for (size_t i = 0; i < s->bg.n; i++) {
-		if (s->bg.v[i]->number != number)
-			continue;
-		struct job *j = shell_edit_job(s, s->bg.v[i]);
+	if (target != s->fg) {
+		struct job *j = shell_edit_job(s, target);
+
 		cancel_job(s, j);
 		put_back(s, j);
-		return true;
+		return;
 	}
-	return false;
+	if (cancel_job(s, s->fg))
+		shell_recycle(s, s->fg);
+	else
+		shell_add_background(s, s->fg);
+	s->fg = NULL;
+	s->held = false;
 }
 
-static void prepare_kill(struct job *j, bool silently)
+void shell_kill_job(struct shell *s, const struct job *target, bool silently)
 {
+	struct job *j = target == s->fg ? s->fg : shell_edit_job(s, target);
+
 	j->interrupted = NULL;
 	if (silently)
 		j->connection = 0;
-}
-
-bool shell_kill_request(struct shell *s, uint64_t number, bool silently)
-{
-	for (size_t i = 0; i < s->bg.n; i++)
-		if (s->bg.v[i]->number == number)
-			prepare_kill(shell_edit_job(s, s->bg.v[i]), silently);
-	if (s->fg && s->held && s->fg->number == number)
-		prepare_kill(s->fg, silently);
-	return shell_end_request(s, number);
+	shell_signal_job(s, j);
 }
 
 /* Requests take no time, so clients or members that answer each other for ever would hold the clock
