@@ -344,9 +344,28 @@ static void completion_after_every_setting(void **state)
 	(void)state;
 	for (const struct screen_setting *row = screen_settings; row->name; row++)
 		complete_setting(s, row->name, row->offered ? row->offered : row->values);
-	for (size_t i = 0; i < config_nsettings(); i++)
+	for (size_t i = 0; i < config_nlisted(); i++)
 		complete_setting(s, config_setting(i)->name, config_setting(i)->values);
 	shell_free(s);
+}
+
+/* Only migrated recordings of `serve` need this setting. */
+static void fault_model_is_accepted_but_not_shown(void **state)
+{
+	static const char *const completed[] = {"set ", "new --", "help fa"};
+	static const char *const typed[] = {"set", "help set", "help migrated", "set fault-mode"};
+	struct shell *s = shell_with(3);
+	struct buf out = {0};
+
+	(void)state;
+	say(s, "set fault-model simple");
+	assert_true(s->w->cfg.simple_faults);
+	for (size_t i = 0; i < sizeof completed / sizeof *completed; i++)
+		assert_null(strstr(complete(&out, s, completed[i]), "fault-model"));
+	for (size_t i = 0; i < sizeof typed / sizeof *typed; i++)
+		assert_null(strstr(say(s, typed[i]), "fault-model"));
+	shell_free(s);
+	buf_free(&out);
 }
 
 static void hints(void **state)
@@ -430,6 +449,7 @@ int main(void)
 	    cmocka_unit_test(examples_run),
 	    cmocka_unit_test(completion),
 	    cmocka_unit_test(completion_after_every_setting),
+	    cmocka_unit_test(fault_model_is_accepted_but_not_shown),
 	    cmocka_unit_test(hints),
 	    cmocka_unit_test(settings_take_the_durations_that_wait_takes),
 	    cmocka_unit_test(every_key_action_can_be_typed),

@@ -28,7 +28,7 @@ static void list(struct shell *s)
 	struct config defaults;
 
 	config_init(&defaults);
-	for (size_t i = 0; i < config_nsettings(); i++) {
+	for (size_t i = 0; i < config_nlisted(); i++) {
 		const struct setting *row = config_setting(i);
 
 		buf_clear(&value);
@@ -51,7 +51,7 @@ static void put_names(struct buf *out)
 {
 	struct buf names = {0};
 
-	for (size_t i = 0; i < config_nsettings(); i++)
+	for (size_t i = 0; i < config_nlisted(); i++)
 		buf_printf(&names, "%s%s", i ? ", " : "", config_setting(i)->name);
 	buf_puts(out, "Settings; `help set NAME` explains each:\n  ");
 	say_wrapped(out, buf_str(&names), 2);

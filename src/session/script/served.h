@@ -1,7 +1,8 @@
 /* A recording of `serve` holds a server's data, so it must replay to the values that the server acknowledged.
  *
  * Before 1.0.21, a fault could lose a write that is now stored, which changes later revisions and txns.
- * The migration writes the setting for those rules into the text.
+ * The migration selects those rules with the hidden setting `fault-model simple`: a client tries an unreachable endpoint,
+ * a watch follows the leader, a slow leader sends late, peers ignore a wiped member, and `wait leader` needs no quorum.
  */
 #ifndef SESSION_SCRIPT_SERVED_H
 #define SESSION_SCRIPT_SERVED_H

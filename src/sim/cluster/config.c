@@ -333,17 +333,6 @@ static const struct field fields[] = {
 	   .values = "on|off"},
      .type = ON_OFF,
      AT(grpc_retry)},
-    {.s = {.name = "fault-model",
-	   .fallback = "etcd",
-	   .meaning =
-	       "Rules under faults. `simple` is for migrated recordings of `serve`: a client "
-	       "tries an unreachable endpoint, a watch follows the leader, a slow leader "
-	       "sends late, peers ignore a wiped member, and `wait leader` needs no quorum.",
-	   .when = SETTING_ANY,
-	   .values = "etcd|simple"},
-     .type = CHOICE,
-     AT(simple_faults),
-     .choices = {{"etcd", 0}, {"simple", 1}}},
     {.s = {.name = "patience",
 	   .fallback = "60",
 	   .meaning = "Seconds of virtual time after which a command that is still waiting for a "
@@ -380,13 +369,26 @@ static const struct field fields[] = {
      .type = CHOICE,
      AT(check),
      .choices = {{"off", CHECK_OFF}, {"step", CHECK_STEP}, {"end", CHECK_END}}},
+    /* The last NHIDDEN rows are not shown to users. */
+    {.s = {.name = "fault-model", /* see session/script/served.h */
+	   .fallback = "etcd",
+	   .when = SETTING_ANY,
+	   .values = "etcd|simple"},
+     .type = CHOICE,
+     AT(simple_faults),
+     .choices = {{"etcd", 0}, {"simple", 1}}},
 };
 
-enum { NFIELDS = sizeof fields / sizeof *fields };
+enum { NFIELDS = sizeof fields / sizeof *fields, NHIDDEN = 1 };
 
 size_t config_nsettings(void)
 {
 	return NFIELDS;
+}
+
+size_t config_nlisted(void)
+{
+	return NFIELDS - NHIDDEN;
 }
 
 const struct setting *config_setting(size_t i)
@@ -525,7 +527,7 @@ static const char *nearest(const char *name)
 	const char *best = NULL;
 	size_t closest = SIZE_MAX;
 
-	for (size_t i = 0; i < NFIELDS; i++) {
+	for (size_t i = 0; i < config_nlisted(); i++) {
 		struct bytes other = bytes_of(fields[i].s.name);
 		size_t d =
 		    word.n > 1 && bytes_starts(other, word) ? 0 : mistakes_between(word, other);

@@ -81,6 +81,8 @@ struct setting {
 };
 
 size_t config_nsettings(void);
+/* Returns how many of the first settings help, completion and lists show.  The others have no `meaning`. */
+size_t config_nlisted(void);
 const struct setting *config_setting(size_t i);
 /* Index in the table; -1 if there is none of that name. */
 int config_find(const char *name);

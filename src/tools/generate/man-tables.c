@@ -230,7 +230,7 @@ static void put_global_flags(void)
 static void put_settings(void)
 {
 	puts(".Bl -tag -width Ds -compact");
-	for (size_t i = 0; i < config_nsettings(); i++) {
+	for (size_t i = 0; i < config_nlisted(); i++) {
 		const struct setting *s = config_setting(i);
 
 		printf(".It Ic %s Ar ", s->name);

@@ -154,7 +154,7 @@ static void offer_jobs(struct asking *a)
 /* The flags of `new`. */
 static void offer_setting_flags(struct asking *a)
 {
-	for (size_t i = 0; i < config_nsettings(); i++) {
+	for (size_t i = 0; i < config_nlisted(); i++) {
 		char flag[48];
 
 		snprintf(flag, sizeof flag, "--%s=", config_setting(i)->name);
@@ -177,7 +177,7 @@ static void offer_dirs(struct asking *a)
 
 static void offer_settings(struct asking *a)
 {
-	for (size_t i = 0; i < config_nsettings(); i++)
+	for (size_t i = 0; i < config_nlisted(); i++)
 		offer_text(a, config_setting(i)->name);
 	for (const struct screen_setting *s = screen_settings; s->name; s++)
 		offer_text(a, s->name);
@@ -254,7 +254,7 @@ static void offer_topics(struct asking *a)
 		for (size_t i = 0; i < glossary[page]->count; i++)
 			if (!strchr(glossary[page]->words[i].names[0], ' '))
 				offer_once(a, glossary[page]->words[i].names[0]);
-	for (size_t i = 0; a->word.n && i < config_nsettings(); i++)
+	for (size_t i = 0; a->word.n && i < config_nlisted(); i++)
 		offer_once(a, config_setting(i)->name);
 }
 
@@ -322,7 +322,7 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 			if (bytes_is(*setting, s->name) && (s->offered || s->values))
 				offer_values(a, bytes_of(s->offered ? s->offered : s->values),
 					     NULL);
-		for (size_t i = 0; i < config_nsettings(); i++)
+		for (size_t i = 0; i < config_nlisted(); i++)
 			if (bytes_is(*setting, config_setting(i)->name) &&
 			    config_setting(i)->values)
 				offer_values(a, bytes_of(config_setting(i)->values), NULL);

@@ -313,7 +313,7 @@ static const struct setting *find_setting(struct command_table table, struct byt
 {
 	size_t skip = bytes_starts(name, BYTES("set ")) ? strlen("set ") : 0;
 
-	for (size_t i = 0; i < config_nsettings(); i++)
+	for (size_t i = 0; i < config_nlisted(); i++)
 		if (bytes_is((struct bytes){name.p + skip, name.n - skip},
 			     config_setting(i)->name) &&
 		    (skip || !names_command(table, name)))

@@ -74,7 +74,7 @@ static void list_rank(struct search *s, struct command_table table)
 
 			offer(s, "", w->names[0], w->brief, mentions(w->meaning, s->text));
 		}
-	for (size_t i = 0; i < config_nsettings() && command_mode() == IN_SIMULATOR; i++)
+	for (size_t i = 0; i < config_nlisted() && command_mode() == IN_SIMULATOR; i++)
 		offer(s, "set ", config_setting(i)->name, config_setting(i)->meaning, false);
 }
 
