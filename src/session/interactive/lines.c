@@ -148,18 +148,6 @@ static bool may_continue(struct session *s, uint64_t interrupts, struct buf *err
 	return false;
 }
 
-static void journal_variables(struct session *s)
-{
-	struct variables *all = &s->reader.pasted.variables;
-
-	for (size_t i = 0; i < all->committed.n; i++) {
-		const struct shell_variable *v = &all->by_name.v[all->committed.v[i]];
-		journal_variable(s->journal, names_at(&all->names, v->name), v->value, v->exported,
-				 &s->warning);
-	}
-	all->committed.n = 0;
-}
-
 /* Whether the command that began at `start` is one of etcdctl, and has failed.  On the screen, a command
  * that has run needs no note: CLIENT shows its flags, and the note would cover STORY. */
 static bool needs_note_on_variables(const struct session *s, struct player_position start)
@@ -243,13 +231,14 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 
 	from_record(&text, buf_bytes(&s->lines.text));
 	buf_clear(&s->lines.text);
+	session_inherit_variables(s);
 	bool has_returned = session_return_for_edit(s, buf_bytes(&text));
 	bool is_read = line_reader_read(r, buf_bytes(&text), BYTES(""),
 					attempt_takes_program(player_attempt(s->player)), err);
 	enum session_result result = is_read ? SESSION_OK : SESSION_ERROR;
 	bool names_variables = false, sets_variable = r->pasted.variables.committed.n > 0;
 
-	journal_variables(s);
+	session_journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
 	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err))
 		result = run_command(s, &names_variables, out, err);

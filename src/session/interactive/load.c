@@ -135,6 +135,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	scope_free(&scope);
 	if (ok) {
 		run_set_up(s, &loader.resolver.script);
+		session_keep_script_variables(s, &loader.resolver.reader.pasted.variables);
 		warn_of_host_snapshot(s, &loader.resolver.script);
 		resolver_put_note(&s->warning, &loader.resolver);
 		if (player_exercise(s->player) && !s->restoring)

@@ -78,6 +78,7 @@ static void load(struct opening *o, struct buf *err)
 	player_set_title(p, title);
 	free(title);
 	o->s->opening = false;
+	session_keep_script_variables(o->s, &o->loader.resolver.reader.pasted.variables);
 	resolver_put_note(&o->s->warning, &o->loader.resolver);
 	session_wrote_load(o->s, o->path, buf_bytes(&o->text), err);
 	if (at.input >= player_at(p).input)

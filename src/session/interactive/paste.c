@@ -243,6 +243,7 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 	}
 	script_unindent(&s->paste.text);
 	p.rest = buf_bytes(&s->paste.text);
+	session_inherit_variables(s);
 	variables_copy(&p.reader.pasted.variables, &s->reader.pasted.variables);
 	line_reader_look_ahead(&p.reader, p.rest);
 	while (ok && p.rest.n)

@@ -160,6 +160,7 @@ static bool end(struct session *s, bool keep_journal)
 	session_free_own_files(s);
 	gather_free(&s->lines);
 	line_reader_free(&s->reader);
+	variables_free(&s->script_variables);
 	paste_forget(&s->paste);
 	recording_free(&s->recording);
 	buf_free(&s->warning);

@@ -69,7 +69,8 @@ struct session {
 	bool executing;		  /* session_exec has written the command down already */
 	bool was_rejected;     /* that command has printed an error instead of becoming an input */
 	struct gathered lines; /* of a command that is not finished */
-	struct line_reader reader; /* of typed and pasted lines */
+	struct line_reader reader;	   /* of typed and pasted lines */
+	struct variables script_variables; /* see session_keep_script_variables */
 	struct paste_progress paste;
 	bool joined;			   /* restored from a journal without `branches` */
 	bool told_of_interrupt;		   /* see session_told_of_interrupt */
@@ -170,6 +171,15 @@ bool session_refuses_edit(const struct session *s, const struct typed *t);
 /* If the line edits the program, returns to that from a counterexample or a branch of one, so that it is
  * read as a program's line.  The result is true if it has moved. */
 bool session_return_for_edit(struct session *s, struct bytes line);
+
+/* variables.c: journals the variables that the prompt's last line has changed. */
+void session_journal_variables(struct session *s);
+/* Copies the variables to the prompt, and journals them. */
+void session_set_variables(struct session *s, const struct variables *from);
+/* Keeps a copy of the variables with which the loaded script ends. */
+void session_keep_script_variables(struct session *s, const struct variables *final);
+/* Moves those to the prompt if the player is at that script's end.  Call it before using the prompt's. */
+void session_inherit_variables(struct session *s);
 
 /* start.c */
 #define JOURNAL_START_VERSION "start-etcd"

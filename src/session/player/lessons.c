@@ -201,6 +201,14 @@ static void narrate_says(struct scope *s, struct buf *texts)
 			    .kind = ITEM_NARRATION, .line = s->items.v[i].line, .text = text};
 }
 
+bool player_has_ended_script(const struct player *p)
+{
+	const struct branch *b = p->b;
+
+	return b->script && !b->is_whatif_run && !player_missing_steps(p) &&
+	       !branch_has_command(b, p->at.input, b->inputs.n);
+}
+
 struct player *player_copy_script(const struct player *p)
 {
 	struct player *copy = player_new(&p->stage.base);

@@ -12,6 +12,9 @@ void player_reset_stepping(struct player *p, bool on);
 /* Returns true if the command would inherit the `stepping on` of a lesson that has ended. */
 bool player_has_leftover_stepping(const struct player *p, const struct command_line *l);
 
+/* Returns true if the branch is the whole loaded script, and no command follows the position. */
+bool player_has_ended_script(const struct player *p);
+
 /* Returns true if only added commands, all undone, lie between the position and a script's unplayed
  * steps. */
 bool player_has_undone_additions(const struct player *p);

@@ -90,6 +90,7 @@ static void set_variable(struct session *s, const struct record *r)
 {
 	struct variables *all = &s->reader.pasted.variables;
 
+	session_inherit_variables(s);
 	variables_unset(all, r->name);
 	if (!r->unset)
 		variables_set(all, r->name, bytes_of(buf_str(&r->text)), r->exported);

@@ -1,0 +1,55 @@
+#!/bin/sh
+# The prompt inherits the variables of a script at its end.
+# shellcheck disable=SC2016 # the program expands them
+. tests/e2e/cli/expect.inc
+cd "$work" || exit
+export XDG_STATE_HOME="$work"
+
+# Pipes the lines into the program, whose arguments are the words of $1.
+piped()
+{
+	arguments=$1
+	shift
+	# shellcheck disable=SC2086
+	printf '%s\n' "$@" | "$ETCDSCOPE" $arguments >out 2>err
+}
+
+printf '%s\n' KEY=/flag 'put a old' 'partition S3' 'put a new' 'export ETCDCTL_ENDPOINTS=S3' >f.scope
+for way in 'repl f.scope:' 'repl:source f.scope' 'demo f.scope:goto end'; do
+	piped "${way%:*}" "${way#*:}" 'get a --consistency=s' 'unset ETCDCTL_ENDPOINTS' 'put $KEY x' 'get / --prefix'
+	grep -qx old out || complain "$way: the read did not go to S3"
+	grep -qx /flag out || complain "$way: KEY is not set"
+done
+
+printf '%s\n' '#? One?' 'put a 1' '#? Two?' 'KEY=/late' 'export ETCDCTL_WRITE_OUT=json' 'put b 2' >lesson.scope
+piped repl 'demo lesson.scope' next 'put $KEY x' 'get $ --prefix'
+is 'a late assignment in step 1' "$(cat out)" 'OK
+$KEY
+x'
+
+piped 'repl f.scope' 'unset ETCDCTL_ENDPOINTS' KEY=/mine back 'goto end' 'put $KEY x' 'get / --prefix --keys-only'
+is 'a typed value, after reaching the end again' "$(grep / out)" /mine
+
+piped repl 'demo lesson.scope' 'demo f.scope' 'goto end' 'unset ETCDCTL_ENDPOINTS' 'put $KEY x' 'get / --prefix'
+is 'the variables of a replaced script' "$(grep -v -x OK out)" '/flag
+x'
+
+# Kills a session after its lines, and prints the key that $KEY names in the restored one.
+restored_key()
+{
+	rm -f lines done.scope
+	mkfifo lines
+	"$ETCDSCOPE" repl <lines >/dev/null 2>&1 &
+	exec 3>lines
+	printf '%s\n' "$@" 'save done.scope' >&3
+	until [ -s done.scope ] || ! kill -0 $!; do sleep 0.05; done
+	kill -9 $!
+	wait $! 2>/dev/null
+	exec 3>&-
+	piped '--restore repl' 'unset ETCDCTL_ENDPOINTS' 'put $KEY x' 'get / --prefix --keys-only'
+	grep / out
+}
+is 'restored after source' "$(restored_key 'source f.scope')" /flag
+is 'restored after demo' "$(restored_key 'demo f.scope' 'goto end')" /flag
+is 'restored after an assignment' "$(restored_key 'demo f.scope' 'goto end' KEY=/mine)" /mine
+finish
