@@ -302,7 +302,7 @@ static void the_spelling_of_each_example_has_enough_arguments(void **state)
 			continue;
 		assert_true(command_line_peek(&l, bytes_of(row->example)));
 		if (!l.client.n &&
-		    !pattern_check_command(spelling_of(sh->w, &l)->typed, false, &err))
+		    !pattern_check_command(spelling_of(sh, &l)->forms[SPELLING_TYPED], false, &err))
 			assert_string_equal(err.p, "");
 		command_line_free(&l);
 		buf_free(&err);

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/normal_form.h"
 #include "base/go/number.h"
 #include "shell/interpreter/scratch.h"
 
@@ -61,6 +62,7 @@ const struct command_row cmd_compact = {
 	"If a key was deleted at exactly the compaction revision, etcd 3.4 removes the key's "
 	"tombstone. From 3.5 on, etcd keeps it.",
     .arguments = "REVISION",
+    .normalize = normal_integer,
     .flags = flags,
     .nflags = COMPACT_FLAGS,
     .run = compact_run,

@@ -3,6 +3,7 @@
 #include "base/go/quote.h"
 #include "etcd/api/version.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/normal_form.h"
 
 enum {
 	GET_CONSISTENCY,
@@ -58,6 +59,7 @@ static const struct flag_row flags[GET_FLAGS] = {
     [GET_ORDER] = {.name = "order",
 		   .type = FLAG_STRING,
 		   .values = "ASCEND|DESCEND",
+		   .normalize = normal_capitals,
 		   .help = "set the sort order"},
     [GET_OUTPUT] = {.name = "output",
 		    .shorthand = 'o',
@@ -76,6 +78,7 @@ static const struct flag_row flags[GET_FLAGS] = {
     [GET_SORT_BY] = {.name = "sort-by",
 		     .type = FLAG_STRING,
 		     .values = "CREATE|KEY|MODIFY|VALUE|VERSION",
+		     .normalize = normal_capitals,
 		     .help = "sort by this field"},
 };
 

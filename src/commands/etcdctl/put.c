@@ -2,6 +2,7 @@
 #include "commands/etcdctl/operations.h"
 #include "base/go/number.h"
 #include "shell/interpreter/scratch.h"
+#include "shell/interpreter/normal_form.h"
 
 enum { PUT_IGNORE_LEASE, PUT_IGNORE_VALUE, PUT_LEASE, PUT_PREV_KV, PUT_FLAGS };
 
@@ -16,6 +17,7 @@ static const struct flag_row flags[PUT_FLAGS] = {
 		   .type = FLAG_STRING,
 		   .fallback = "0",
 		   .values = "@lease",
+		   .normalize = normal_lease_id,
 		   .help = "attach the key to this lease (a hexadecimal ID)"},
     [PUT_PREV_KV] = {.name = "prev-kv",
 		     .type = FLAG_BOOL,

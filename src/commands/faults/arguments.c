@@ -48,6 +48,18 @@ static bool read_delay(struct bytes s, int32_t *least, int32_t *most)
 	       *least <= *most;
 }
 
+bool normal_delay(struct buf *out, struct bytes value)
+{
+	int32_t least, most;
+
+	if (!read_delay(value, &least, &most))
+		return false;
+	if (least < most)
+		buf_printf(out, "%d-", least);
+	buf_printf(out, "%dms", most);
+	return true;
+}
+
 bool command_delay(struct shell *s, struct job *j, struct bytes text, int32_t *least, int32_t *most)
 {
 	if (read_delay(text, least, most))

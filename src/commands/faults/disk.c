@@ -24,6 +24,7 @@ static const struct flag_row flags[DISK_FLAGS] = {
     [DISK_DELAY] = {.name = "delay",
 		    .type = FLAG_STRING,
 		    .fallback = "0",
+		    .normalize = normal_delay,
 		    .help = "set the fsync latency to a fixed value such as 20ms, or to a random "
 			    "value in a range such as 5-30ms"},
     [DISK_FULL] = {.name = "full",

@@ -8,31 +8,57 @@
 
 enum { NET_DELAY, NET_LOSS, NET_DUPLICATE, NET_REORDER, NET_ONEWAY, NET_RESET, NET_FLAGS };
 
+static bool read_percent(struct bytes text, uint8_t *out)
+{
+	uint64_t n;
+
+	text.n -= text.n && text.p[text.n - 1] == '%';
+	if (!go_parse_uint(text, 10, &n, NULL) || n > 100)
+		return false;
+	*out = (uint8_t)n;
+	return true;
+}
+
+static bool normal_percent(struct buf *out, struct bytes value)
+{
+	uint8_t percent;
+
+	if (!read_percent(value, &percent))
+		return false;
+	buf_printf(out, "%u%%", percent);
+	return true;
+}
+
 static const struct flag_row flags[NET_FLAGS] = {
     [NET_DELAY] = {.name = "delay",
 		   .type = FLAG_STRING,
 		   .fallback = "0ms",
 		   .values = "10ms|50ms|20-80ms|1s|0ms",
+		   .normalize = normal_delay,
 		   .help = "set the one-way latency to a fixed value such as 50ms, or to a random "
 			   "value in a range such as 20-80ms"},
     [NET_LOSS] = {.name = "loss",
 		  .type = FLAG_STRING,
 		  .fallback = "0%",
 		  .values = "5%|20%|50%|0%",
+		  .normalize = normal_percent,
 		  .help = "drop this percentage of messages"},
     [NET_DUPLICATE] =
 	{.name = "duplicate",
 	 .type = FLAG_STRING,
 	 .fallback = "0%",
 	 .values = "5%|20%|50%|0%",
+	 .normalize = normal_percent,
 	 .help =
 	     "deliver this percentage of messages twice; forwarded proposals are never duplicated"},
     [NET_REORDER] = {.name = "reorder",
 		     .type = FLAG_STRING,
 		     .fallback = "0%",
 		     .values = "5%|20%|50%|0%",
+		     .normalize = normal_percent,
 		     .help = "deliver this percentage of messages out of order"},
     [NET_ONEWAY] = {.name = "oneway",
+		    .orders_arguments = true,
 		    .type = FLAG_BOOL,
 		    .help = "affect only messages sent from the first <end> to the second"},
     [NET_RESET] = {.name = "reset",
@@ -58,18 +84,13 @@ static bool delay_flag(struct shell *s, struct job *j, const struct parsed *p,
 static bool percent_flag(struct shell *s, struct job *j, const struct parsed *p, size_t flag,
 			 uint8_t field, uint8_t *out, struct link_change *c)
 {
-	struct bytes text = flag_text(p, flag), number = text;
-	uint64_t n;
+	struct bytes text = flag_text(p, flag);
 
 	if (!p->own[flag].set)
 		return true;
 	c->fields |= field;
-	if (number.n && number.p[number.n - 1] == '%')
-		number.n--;
-	if (go_parse_uint(number, 10, &n, NULL) && n <= 100) {
-		*out = (uint8_t)n;
+	if (read_percent(text, out))
 		return true;
-	}
 	command_fail(
 	    s, j, STATUS_BAD_ARGS,
 	    "invalid --%s \"%.*s\": expected a whole percentage from 0%% to 100%%, as in --%s=20%%",

@@ -2,7 +2,9 @@
 #include <ctype.h>
 
 #include "base/decimal.h"
+#include "base/split.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/normal_form.h"
 #include "base/go/number.h"
 #include "kube/components/control.h"
 
@@ -18,24 +20,36 @@ static void reached(struct shell *s, struct job *j)
 }
 
 /* "3", "3s", "500ms", "0.5"; with a second word: "3 s", "1m 30s". */
-static bool read_time(const struct parsed *p, int64_t *ms)
+static bool read_time(const struct bytes *words, size_t count, int64_t *ms)
 {
 	char text[48];
 	size_t n = 0;
 
-	for (size_t i = 0; i < p->args.n; i++) {
-		if (n && p->args.v[i].n && !isalpha((unsigned char)text[n - 1]) &&
-		    !isalpha((unsigned char)p->args.v[i].p[0]))
+	for (size_t i = 0; i < count; i++) {
+		if (n && words[i].n && !isalpha((unsigned char)text[n - 1]) &&
+		    !isalpha((unsigned char)words[i].p[0]))
 			return false; /* "1 2" is not 12 */
-		if (n + p->args.v[i].n + 2 > sizeof text)
+		if (n + words[i].n + 2 > sizeof text)
 			return false;
-		memcpy(text + n, p->args.v[i].p, p->args.v[i].n);
-		n += p->args.v[i].n;
+		memcpy(text + n, words[i].p, words[i].n);
+		n += words[i].n;
 	}
 	if (n && ((text[n - 1] >= '0' && text[n - 1] <= '9') || text[n - 1] == '.'))
 		text[n++] = 's';
 	return go_parse_duration((struct bytes){text, n}, ms, NULL) && *ms >= 0 &&
 	       *ms <= (int64_t)WAIT_MAX_HOURS * HOUR_MS;
+}
+
+/* Seconds, without a unit. */
+static bool normal_time(struct buf *out, struct bytes value)
+{
+	struct bytes first = bytes_take(&value, ' ');
+	int64_t ms = DEFAULT_WAIT_MS;
+
+	if (first.n && !read_time((struct bytes[]){first, value}, value.n ? 2 : 1, &ms))
+		return false;
+	normal_put_fraction(out, ms, 1000);
+	return true;
 }
 
 static void reject_time(struct shell *s, struct job *j, const struct parsed *p)
@@ -66,7 +80,7 @@ static void wait_run(struct shell *s, struct job *j, const struct parsed *p)
 		j->wait = sim_quiet(s->w) ? WAIT_NOTHING : WAIT_QUIET;
 		return;
 	}
-	if (p->args.n > 2 || (p->args.n && !read_time(p, &ms))) {
+	if (p->args.n > 2 || (p->args.n && !read_time(p->args.v, p->args.n, &ms))) {
 		reject_time(s, j, p);
 		return;
 	}
@@ -96,6 +110,7 @@ const struct command_row cmd_wait = {
     .offers = {{OFFER_NO_LEADER, "leader", "let the members elect one"},
 	       {OFFER_TIMER, "#", "let its time pass"}},
     .arguments = "1|3|10|leader|quiet",
+    .normalize = normal_time,
     .stopped_as = STOPPED_TIME,
     .run = wait_run,
 };

@@ -61,27 +61,37 @@ static bool is_basic_fault(const struct command_line *l, struct bytes command)
 	return l->row->is_basic_fault || bytes_is(pattern_next_word(&command), "resume-member");
 }
 
-/* A pattern that is only a command's name, after `as NAME` if it has that, allows any arguments. */
-static bool allows(struct bytes pattern, const struct command_line *l, struct bytes command)
+/* The start of a spelling: `as NAME` if it has that, and the command's name. */
+static struct bytes head_of(const struct command_line *l, struct bytes command)
 {
-	struct bytes name = bytes_of(l->row->name);
-	const char *at = l->client.n ? bytes_find(command, name) : command.p;
-	struct bytes head = {command.p, at ? (size_t)(at - command.p) + name.n : 0};
+	struct bytes rest = command;
 
+	for (int words = (l->client.n ? 3 : 1) + (strchr(l->row->name, ' ') != NULL); words--;)
+		pattern_next_word(&rest);
+	return (struct bytes){command.p, command.n - rest.n};
+}
+
+/* A pattern that is only a command's name, after `as NAME` if it has that, allows any arguments. */
+static bool allows_by_name(struct bytes pattern, const struct command_line *l, struct bytes command)
+{
 	if (bytes_is(pattern, "faults"))
 		return is_basic_fault(l, command) && !l->client.n &&
 		       !pattern_matches(BYTES("* --force-new-cluster *"), command, command);
-	return pattern_matches(pattern, command, command) ||
-	       (head.n <= command.n && pattern_matches(pattern, head, head));
+	return pattern_matches(pattern, head_of(l, command), command);
 }
 
-static bool matches_pattern(const struct exercise *e, struct world *w, const struct command_line *l)
+static bool matches_pattern(const struct exercise *e, const struct shell *sh,
+			    const struct command_line *l)
 {
-	const struct spelling *s = spelling_of(w, l);
+	const struct spelling *s = spelling_of(sh, l);
 
-	for (size_t i = 0; i < e->allowed.n; i++)
-		if (allows(e->allowed.v[i], l, s->typed) || allows(e->allowed.v[i], l, s->resolved))
+	for (size_t i = 0; i < e->allowed.n; i++) {
+		for (size_t k = 0; k < s->nforms; k++)
+			if (allows_by_name(e->allowed.v[i], l, s->forms[k]))
+				return true;
+		if (pattern_matches_command(e->allowed.v[i], s, BYTES("")))
 			return true;
+	}
 	return false;
 }
 
@@ -101,15 +111,16 @@ static void put_nested(struct buf *out, const struct world *w, const struct comm
 	buf_free(&ignored);
 }
 
-static bool allows_nested(const struct exercise *e, struct world *w, const struct command_line *l)
+static bool allows_nested(const struct exercise *e, const struct shell *sh,
+			  const struct command_line *l)
 {
 	struct buf text = {0}, ignored = {0};
 	struct command_line nested = {0};
 
-	put_nested(&text, w, l);
+	put_nested(&text, sh->w, l);
 	bool ok =
 	    !text.n || (command_line_read(&nested, buf_bytes(&text), &ignored) && nested.row &&
-			!is_never_allowed(&nested) && matches_pattern(e, w, &nested));
+			!is_never_allowed(&nested) && matches_pattern(e, sh, &nested));
 	command_line_free(&nested);
 	buf_free(&text);
 	buf_free(&ignored);
@@ -139,14 +150,14 @@ static void put_denial(struct buf *err, const struct exercise *e, const struct c
 		allow_put_list(err, e);
 }
 
-enum permission_to_run allow_check(const struct exercise *e, struct world *w,
+enum permission_to_run allow_check(const struct exercise *e, const struct shell *sh,
 				   const struct command_line *l, struct buf *err)
 {
 	bool is_typed_freely = e->kind == EXERCISE_MAKE || e->kind == EXERCISE_REPAIR;
 
 	if (allow_only_looks(l) || (is_typed_freely && moves_time(l->row)))
 		return RUN_FREE;
-	if (!is_never_allowed(l) && matches_pattern(e, w, l) && allows_nested(e, w, l))
+	if (!is_never_allowed(l) && matches_pattern(e, sh, l) && allows_nested(e, sh, l))
 		return RUN_COUNTED;
 	put_denial(err, e, l);
 	return RUN_DENIED;

@@ -5,7 +5,7 @@
 #include "session/attempt/exercise.h"
 #include "shell/interpreter/syntax/command_line.h"
 
-struct world;
+struct shell;
 
 enum permission_to_run {
 	RUN_DENIED,
@@ -15,7 +15,7 @@ enum permission_to_run {
 
 /* Returns whether the exercise allows a command (l->row must be set), including any command nested
  * in it.  With RUN_DENIED, `err` says what is allowed instead. */
-enum permission_to_run allow_check(const struct exercise *e, struct world *w,
+enum permission_to_run allow_check(const struct exercise *e, const struct shell *sh,
 				   const struct command_line *l, struct buf *err);
 /* Returns true if the command only inspects the cluster, or changes how it is displayed. */
 bool allow_only_looks(const struct command_line *l);

@@ -71,7 +71,7 @@ static bool is_program_line(const struct attempt *a, const struct command_line *
 	       (l->row ? !allow_only_looks(l) : without_outer_whitespace(l->text).n > 0);
 }
 
-static bool accepts_program_line(const struct attempt *a, struct world *w,
+static bool accepts_program_line(const struct attempt *a, const struct shell *sh,
 				 const struct command_line *l, struct buf *err)
 {
 	struct program_memory memory = a->memory;
@@ -79,9 +79,9 @@ static bool accepts_program_line(const struct attempt *a, struct world *w,
 	struct buf text = {0};
 	bool ok = program_check(l, err);
 
-	if (ok && program_execute(&memory, w->heap, l, &text) == PROGRAM_SENDS)
+	if (ok && program_execute(&memory, sh->w->heap, l, &text) == PROGRAM_SENDS)
 		ok = command_line_read(&expanded, buf_bytes(&text), err) &&
-		     allow_check(a->exercise, w, &expanded, err) != RUN_DENIED;
+		     allow_check(a->exercise, sh, &expanded, err) != RUN_DENIED;
 	if (ok && memory.expanded > EXPANDED_BYTES_MAX) {
 		buf_puts(err, "the program's words expand to more than 1 MiB");
 		ok = false;
@@ -96,15 +96,15 @@ static bool accepts_program_line(const struct attempt *a, struct world *w,
 	return ok;
 }
 
-bool attempt_accepts(const struct attempt *a, struct world *w, const struct command_line *l,
+bool attempt_accepts(const struct attempt *a, const struct shell *sh, const struct command_line *l,
 		     struct buf *err)
 {
 	if (is_over(a))
 		return true;
 	if (is_program_line(a, l))
-		return accepts_program_line(a, w, l, err);
+		return accepts_program_line(a, sh, l, err);
 	if (l->row != &cmd_submit)
-		return !l->row || allow_check(a->exercise, w, l, err) != RUN_DENIED;
+		return !l->row || allow_check(a->exercise, sh, l, err) != RUN_DENIED;
 	bool is_prediction = a->exercise->kind == EXERCISE_PREDICT;
 	if (l->nargs == (is_prediction ? 1 : 0))
 		return true;
@@ -307,7 +307,7 @@ static bool begin_typed(struct attempt *a, struct shell *sh, const struct comman
 		a->latest_command = sh->commands + 1;
 	}
 	a->commands +=
-	    a->state == ATTEMPT_OPEN && allow_check(a->exercise, sh->w, l, &ignored) == RUN_COUNTED;
+	    a->state == ATTEMPT_OPEN && allow_check(a->exercise, sh, l, &ignored) == RUN_COUNTED;
 	buf_free(&ignored);
 	return judge_begin(&a->judge, sh, l, may_reject);
 }

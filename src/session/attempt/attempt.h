@@ -51,7 +51,7 @@ struct attempt {
 struct attempt attempt_new(const struct exercise *e, size_t set_up, struct shell *sh);
 
 /* Returns true if the attempt accepts a line.  If not, err says what it expects. */
-bool attempt_accepts(const struct attempt *a, struct world *w, const struct command_line *l,
+bool attempt_accepts(const struct attempt *a, const struct shell *sh, const struct command_line *l,
 		     struct buf *err);
 /* Begins an accepted line of LAYER_SHELL, or one without a command.  With `may_reject`, returns
  * false if the command rejects its arguments, and the attempt is unchanged. */

@@ -45,15 +45,30 @@ void judge_set_variables(const struct judge *j, struct program_memory *m, struct
 		program_set_number(m, heap, "REV", o->watched_after);
 }
 
+/* The result may point into `storage`, which the caller frees. */
+static struct bytes expand(const struct judge *j, struct bytes pattern, struct buf *storage)
+{
+	if (!j->variables || !memchr(pattern.p, '$', pattern.n))
+		return pattern;
+	judge_put_expanded(storage, j, pattern);
+	return buf_bytes(storage);
+}
+
 static bool matches(const struct judge *j, struct bytes pattern, struct bytes text)
 {
-	struct buf expanded = {0};
+	struct buf storage = {0};
+	bool matched = pattern_matches(expand(j, pattern, &storage), text, j->answer);
 
-	if (!j->variables || !memchr(pattern.p, '$', pattern.n))
-		return pattern_matches(pattern, text, j->answer);
-	judge_put_expanded(&expanded, j, pattern);
-	bool matched = pattern_matches(buf_bytes(&expanded), text, j->answer);
-	buf_free(&expanded);
+	buf_free(&storage);
+	return matched;
+}
+
+static bool matches_command(const struct judge *j, struct bytes pattern, const struct spelling *s)
+{
+	struct buf storage = {0};
+	bool matched = pattern_matches_command(expand(j, pattern, &storage), s, j->answer);
+
+	buf_free(&storage);
 	return matched;
 }
 
@@ -71,17 +86,16 @@ static bool is_awaited(const struct judge *j, size_t i, enum condition_kind kind
 	return c->kind == kind && !is_marked(j, i) && (c->link != LINK_THEN || is_marked(j, i - 1));
 }
 
-/* Conditions are visited backwards, so that one item of the history marks only one link of a chain. */
-static void observe(struct judge *j, enum condition_kind kind, const struct spelling *subject,
-		    struct bytes output)
+/* `text` is the command's output, or a trace line if `command` is NULL.  Conditions are visited
+ * backwards, so that one item of the history marks only one link of a chain. */
+static void observe(struct judge *j, const struct spelling *command, struct bytes text)
 {
 	for (size_t i = j->exercise->conditions.n; i-- > 0;) {
 		const struct exercise_condition *c = &j->exercise->conditions.v[i];
 
-		if (is_awaited(j, i, kind) &&
-		    (matches(j, c->subject, subject->typed) ||
-		     (subject->resolved.n && matches(j, c->subject, subject->resolved))) &&
-		    matches(j, c->output, output))
+		if (is_awaited(j, i, command ? CONDITION_RESPONSE : CONDITION_TRACE) &&
+		    (!command || matches_command(j, c->subject, command)) &&
+		    matches(j, command ? c->output : c->subject, text))
 			j->marked[i / 64] |= UINT64_C(1) << i % 64;
 	}
 }
@@ -99,9 +113,9 @@ static void observe_trace(struct judge *j, const struct trace *t)
 			continue;
 		buf_clear(&text);
 		trace_print(&text, r);
-		struct spelling line = {.typed = buf_bytes(&text)};
-		pattern_next_word(&line.typed); /* the time */
-		observe(j, CONDITION_TRACE, &line, BYTES(""));
+		struct bytes line = buf_bytes(&text);
+		pattern_next_word(&line); /* the time */
+		observe(j, NULL, line);
 	}
 	buf_free(&text);
 }
@@ -126,7 +140,7 @@ static void observe_shell(struct judge *j, struct shell *sh)
 
 		j->events += r->output.n / OUTPUT_BYTES_PER_EVENT;
 		if (!r->is_rejected)
-			observe(j, CONDITION_RESPONSE, r->spelling, r->output);
+			observe(j, r->spelling, r->output);
 		if (r->command == j->request.command)
 			j->request = (struct outcome){r->command, r->ended,
 						      r->failed,  r->response,

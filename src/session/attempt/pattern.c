@@ -7,6 +7,7 @@
 #include "base/blanks.h"
 #include "base/decimal.h"
 #include "base/text.h"
+#include "shell/interpreter/spelling.h"
 
 static bool is_space(char c)
 {
@@ -139,4 +140,34 @@ bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answe
 		pattern = after_star;
 		text = star_end;
 	}
+}
+
+static bool matches_a_form(struct bytes pattern, const struct spelling *s, struct bytes answer)
+{
+	for (size_t i = 0; i < s->nforms; i++)
+		if (pattern_matches(pattern, s->forms[i], answer))
+			return true;
+	return false;
+}
+
+bool pattern_matches_command(struct bytes pattern, const struct spelling *s, struct bytes answer)
+{
+	struct buf normal = {0};
+	bool is_client = false;
+
+	if (matches_a_form(pattern, s, answer))
+		return true;
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;) {
+		if (pattern_is_literal(word) && !is_client) {
+			spelling_put_normal(&normal, s->row, word);
+		} else {
+			buf_putc(&normal, ' ');
+			buf_put_bytes(&normal, word);
+		}
+		is_client = bytes_is(word, "as");
+	}
+	bool matches = matches_a_form(buf_bytes(&normal), s, answer);
+
+	buf_free(&normal);
+	return matches;
 }

@@ -289,7 +289,7 @@ static bool begin_command(struct grader *g, const struct command_line *l, struct
 	struct solution *s = &g->solution;
 
 	if (!command_edits_program(l->row) &&
-	    !attempt_accepts(&g->stage.attempt, g->stage.sh->w, l, err)) {
+	    !attempt_accepts(&g->stage.attempt, g->stage.sh, l, err)) {
 		attempt_judge_unfinished(&g->stage.attempt, g->stage.sh);
 		return g->stage.attempt.state == ATTEMPT_SOLVED;
 	}

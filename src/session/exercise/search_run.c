@@ -73,7 +73,7 @@ static void check_request(struct search *s, struct run *r)
 
 	if (memchr(s->lines[r->line].text.p, '$', s->lines[r->line].text.n) &&
 	    (!command_line_read(&l, r->request, &err) ||
-	     allow_check(s->exercise, r->sh->w, &l, &err) == RUN_DENIED))
+	     allow_check(s->exercise, r->sh, &l, &err) == RUN_DENIED))
 		search_reject(s, "line %zu of the program: %s", r->line + 1, buf_str(&err));
 	command_line_free(&l);
 	buf_free(&err);

@@ -22,7 +22,7 @@ bool session_submit_program(struct session *s, const struct typed *t)
 	struct player *p = s->player;
 	const struct exercise *e = player_exercise(p);
 
-	if (!attempt_accepts(player_attempt(p), player_mutable_shell(p)->w, t->l, t->err))
+	if (!attempt_accepts(player_attempt(p), player_shell(p), t->l, t->err))
 		return false;
 	if (!player_submit(p)) {
 		buf_puts(session_interruption(s, t->err), "the search has no verdict");

@@ -155,7 +155,7 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 		return player_type_whatif(p, l, out, err) ? SHELL_OK : SHELL_MALFORMED;
 	const struct attempt *attempt = &p->stage.attempt;
 	if (!new && !command_edits_program(l->row) &&
-	    !attempt_accepts(attempt, p->stage.sh->w, l, err))
+	    !attempt_accepts(attempt, p->stage.sh, l, err))
 		return SHELL_MALFORMED;
 	bool inherits = inherits_stepping(p, l->row);
 	bool resets = inherits || ends_implied_stepping(p, l->row);
@@ -181,7 +181,7 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 struct shell *player_rehearse(struct player *p, const struct command_line *l)
 {
 	struct buf ignored = {0};
-	bool is_allowed = attempt_accepts(&p->stage.attempt, p->stage.sh->w, l, &ignored);
+	bool is_allowed = attempt_accepts(&p->stage.attempt, p->stage.sh, l, &ignored);
 
 	buf_free(&ignored);
 	if (!is_allowed)

@@ -195,7 +195,7 @@ static enum stage_result begin_in_exercise(struct stage *d, const struct command
 		buf_puts(err, WHATIF_IN_EXERCISE);
 		return STAGE_MALFORMED;
 	}
-	if (!attempt_accepts(&d->attempt, d->sh->w, l, err))
+	if (!attempt_accepts(&d->attempt, d->sh, l, err))
 		return STAGE_MALFORMED;
 	return attempt_begin(&d->attempt, d->sh, l, may_reject) ? STAGE_BEGUN : STAGE_REJECTED;
 }

@@ -97,7 +97,7 @@ bool nested_run(struct shell *s, struct job *j, struct bytes text, enum cause_ki
 		j->text = text; /* after a login this command starts again, not the outer one */
 	command_end(j);
 	if (ok && s->keeps_results && !j->spelling)
-		j->spelling = spelling_of(s->w, &l);
+		j->spelling = spelling_of(s, &l);
 	if (ok) {
 		j->row = l.row;
 	} else {

@@ -41,7 +41,7 @@ static struct job *new_job(struct shell *s, const struct command_line *l)
 	if (l->client.n)
 		j->client = command_keep(s, l->client).p;
 	if (s->keeps_results)
-		j->spelling = spelling_of(s->w, l);
+		j->spelling = spelling_of(s, l);
 	j->start_ms = s->w->now_ms;
 	j->until_ms = INT64_MAX;
 	j->timeout_ms = 5000;

@@ -1,8 +1,14 @@
 #include "shell/interpreter/spelling.h"
 
+#include <inttypes.h>
+
+#include "base/go/number.h"
 #include "base/split.h"
 #include "base/text.h"
+#include "etcd/api/version.h"
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/normal_form.h"
 #include "shell/interpreter/syntax/words.h"
 
 struct given_flag {
@@ -11,32 +17,81 @@ struct given_flag {
 };
 
 struct speller {
-	const struct world *resolves; /* NULL: members stay as typed */
+	enum spelling_form form;
+	const struct shell *sh; /* NULL: only s1 to s9 are known as members */
 	struct buf text;
 };
 
+static unsigned member_of(const struct speller *s, struct bytes name)
+{
+	if (s->sh)
+		return command_member(s->sh->w, name);
+	return name.n == 2 && name.p[0] == 's' && name.p[1] >= '1' && name.p[1] <= '9'
+		   ? (unsigned)(name.p[1] - '0')
+		   : 0;
+}
+
 /* Appends each part of a list such as leader,S3, as a member's name where it is one. */
-static void put_members(struct speller *s, struct bytes list, char separator)
+static void put_members(struct buf *out, const struct speller *s, struct bytes list, char separator)
 {
 	struct bytes name;
 
 	while (bytes_split(&list, ',', &name)) {
-		unsigned member = command_member(s->resolves, name);
+		unsigned member = member_of(s, name);
 
 		if (member)
-			buf_printf(&s->text, "S%u", member);
+			buf_printf(out, "S%u", member);
+		else if (s->form >= SPELLING_NORMAL && bytes_is(name, "clients"))
+			buf_puts(out, "client");
 		else
-			buf_put_bytes(&s->text, name);
+			buf_put_bytes(out, name);
 		if (list.n)
-			buf_putc(&s->text, separator);
+			buf_putc(out, separator);
 	}
+}
+
+static void put_value(struct speller *s, value_normalizer *normalize, struct bytes value)
+{
+	if (s->form < SPELLING_NORMAL || !normalize || !normalize(&s->text, value))
+		buf_put_bytes(&s->text, value);
+}
+
+static bool takes(const struct command_row *row, const char *kind)
+{
+	return row->arguments && strstr(row->arguments, kind);
 }
 
 static bool takes_members(const struct command_row *row)
 {
-	return row->group == GROUP_FAULTS ||
-	       (row->arguments &&
-		(strstr(row->arguments, "@member") || strstr(row->arguments, "@process")));
+	return row->group == GROUP_FAULTS || takes(row, "@member") || takes(row, "@process");
+}
+
+/* Returns false, and appends nothing, unless the word names a running command or a watcher. */
+static bool put_client(struct speller *s, const struct command_row *row, struct bytes word)
+{
+	if (!takes(row, "@job") && !takes(row, "@watcher"))
+		return false;
+	const struct job *j = background_named(s->sh, word).job;
+	const struct watch_client *c = world_watch(s->sh->w, command_find_watcher(s->sh, word));
+	const char *client = c ? c->client : j ? j->client : NULL;
+
+	if (s->form == SPELLING_NAMED && client)
+		buf_puts(&s->text, c && c->name ? c->name : client);
+	else if (c || (j && j->number))
+		buf_printf(&s->text, "%c%" PRIu64, c ? 'w' : 'r', c ? c->number : j->number);
+	else
+		return false;
+	return true;
+}
+
+/* A list stays one word only if the command has a normal form for it, as for a partition's group. */
+static void put_member_list(struct speller *s, const struct command_row *row, struct bytes word)
+{
+	struct buf list = {0};
+
+	put_members(&list, s, word, s->form >= SPELLING_NORMAL && row->normalize ? ',' : ' ');
+	put_value(s, row->normalize, buf_bytes(&list));
+	buf_free(&list);
 }
 
 /* The first argument stays one word, so that the key "/a b" is not taken for a key and a value. */
@@ -46,14 +101,45 @@ static void put_argument(struct speller *s, const struct command_row *row, struc
 	buf_puts(&s->text, word.n ? " " : " \"\"");
 	size_t from = s->text.n;
 
-	if (s->resolves && takes_members(row)) {
-		put_members(s, word, ' ');
+	if (s->form != SPELLING_TYPED && put_client(s, row, word))
+		return;
+	if (s->form != SPELLING_TYPED && takes_members(row)) {
+		put_member_list(s, row, word);
 		return;
 	}
 	buf_put_bytes(&s->text, word);
 	for (size_t i = from; is_first && i < s->text.n; i++)
 		if ((unsigned char)s->text.p[i] <= ' ')
 			s->text.p[i] = '\x1f';
+}
+
+static bool takes_any_order(const struct parsed *p, struct bytes arguments)
+{
+	for (size_t i = 0; i < p->row->nflags; i++)
+		if (p->row->flags[i].orders_arguments && flag_bool(p, i))
+			return false;
+	return (p->row->group == GROUP_FAULTS || p->row->for_member) &&
+	       !bytes_find(arguments, BYTES("|"));
+}
+
+/* Rewrites the arguments, which are the text from offset `from` on, as one value or as sorted members. */
+static void normalize_arguments(struct speller *s, const struct parsed *p, size_t from)
+{
+	bool is_value = p->row->normalize && !takes_members(p->row);
+	size_t start = from + (s->text.n > from);
+	struct bytes arguments = {s->text.p + start, s->text.n - start};
+	struct buf normal = {0};
+
+	if (is_value)
+		p->row->normalize(&normal, arguments);
+	else if (s->form >= SPELLING_ASCENDING && takes_any_order(p, arguments))
+		normal_put_sorted(&normal, arguments, ' ', s->form == SPELLING_DESCENDING);
+	if (normal.n) {
+		s->text.n = from;
+		buf_putc(&s->text, ' ');
+		buf_put_bytes(&s->text, buf_bytes(&normal));
+	}
+	buf_free(&normal);
 }
 
 static void put_flag(struct speller *s, const struct given_flag *f)
@@ -67,10 +153,12 @@ static void put_flag(struct speller *s, const struct given_flag *f)
 		buf_puts(&s->text, f->value.number ? "" : "false");
 	else if (f->row->type == FLAG_INT64)
 		buf_put_i64(&s->text, f->value.number);
-	else if (s->resolves && f->row == &global_flags[GLOBAL_ENDPOINTS])
-		put_members(s, f->value.text, ',');
+	else if (f->row->type == FLAG_DURATION && s->form >= SPELLING_NORMAL)
+		go_put_duration(&s->text, f->value.number);
+	else if (s->form != SPELLING_TYPED && f->row == &global_flags[GLOBAL_ENDPOINTS])
+		put_members(&s->text, s, f->value.text, ',');
 	else
-		buf_put_bytes(&s->text, f->value.text);
+		put_value(s, f->row->normalize, f->value.text);
 }
 
 static int by_name(const void *a, const void *b)
@@ -105,16 +193,35 @@ void spelling_put_flags(struct buf *out, const struct parsed *p)
 	*out = s.text;
 }
 
+void spelling_put_normal(struct buf *out, const struct command_row *row, struct bytes word)
+{
+	struct speller s = {.form = SPELLING_NORMAL, .text = *out};
+	struct parsed p = {.etcd_version = ETCD_NEWEST};
+	struct buf ignored = {0};
+
+	if (bytes_starts(word, BYTES("--")) && parse_flags(&p, row, &word, 1, &ignored))
+		put_flags(&s, &p);
+	if (s.text.n == out->n) {
+		buf_putc(&s.text, ' ');
+		if (takes_members(row))
+			put_member_list(&s, row, word);
+		else
+			put_value(&s, row->normalize, word);
+	}
+	*out = s.text;
+	parsed_free(&p);
+	buf_free(&ignored);
+}
+
 static const char *name_of(const struct speller *s, const struct command_line *l)
 {
-	bool names_member = s->resolves && l->nargs && command_member(s->resolves, l->args[0]);
+	bool names_member = s->form != SPELLING_TYPED && l->nargs && member_of(s, l->args[0]);
 
 	return names_member && l->row->for_member ? l->row->for_member : l->row->name;
 }
 
 /* p is NULL if the flags are invalid; all words then count as arguments. */
-static struct bytes spell(struct speller *s, struct heap *heap, const struct command_line *l,
-			  const struct parsed *p)
+static void spell(struct speller *s, const struct command_line *l, const struct parsed *p)
 {
 	const struct bytes *args = p ? p->args.v : l->args;
 	size_t nargs = l->row->has_clauses ? 0 : p ? p->args.n : l->nargs;
@@ -126,23 +233,38 @@ static struct bytes spell(struct speller *s, struct heap *heap, const struct com
 		buf_putc(&s->text, ' ');
 	}
 	buf_puts(&s->text, name_of(s, l));
+	size_t from = s->text.n;
+
 	for (size_t i = 0; i < nargs; i++)
 		put_argument(s, l->row, args[i], i == 0);
+	if (p && s->form >= SPELLING_NORMAL)
+		normalize_arguments(s, p, from);
 	if (p)
 		put_flags(s, p);
-	return (struct bytes){heap_dup_bytes(heap, s->text.p, s->text.n), s->text.n};
 }
 
-const struct spelling *spelling_of(struct world *w, const struct command_line *l)
+static void add_form(struct spelling *spelling, struct heap *heap, struct bytes text)
 {
+	for (size_t i = 0; i < spelling->nforms; i++)
+		if (bytes_eq(spelling->forms[i], text))
+			return;
+	spelling->forms[spelling->nforms++] =
+	    (struct bytes){heap_dup_bytes(heap, text.p, text.n), text.n};
+}
+
+const struct spelling *spelling_of(const struct shell *sh, const struct command_line *l)
+{
+	struct world *w = sh->w;
 	struct parsed p = {.etcd_version = w->cfg.etcd_version};
-	struct speller s = {0};
+	struct speller s = {.sh = sh};
 	bool parsed = parse_flags(&p, l->row, l->args, l->nargs, &s.text);
 	struct spelling *spelling = heap_alloc(w->heap, sizeof *spelling);
 
-	spelling->typed = spell(&s, w->heap, l, parsed ? &p : NULL);
-	s.resolves = w;
-	spelling->resolved = spell(&s, w->heap, l, parsed ? &p : NULL);
+	*spelling = (struct spelling){.row = l->row};
+	for (s.form = SPELLING_TYPED; s.form < SPELLING_FORMS; s.form++) {
+		spell(&s, l, parsed ? &p : NULL);
+		add_form(spelling, w->heap, buf_bytes(&s.text));
+	}
 	parsed_free(&p);
 	buf_free(&s.text);
 	return spelling;

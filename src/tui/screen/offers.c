@@ -170,7 +170,7 @@ static bool is_allowed(const struct scene *s, struct bytes line)
 	buf_put_bytes(&text, line);
 	buf_puts(&text, line.p[line.n - 1] == ' ' ? "x" : "");
 	bool allowed = command_line_read(&l, buf_bytes(&text), &ignored) &&
-		       attempt_accepts(player_attempt(s->p), player_shell(s->p)->w, &l, &ignored);
+		       attempt_accepts(player_attempt(s->p), player_shell(s->p), &l, &ignored);
 
 	command_line_free(&l);
 	buf_free(&text);

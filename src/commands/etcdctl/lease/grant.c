@@ -1,5 +1,6 @@
 /* lease grant (etcd: lease_command.go). */
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/normal_form.h"
 #include "base/go/number.h"
 #include "shell/interpreter/scratch.h"
 
@@ -47,5 +48,6 @@ const struct command_row cmd_lease_grant = {
     .example = "lease grant 60",
     .cost = "Adds one log entry and no revision, even if the TTL is too large.",
     .arguments = "SECONDS",
+    .normalize = normal_integer,
     .run = lease_grant_run,
 };

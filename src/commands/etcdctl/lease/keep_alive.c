@@ -8,6 +8,7 @@
 
 #include "base/go/number.h"
 #include "shell/interpreter/streams.h"
+#include "shell/interpreter/normal_form.h"
 
 enum { KEEP_ONCE, KEEP_FLAGS };
 enum { PHASE_ONCE = 0, PHASE_AGAIN = 1 };
@@ -142,6 +143,7 @@ const struct command_row cmd_lease_keep_alive = {
     .stream = true,
     .cost = "No log entry and no revision.",
     .arguments = "@lease",
+    .normalize = normal_lease_id,
     .flags = flags,
     .nflags = KEEP_FLAGS,
     .run = lease_keep_alive_run,

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/normal_form.h"
 #include "shell/interpreter/scratch.h"
 
 /* The client's struct for the answer has no marshaler (etcd: printer.go, pbPrinter). */
@@ -53,5 +54,6 @@ const struct command_row cmd_lease_revoke = {
     .cost = "Adds one log entry, and one revision if the lease had keys. A lease that expires has "
 	    "the same cost.",
     .arguments = "@lease",
+    .normalize = normal_lease_id,
     .run = lease_revoke_run,
 };

@@ -1,6 +1,7 @@
 /* lease timetolive (etcd: lease_command.go).  The client sets no limit of its own: without a leader
  * it waits. */
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/normal_form.h"
 
 enum { TTL_KEYS, TTL_FLAGS };
 
@@ -40,6 +41,7 @@ const struct command_row cmd_lease_timetolive = {
     .example = "lease timetolive 1 --keys",
     .cost = "No log entry and no revision.",
     .arguments = "@lease",
+    .normalize = normal_lease_id,
     .flags = flags,
     .nflags = TTL_FLAGS,
     .run = lease_timetolive_run,
