@@ -215,7 +215,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: advice      follow the advice of `why` and `verify` [ONLY=PATTERN]
 #real: verify      `open verify` on corrupted files [N=500 SEED=]
 #real: undelete    `open undelete` on random workloads [N=100 SEED= ETCD=]
-#real: recovery    undelete and exercise 27 under a real control plane [KUBERNETES=DIRECTORY]
+#real: recovery    restore scripts and exercise 27 under a real control plane [KUBERNETES=DIRECTORY]
 $(real_targets): all
 real-scripts: etcd-3.4
 	@tests/live/real/real.py $(call with_etcd,3.4) $(wildcard tests/conformance/etcdctl/3.4/*.scope) $(demos) $(own_scripts)
@@ -250,6 +250,7 @@ real-undelete: etcd-$(ETCD)
 	@$(python) tests/live/real/open_undelete.py $(call with_etcd,$(ETCD)) --count=$(or $(N),100) --seed=$(SEED)
 real-recovery: etcd-3.5
 	@$(python) tests/live/real/recovery.py $(call with_etcd,3.5)
+	@$(python) tests/live/real/kube_rollback.py $(call with_etcd,3.5)
 	@$(python) tests/live/real/kube_restore.py $(call with_etcd,3.5)
 
 #bench: timings       timings of each layer (the default)

@@ -179,7 +179,8 @@ void change_begin_script(struct buf *out, const struct store *s, const char *pur
 		   "#!/bin/sh\n"
 		   "# %s\n"
 		   "# Arguments go to etcdctl: sh SCRIPT --endpoints=... --cacert=...\n"
-		   "set -e\n",
+		   "set -e\n"
+		   "unset ETCDCTL_WRITE_OUT ETCDCTL_HEX # etcdctl rejects them beside its flags\n",
 		   purpose);
 	if (!etcd_has(etcd_nearest_version(s->etcd_version), ETCDCTL_API_VARIABLE_UNKNOWN))
 		buf_puts(out, "export ETCDCTL_API=3\n");

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "commands/history/change.h"
+#include "kube/object/key_path.h"
 #include "kube/object/object.h"
 #include "kube/object/revive.h"
 
@@ -42,9 +43,15 @@ static const char script_functions[] =
     "\ttxn \"$compares\" \"$request\" \"$@\"\n"
     "}\n"
     "\n"
+    "# skip REASON: names the key.\n"
+    "skip() {\n"
+    "\tprintf 'skipped, because %s: %s\\n' \"$1\" \"$key\"\n"
+    "\tskipped=$((skipped + 1))\n"
+    "}\n"
+    "\n"
     "# apply MOD_REVISION LEASE ARGUMENT...: reads a key, its old value and a request.\n"
     "# Runs the request if the key still has that value and mod revision (0: it is absent).\n"
-    "# LEASE is the lease that the key keeps.\n"
+    "# LEASE is the lease that the key keeps. While $blocked has a reason, it only counts.\n"
     "apply() {\n"
     "\trevision=$1 lease=$2\n"
     "\tshift 2\n"
@@ -54,17 +61,17 @@ static const char script_functions[] =
     "\t# A second run begins with applied keys; checking first saves a request for each.\n"
     "\tif [ $written = 0 ] && is_applied \"$@\"; then\n"
     "\t\tapplied=$((applied + 1))\n"
-    "\telif write_if_unchanged \"$@\"; then\n"
+    "\telif [ -z \"$blocked\" ] && write_if_unchanged \"$@\"; then\n"
     "\t\twritten=$((written + 1))\n"
     "\telif [ $written != 0 ] && is_applied \"$@\"; then\n"
     "\t\tapplied=$((applied + 1))\n"
     "\telse\n"
-    "\t\tprintf 'skipped, because it has changed: %s\\n' \"$key\"\n"
-    "\t\tskipped=$((skipped + 1))\n"
+    "\t\tskip \"${blocked:-it has changed}\"\n"
+    "\t\tchanged=1\n"
     "\tfi\n"
     "}\n"
     "\n"
-    "written=0 applied=0 skipped=0\n";
+    "written=0 applied=0 skipped=0 changed=0 blocked=\n";
 
 /* The group runs twice, and `collect` takes the place of `apply` the first time. */
 static const char group_functions[] =
@@ -79,7 +86,7 @@ static const char group_functions[] =
     "\tcount=$((count + 1))\n"
     "}\n"
     "\n"
-    "# Writes the objects of `group` in one transaction, or one by one if any has changed.\n"
+    "# Writes all objects of `group` in one transaction, or none.\n"
     "apply_group() {\n"
     "\tcompares='' requests='' count=0 step=collect\n"
     "\tgroup \"$@\"\n"
@@ -87,7 +94,9 @@ static const char group_functions[] =
     "\tif [ $count != 1 ] && txn \"${compares%?}\" \"${requests%?}\" \"$@\"; then\n"
     "\t\twritten=$((written + count))\n"
     "\telse\n"
+    "\t\t[ $count = 1 ] || blocked='an object of its transaction has changed'\n"
     "\t\tgroup \"$@\"\n"
+    "\t\tblocked=\n"
     "\tfi\n"
     "}\n";
 
@@ -96,7 +105,7 @@ static const char script_end[] =
     "trap - EXIT\n"
     "echo \"written: $written, already applied: $applied, skipped: $skipped\"\n"
     "[ $skipped = 0 ] && exit\n"
-    "echo 'To overwrite the skipped keys, make a new script from a new snapshot.' >&2\n"
+    "[ $changed = 0 ] || echo 'For the changed keys, make a new script from a new snapshot.' >&2\n"
     "exit 1\n";
 
 /* Both states of a key.  A side that lacks the key has a deletion at revision 0. */
@@ -144,21 +153,98 @@ void diff_script_begin(struct buf *out)
 	change_put_connection_test(out);
 }
 
-/* etcdctl cannot grant a lease with a given ID, so a key can keep only the lease that it still has. */
+/* etcdctl cannot grant a lease with a given ID, so a key can keep only the lease that it still has.
+ * A key that is permanent already is written, and stays so. */
 static void put_key(struct diff_script *script, const struct difference *d)
 {
-	enum leased_key_fate fate = d->new.lease ? leased_keys_decide(&script->leased, d->new.key,
-								      d->new.lease == d->old.lease)
-						 : LEASED_KEY_PERMANENT;
+	enum leased_key_fate fate = LEASED_KEY_PERMANENT;
 
+	if (d->new.lease && (d->old.deleted || d->old.lease))
+		fate =
+		    leased_keys_decide(&script->leased, d->new.key, d->new.lease == d->old.lease);
+	else
+		script->leased.permanent += d->new.lease != 0;
 	if (fate != LEASED_KEY_LEFT_OUT)
 		put_step(script->call->out, "apply", d, fate == LEASED_KEY_KEEPS_LEASE);
 }
 
-/* Objects with a lease, such as Events, have no owner. */
-static bool needs_order(const struct key_value *kv)
+/* The last version before a corrupt value, which is the one that the controllers know.  NULL: there is
+ * none, or an encrypted value may be a valid later one.  The caller frees it. */
+static cJSON *read_before_corruption(const struct store *s, const struct change *c)
 {
-	return !kv->lease && object_head(kv->value).form != OBJECT_NONE;
+	struct key_value kv;
+	cJSON *object = NULL;
+
+	while (!object && c && s->ops->fetch(s, c, &kv) &&
+	       object_head(kv.value).form != OBJECT_ENCRYPTED) {
+		c = s->ops->before(s, c);
+		object = restore_read_object(s, c);
+	}
+	return object;
+}
+
+static bool is_generated(struct bytes key, const cJSON *object)
+{
+	struct key_path path = key_path_of(key);
+
+	tree_each (owner, object, "metadata.ownerReferences")
+		if (tree_bool(owner, "controller"))
+			return key_path_is_kind(&path, GENERATED_KINDS);
+	return false;
+}
+
+static bool differ_in(const cJSON *a, const cJSON *b, const char *path)
+{
+	return !tree_equal(tree_get(a, path), tree_get(b, path));
+}
+
+/* Returns why the script must not make the change, or NULL.  An absent or unreadable object is NULL. */
+static const char *find_obstacle(const struct difference *d, const cJSON *live, const cJSON *wanted)
+{
+	if (d->new.deleted || tree_get(wanted, "metadata.deletionTimestamp"))
+		return "the script deletes no Kubernetes object";
+	if (d->old.deleted)
+		return NULL;
+	if (!live || !wanted)
+		return "one of its values is encrypted or cannot be decoded";
+	if (differ_in(live, wanted, "metadata.uid"))
+		return "its UID would change";
+	if (differ_in(live, wanted, "metadata.ownerReferences"))
+		return "its owners would change";
+	if (differ_in(live, wanted, "spec.claimRef.uid"))
+		return "its claim would change";
+	if (tree_is(wanted, "spec.persistentVolumeClaimRetentionPolicy.whenScaled", "Delete") &&
+	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||
+	     differ_in(live, wanted, "spec.ordinals.start")))
+		return "it would scale down, and delete claims";
+	return NULL;
+}
+
+static void add_object(struct diff_script *script, const struct change *old,
+		       const struct change *new, struct difference *d)
+{
+	const struct store *from = script->target, *to = script->plan.store;
+	struct bytes key = old ? from->ops->head(from, old).key : to->ops->head(to, new).key;
+	cJSON *live = restore_read_object(from, old), *wanted = restore_read_object(to, new);
+	bool generated = is_generated(key, live) || ((live || !old) && is_generated(key, wanted));
+	struct buf *out = script->call->out;
+
+	if (!live)
+		live = read_before_corruption(from, old);
+	const char *obstacle = find_obstacle(d, live, wanted);
+	if (generated || (obstacle && d->old.lease)) { /* an Event expires by itself */
+		script->generated++;
+	} else if (obstacle) {
+		buf_puts(out, "\nIFS= read -r key <<'END'\n");
+		text_quote(out, key);
+		buf_printf(out, "\nEND\nskip '%s'\n", obstacle);
+	} else if (!d->new.lease) {
+		restore_plan_add_put(&script->plan, new, old);
+	} else if (to->ops->fetch(to, new, &d->new)) { /* the reads above have invalidated it */
+		put_key(script, d);
+	}
+	cJSON_Delete(live);
+	cJSON_Delete(wanted);
 }
 
 bool diff_script_add(struct diff_script *script, const struct change *old, const struct change *new)
@@ -166,12 +252,11 @@ bool diff_script_add(struct diff_script *script, const struct change *old, const
 	struct difference d = {0};
 	bool fetched = fetch_difference(script, old, new, &d);
 
-	if (fetched && !needs_order(new ? &d.new : &d.old))
+	if (fetched && object_head(d.old.value).form == OBJECT_NONE &&
+	    object_head(d.new.value).form == OBJECT_NONE)
 		put_key(script, &d);
-	else if (new)
-		restore_plan_add_put(&script->plan, new, old);
-	else
-		vec_push(&script->deleted, old);
+	else if (fetched)
+		add_object(script, old, new, &d);
 	buf_free(&d.copy);
 	return fetched;
 }
@@ -232,28 +317,15 @@ static bool put_objects(struct diff_script *script)
 	return fetched;
 }
 
-static bool put_deletions(struct diff_script *script)
-{
-	bool fetched = true;
-
-	for (size_t i = 0; i < script->deleted.n && fetched && history_proceeds(script->call);
-	     i++) {
-		struct difference d = {0};
-
-		fetched = fetch_difference(script, script->deleted.v[i], NULL, &d);
-		if (fetched)
-			put_key(script, &d);
-		buf_free(&d.copy);
-	}
-	return fetched;
-}
-
 bool diff_script_end(struct diff_script *script)
 {
 	const struct history_call *call = script->call;
 
-	if (!put_objects(script) || !put_deletions(script))
+	if (!put_objects(script))
 		return false;
+	if (script->generated)
+		buf_printf(call->out, "\necho 'generated objects left to Kubernetes: %zu'\n",
+			   script->generated);
 	if (history_proceeds(call))
 		buf_puts(call->out, script_end);
 	restore_plan_warn_of_unread(&script->plan);
@@ -269,6 +341,5 @@ bool diff_script_end(struct diff_script *script)
 void diff_script_free(struct diff_script *script)
 {
 	restore_plan_free(&script->plan);
-	vec_free(&script->deleted);
 	leased_keys_free(&script->leased);
 }

@@ -1,6 +1,9 @@
 /* The shell script of `diff --script`.  Keys that are not Kubernetes objects come first, as they are
- * added.  Objects follow in the order of a restore plan, and their deletions come last, because the
- * garbage collector would delete a dependent that still names a deleted owner. */
+ * added.  Objects follow in the order of a restore plan.
+ *
+ * The garbage collector deletes whatever names a missing owner.  So the script deletes no object, and
+ * changes neither the UID nor the owners of one.  That is decided from the old side, and holds when the
+ * script runs, because each write requires the old side's value. */
 #ifndef HISTORY_DIFF_SCRIPT_H
 #define HISTORY_DIFF_SCRIPT_H
 
@@ -13,7 +16,7 @@ struct diff_script {
 	const struct history_call *call; /* gets the script and the warnings */
 	const struct store *target;	 /* the old side */
 	struct restore_plan plan;	 /* the puts of objects; its store is the new side */
-	change_list deleted;		 /* the objects that only the old side has */
+	size_t generated;		 /* the objects that are left to Kubernetes */
 	struct leased_keys leased;
 };
 

@@ -3,11 +3,14 @@
  * 1. The Namespace comes last.  Until it exists, the API server lets no controller create anything in it.
  * 2. A token Secret is deleted if its ServiceAccount is missing, and a volume is released if its claim
  *    is.  Both come after what they refer to.
- * 3. A dependent is deleted if its owner is missing, but an owner alone gets new dependents, such as a
- *    StatefulSet's empty claims.  So an owner and its dependents share a transaction.
+ * 3. A dependent is deleted if its owner is missing, but an owner alone gets new dependents.  So an
+ *    owner and its dependents share a transaction.
  * 4. Their dependents come later.  If the garbage collector saw one before its owner, it would examine
  *    that owner, find the owner's owner in its cache of deleted objects, and delete the owner again.
- * 5. A claim that rule 4 would leave to a race comes first instead, without its owner.
+ * 5. A claim that rule 4 would leave to a race comes first instead, without its owner.  So does every
+ *    claim of a StatefulSet: they may not fit into its transaction, and it adopts them again.
+ * 6. A StatefulSet whose owner is missing is written without it.  Otherwise it could adopt claims just
+ *    before it is deleted, and they would be deleted with it.
  *
  * Manifests have no owners, and kubectl needs the Namespace first.
  */
@@ -22,7 +25,7 @@ enum { GROUP_COMPARES_MAX = 128, GROUP_BYTES_MAX = 1 << 20 };
 
 struct owners {
 	struct names uids; /* first those of the items, then those that exist */
-	VEC(const struct restore_item *) items;
+	VEC(struct restore_item *) items;
 };
 
 static uint32_t add_name(struct names *set, struct bytes name)
@@ -68,7 +71,7 @@ static void find_existing_owners(const struct restore_plan *plan, const struct s
 }
 
 /* The first owner of an object that is among the items; NULL: none is. */
-static const struct restore_item *restored_owner(const struct owners *owners, const cJSON *metadata)
+static struct restore_item *restored_owner(const struct owners *owners, const cJSON *metadata)
 {
 	uint32_t number;
 
@@ -108,23 +111,28 @@ static struct family family_of(const struct restore_item *item, const struct own
 	return (struct family){root->last.key, root->stage, generation};
 }
 
-static void detach_if_racing(struct restore_plan *plan, struct restore_item *item,
-			     const struct store *target)
+static bool is_racing(const struct restore_item *item, const struct store *target)
 {
 	struct buf ns = {0};
 
-	if (item->family.generation < 2 || item->replaced || !is_claim(item->last.key))
-		return;
+	if (!is_claim(item->last.key))
+		return item->owner == OWNER_MISSING && !target->observed &&
+		       bytes_is(key_path_of(item->last.key).resource, "statefulsets");
 	restore_put_namespace_key(&ns, item->last.key);
-	item->detached = !item->encrypted && store_has_key(target, buf_bytes(&ns));
+	bool racing = tree_find(item->identity, "ownerReferences", "kind", "StatefulSet") ||
+		      (item->family.generation >= 2 && store_has_key(target, buf_bytes(&ns)));
 	buf_free(&ns);
-	if (!item->detached)
-		return;
-	item->family = own_family(item);
-	restore_plan_warn(
-	    plan, item->last.key,
-	    "it is restored without its ownerReferences, so that it exists before its "
-	    "owner can create an empty claim");
+	return racing;
+}
+
+static bool detach_if_racing(struct restore_item *item, const struct store *target)
+{
+	item->detached = !item->replaced && !item->encrypted && is_racing(item, target);
+	if (item->detached) {
+		item->family = own_family(item);
+		item->owner = OWNER_NONE;
+	}
+	return item->detached;
 }
 
 /* The revision of the first deletion among the items; INT64_MAX: there is none. */
@@ -138,7 +146,7 @@ static int64_t first_deletion(const struct restore_plan *plan)
 	return first;
 }
 
-static void warn_of_unselected_claims(struct restore_plan *plan, const struct owners *owners)
+static void check_unselected_claims(struct restore_plan *plan, const struct owners *owners)
 {
 	const struct store *s = plan->store;
 	struct change_cursor cursor = {.from = first_deletion(plan)};
@@ -146,12 +154,17 @@ static void warn_of_unselected_claims(struct restore_plan *plan, const struct ow
 
 	for (const struct change *c; (c = s->ops->next(s, &cursor));) {
 		struct change_head head = s->ops->head(s, c);
-		if (!head.deleted || !is_claim(head.key) || store_has_key(s, head.key))
+		if (!is_claim(head.key) ||
+		    (head.deleted ? store_has_key(s, head.key)
+				  : c != s->ops->newest(s, head.key, INT64_MAX)))
 			continue;
-		cJSON *claim = restore_read_object(s, s->ops->before(s, c));
+		cJSON *claim = restore_read_object(s, head.deleted ? s->ops->before(s, c) : c);
 		const cJSON *metadata = tree_get(claim, "metadata");
-		if (restored_owner(owners, metadata) &&
-		    !names_find(&owners->uids, uid_of(metadata), &number))
+		struct restore_item *owner = restored_owner(owners, metadata);
+		if (owner && !head.deleted && tree_get(metadata, "deletionTimestamp"))
+			owner->has_terminating_claim = true;
+		else if (owner && head.deleted &&
+			 !names_find(&owners->uids, uid_of(metadata), &number))
 			restore_plan_warn(plan, head.key,
 					  "it is not selected, so its owner may create an empty "
 					  "claim: select both, with -n NAMESPACE --since=REVISION");
@@ -187,6 +200,7 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 			enum restore_format format)
 {
 	struct owners owners = {0};
+	size_t detached = 0;
 
 	if (!plan->items.n)
 		return;
@@ -203,9 +217,15 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		/* kubectl fails if a controller creates `default` at the same moment. */
 		if (format == RESTORE_MANIFESTS && item->stage == STAGE_ACCOUNT)
 			item->family.stage = STAGE_DATA;
-		detach_if_racing(plan, item, target);
+		detached += format == RESTORE_SCRIPT && detach_if_racing(item, target);
 	}
-	warn_of_unselected_claims(plan, &owners);
+	if (detached)
+		buf_printf(
+		    &plan->warnings,
+		    "claims and StatefulSets that are restored without their ownerReferences, "
+		    "so that the garbage collector keeps them: %zu\n",
+		    detached);
+	check_unselected_claims(plan, &owners);
 	names_free(&owners.uids);
 	vec_free(&owners.items);
 	qsort(plan->items.v, plan->items.n, sizeof *plan->items.v,

@@ -105,6 +105,8 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 		return STAGE_NAMESPACE;
 	if (bytes_is(path.resource, CRD_RESOURCE))
 		return STAGE_DEFINITION;
+	if (bytes_is(path.resource, "persistentvolumeclaims"))
+		return STAGE_CLAIM;
 	if (bytes_is(path.resource, "serviceaccounts"))
 		return STAGE_ACCOUNT;
 	if (bytes_is(path.resource, "persistentvolumes") ||

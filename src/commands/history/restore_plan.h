@@ -6,11 +6,15 @@
 #include "commands/history/store.h"
 #include "kube/object/tree.h"
 
+/* Controllers create these from their owners. */
+#define GENERATED_KINDS BYTES("po,rs,job,endpointslices,controllerrevisions")
+
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
 
 /* In the order in which a script writes them; restore_order.c gives the reasons. */
 enum restore_stage {
 	STAGE_DEFINITION,
+	STAGE_CLAIM,
 	STAGE_ACCOUNT,
 	STAGE_DATA,
 	STAGE_WORKLOAD,
@@ -26,6 +30,7 @@ struct restore_item {
 	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
 	bool detached; /* the script writes it without its ownerReferences */
+	bool has_terminating_claim;
 	enum owner_state owner;
 	enum restore_stage stage;
 	/* A family is an object and the dependents that the script writes with it or after it. */

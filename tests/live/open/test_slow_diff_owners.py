@@ -1,6 +1,7 @@
-"""The script of `diff --script` never writes a Kubernetes object before its owner, so no garbage collector deletes it."""
+"""The restore scripts give the garbage collector no reason to delete an object.  live/real/kube_rollback.py has the real one."""
 
 import json
+import re
 import subprocess
 import unittest
 
@@ -8,29 +9,44 @@ from scripts import SHELLS, ScriptCase, revision
 from harness import ETCDSCOPE, endpoints
 
 NAMESPACE = "/registry/namespaces/d"
+CLAIM = "PersistentVolumeClaim"
+TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
+NO_DELETION, UID, OWNERS = "the script deletes no Kubernetes object", "its UID would change", "its owners would change"
+UNREADABLE, BLOCKED = "one of its values is encrypted or cannot be decoded", "an object of its transaction has changed"
 
 
 def key_of(kind, name):
     return "/registry/%ss/d/%s" % (kind.lower(), name)
 
 
-def objects(*rows, **fields):
-    """Each row has a kind, a UID and the owner's UID or None.  The name is the UID without its "@" part."""
+def objects(*rows, metadata=(), controller=False, **fields):
+    """Each row has a kind, a UID and the owner's UID or None.  The name is the UID without its "@" part.  "db" is a StatefulSet."""
     result = {}
     for kind, uid, owner in rows:
-        metadata = {"name": uid.split("@")[0], "namespace": "d", "uid": uid}
+        own = {"name": uid.split("@")[0], "namespace": "d", "uid": uid, **dict(metadata)}
         if owner:
-            metadata["ownerReferences"] = [{"name": owner.split("@")[0], "uid": owner}]
-        result[key_of(kind, metadata["name"])] = json.dumps({"apiVersion": "v1", "kind": kind, "metadata": metadata, **fields})
+            name = owner.split("@")[0]
+            own["ownerReferences"] = [{"kind": "StatefulSet" if name == "db" else "Other", "name": name, "uid": owner, "controller": controller}]
+        value = {"apiVersion": "v1", "kind": kind, "metadata": own, **fields}
+        result[key_of(kind, own["name"])] = json.dumps(value, separators=(",", ":"), sort_keys=True)
     return result
+
+
+def stateful_set(uid="db", **fields):
+    return objects(("StatefulSet", uid, None), **fields)
+
+
+def claims(owner, count=2, **fields):
+    return objects(*((CLAIM, "data-%d" % n, owner) for n in range(count)), controller=True, **fields)
 
 
 def namespace(**metadata):
     return {NAMESPACE: json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "d", "uid": "ns", **metadata}})}
 
 
-def deployment(suffix=""):
-    return objects(("Deployment", "web" + suffix, None), ("ReplicaSet", "web-1" + suffix, "web" + suffix), ("Pod", "web-1-a" + suffix, "web-1" + suffix))
+def deployment():
+    """Its dependents have no controller, so they do not count as generated."""
+    return objects(("Deployment", "web", None), ("ReplicaSet", "web-1", "web"), ("Pod", "web-1-a", "web-1"))
 
 
 def orphans(state):
@@ -55,18 +71,23 @@ class Owners(ScriptCase):
             self.client.put(key, value)
         return revision(self.etcd)
 
-    def write_rollback(self, good, bad):
-        target = self.store(good)
-        self.store(bad)
+    def write_script(self, *command):
         self.etcd.ctl("snapshot", "save", str(self.home / "now.db"))
-        script = subprocess.check_output([ETCDSCOPE, "open", "now.db", "diff", "end", str(target), "--script"], cwd=self.home, env=self.environment)
+        script = subprocess.check_output([ETCDSCOPE, "open", "now.db", *command], cwd=self.home, env=self.environment)
         (self.home / "diff.sh").write_bytes(script)
 
+    def write_rollback(self, good, bad, *selection):
+        target = self.store(good)
+        self.store(bad)
+        self.write_script("diff", "end", str(target), "--script", *selection)
+
     def run_script(self, status=0, shell="sh"):
-        """Returns the state at each revision that the script has made."""
+        """Returns the state at each revision that the script has made.  Sets `out`, and `skipped` to the reason for each key."""
         before = revision(self.etcd)
         result = self.restore("diff.sh", endpoints([self.etcd]), shell=shell)
         self.assertEqual(result[0], status, result)
+        self.out = result[1]
+        self.skipped = {key: reason for reason, key in re.findall(r'(?m)^skipped, because (.*): "(.*)"$', self.out)}
         return [self.state(at) for at in range(before + 1, revision(self.etcd) + 1)]
 
     def check_rollback(self, good, bad):
@@ -79,27 +100,134 @@ class Owners(ScriptCase):
             self.assertEqual(self.run_script(shell=shell), [])
         return states
 
+    def check_skipped(self, reasons):
+        """The script writes nothing.  `reasons` has the objects for each reason."""
+        for shell in SHELLS:
+            self.assertEqual(self.run_script(1, shell), [])
+            self.assertEqual(self.skipped, {key: reason for reason, keys in reasons.items() for key in keys})
+            self.assertIn("skipped: %d\n" % len(self.skipped), self.out)
+
     def test_deleted_objects_and_their_namespace(self):
         states = self.check_rollback({**deployment(), **namespace()}, {})
         self.assertEqual([len(state) for state in states], [2, 3, 4])
         self.assertNotIn(NAMESPACE, states[-2])
 
-    def test_a_claim_comes_with_its_owner(self):
-        good = objects(("StatefulSet", "db", None), ("PersistentVolumeClaim", "data", "db"), ("ConfigMap", "conf", "db"))
+    def test_a_dependent_comes_with_its_owner(self):
+        good = objects(("Widget", "top", None), (CLAIM, "data", "top"), ("ConfigMap", "conf", "top"))
         self.assertEqual(self.check_rollback(good, {}), [good])
 
-    def test_objects_that_were_created_again(self):
-        self.check_rollback(deployment("@old"), deployment("@new"))
+    def test_an_edit(self):
+        self.check_rollback({**stateful_set(data="good"), **claims("db", data="good")}, {**stateful_set(), **claims("db")})
 
-    def test_an_orphaned_object_gets_its_owner_back(self):
-        self.check_rollback(objects(("ReplicaSet", "rs", None), ("Pod", "p", "rs")), objects(("Pod", "p", None)))
+    def test_an_owner_that_was_created_again(self):
+        good, bad = ({**stateful_set(uid), **claims(uid)} for uid in ("db@old", "db@new"))
+        self.write_rollback(good, bad, "-n", "d")
+        self.check_skipped({UID: stateful_set(), OWNERS: claims("db")})
+        self.write_rollback(good, bad, "--kind=pvc")
+        self.check_skipped({OWNERS: claims("db")})
 
-    def test_an_adopted_object_is_released_before_its_owner_is_deleted(self):
-        states = self.check_rollback(objects(("ReplicaSet", "rs", None)), objects(("Deployment", "web", None), ("ReplicaSet", "rs", "web")))
-        self.assertEqual([orphans(state) for state in states], [set(), set()])
+    def test_an_added_owner(self):
+        self.write_rollback(claims(None), {**stateful_set(), **claims("db")}, "--kind=sts")
+        self.check_skipped({NO_DELETION: stateful_set()})
+
+    def test_an_orphaned_object_stays_so(self):
+        self.write_rollback({**stateful_set(), **claims("db")}, claims(None))
+        self.assertEqual(self.run_script(1), [{**stateful_set(), **claims(None)}])
+        self.assertEqual(self.skipped, dict.fromkeys(claims(None), OWNERS))
+
+    def test_no_object_begins_to_terminate(self):
+        for live in claims(None), {}:
+            self.write_rollback(claims(None, metadata=TERMINATING), live)
+            self.check_skipped({NO_DELETION: claims(None)})
+
+    def test_a_volume_keeps_its_claim(self):
+        old, new = (objects(("PersistentVolume", "pv", None), spec={"claimRef": {"uid": uid}}) for uid in ("old", "new"))
+        self.write_rollback(old, new)
+        self.check_skipped({"its claim would change": new})
+
+    def test_scaling_deletes_no_claim(self):
+        def scaled(policy, **spec):
+            return stateful_set(spec={"persistentVolumeClaimRetentionPolicy": {"whenScaled": policy}, **spec})
+
+        for spec in {"replicas": 1}, {"replicas": 2, "ordinals": {"start": 1}}:
+            self.write_rollback(scaled("Delete", **spec), scaled("Retain", replicas=2))
+            self.check_skipped({"it would scale down, and delete claims": stateful_set()})
+        self.check_rollback(scaled("Retain", replicas=1), scaled("Delete", replicas=2))
+        self.check_rollback(scaled("Delete", replicas=2), scaled("Delete", replicas=1))
+
+    def test_unreadable_values(self):
+        readable = stateful_set()
+        for text in "k8s:enc:aescbc:v1:key1:x", "k8s\0\x12\x7f", "text":
+            unreadable = dict.fromkeys(readable, text)
+            for good, bad in (readable, unreadable), (unreadable, readable):
+                self.write_rollback(good, bad)
+                self.check_skipped({UNREADABLE: readable})
+
+    def test_a_corrupt_value_has_the_identity_of_the_version_before_it(self):
+        (key, good), = stateful_set("db@old").items()
+        for later, reason in (["k8s\0\x12\x7f", "text"], None), ([stateful_set("db@new")[key], "text"], UID), (["k8s:enc:aescbc:v1:key1:x", "text"], UNREADABLE):
+            target = self.store({key: good})
+            for value in later:
+                self.client.put(key, value)
+            self.write_script("diff", "end", str(target), "--script")
+            if reason:
+                self.check_skipped({reason: [key]})
+            else:
+                self.assertEqual(self.run_script(), [{key: good}])
+
+    def test_generated_objects_and_events_are_left_and_counted(self):
+        kinds = "ReplicaSet", "Pod", "Job", "EndpointSlice", "ControllerRevision"
+        good, bad = ({**objects(("Deployment", "web", None), image=image),
+                      **objects(*((kind, name, "web") for kind in kinds for name in ("both", image)), controller=True, image=image)} for image in "ab")
+        target = self.store(good)
+        self.store(bad)
+        self.client.call("Lease/LeaseGrant", {1: 3000, 2: 1})
+        event = objects(("Event", "scaled", None))
+        self.client.call("KV/Put", {1: key_of("Event", "scaled"), 2: event[key_of("Event", "scaled")], 3: 1})
+        self.write_script("diff", "end", str(target), "--script")
+        self.assertEqual(self.run_script(), [{**bad, **event, **objects(("Deployment", "web", None), image="a")}])
+        self.assertEqual(self.out, "generated objects left to Kubernetes: 16\nwritten: 1, already applied: 0, skipped: 0\n")
+
+    def test_claims_that_have_finished_terminating(self):
+        self.write_rollback({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING))
+        self.store({})
+        self.check_skipped({BLOCKED: {**stateful_set(), **claims("db")}})
+
+    def test_undelete_leaves_out_the_owner_of_terminating_claims(self):
+        other = objects(("Secret", "s", None))
+        self.store({**stateful_set(), **claims("db"), **other})
+        self.client.call("KV/DeleteRange", {1: "/registry/s", 2: "0"})
+        for key, value in claims("db", metadata=TERMINATING).items():
+            self.client.put(key, value)
+        self.write_script("undelete", "-n", "d")
+        self.assertIn("/db: left out: it would replace its terminating claims", (self.home / "diff.sh").read_text())
+        self.store({})
+        self.assertEqual(self.run_script(), [other])
+
+    def test_all_claims_precede_their_stateful_set_without_it(self):
+        for command in ["undelete", "-n", "d"], ["diff", "end", "TARGET", "--script"]:
+            target = self.store({**stateful_set(), **claims("db", 140), **namespace()})
+            self.client.call("KV/DeleteRange", {1: "/registry/p", 2: "0"})
+            self.write_script(*(word.replace("TARGET", str(target)) for word in command))
+            *_, before, after = self.run_script()
+            self.assertEqual({key: json.loads(value) for key, value in before.items()},
+                             {key: json.loads(value) for key, value in {**claims(None, 140), **namespace()}.items()})
+            self.assertEqual(after, {**before, **stateful_set()})
+
+    def test_claims_precede_a_stateful_set_that_a_config_map_owns(self):
+        self.write_rollback({**objects(("ConfigMap", "top", None), ("StatefulSet", "db", "top")), **claims(None)}, {})
+        self.assertEqual(self.run_script()[1], claims(None))
+
+    def test_a_stateful_set_returns_without_a_missing_owner(self):
+        for command in ["undelete", "--kind=sts"], ["diff", "end", "TARGET", "--script", "--kind=sts"]:
+            target = self.store(objects(("Widget", "top", None), ("StatefulSet", "db", "top")))
+            self.store({})
+            self.write_script(*(word.replace("TARGET", str(target)) for word in command))
+            value = self.run_script()[-1][key_of("StatefulSet", "db")]
+            self.assertEqual(json.loads(value)["metadata"], {"name": "db", "namespace": "d", "uid": "db"})
 
     def test_a_namespace_stops_terminating_first(self):
-        states = self.check_rollback({**deployment(), **namespace()}, namespace(deletionTimestamp="2026-01-01T00:00:00Z"))
+        states = self.check_rollback({**deployment(), **namespace()}, namespace(**TERMINATING))
         self.assertEqual(states[0], namespace())
 
     def test_a_family_beyond_the_limits_of_a_transaction(self):
@@ -116,16 +244,18 @@ class Owners(ScriptCase):
             out = subprocess.run([ETCDSCOPE, *mode], input=lines + "diff end 4 --script\n", env=self.environment, capture_output=True, text=True, check=True).stdout
             self.assertEqual(out[out.index("#!"):], (self.home / "diff.sh").read_text())
 
-    def test_a_changed_key_does_not_stop_its_family(self):
-        self.write_rollback(deployment(), {})
+    def test_a_changed_object_stops_only_its_transaction(self):
+        other = objects(("Widget", "z", None))
+        self.write_rollback({**deployment(), **other}, {})
         later = objects(("ReplicaSet", "web-1", None))
         self.client.put(*next(iter(later.items())))
-        self.assertEqual(self.run_script(status=1)[-1], {**deployment(), **later})
+        self.assertEqual(self.run_script(status=1)[-1], {**later, **objects(("Pod", "web-1-a", "web-1")), **other})
+        self.assertEqual(self.skipped, dict.fromkeys([key_of("Deployment", "web"), *later], BLOCKED))
 
     def test_a_claim_of_an_owned_owner_comes_first_without_it(self):
-        owners = {**objects(("Deployment", "top", None), ("StatefulSet", "db", "top")), **namespace()}
-        self.write_rollback({**owners, **objects(("PersistentVolumeClaim", "data", "db"))}, namespace())
-        claim = json.loads(self.run_script()[0][key_of("PersistentVolumeClaim", "data")])
+        owners = {**objects(("Deployment", "top", None), ("Widget", "middle", "top")), **namespace()}
+        self.write_rollback({**owners, **objects((CLAIM, "data", "middle"))}, namespace())
+        claim = json.loads(self.run_script()[0][key_of(CLAIM, "data")])
         self.assertEqual(claim["metadata"], {"name": "data", "namespace": "d", "uid": "data"})
 
 

@@ -96,6 +96,26 @@ class Conflicts(ScriptCase):
         client.call("Lease/LeaseRevoke", {1: kept})
         self.assertEqual(stored(member), {b"/app/loses": b"good"})
 
+    def test_a_key_that_has_lost_its_lease(self):
+        member = self.member()
+        client = member.client()
+        client.call("Lease/LeaseGrant", {1: 3000, 2: 1})
+        client.call("KV/Put", {1: "/app/k", 2: "good", 3: 1})
+        client.put("/app/k", "bad")
+        self.write_rollback(member, 2)
+        self.assertEqual(self.run_script(member), (0, report(1, 0)))
+        client.call("Lease/LeaseRevoke", {1: 1})
+        self.assertEqual(stored(member), {b"/app/k": b"good"})
+
+    def test_output_variables_of_etcdctl(self):
+        member = self.member()
+        self.delete(member, numbered(2))
+        self.environment.update(ETCDCTL_WRITE_OUT="json", ETCDCTL_HEX="true")
+        for script in "diff.sh", "undelete.sh":
+            status, _, err = self.restore(script, endpoints([member]))
+            self.assertEqual((status, err, stored(member)), (0, "", numbered(2)))
+            member.ctl("del", PREFIX, "--prefix")
+
     def test_binary_keys_and_values(self):
         member = self.member()
         values = {**AWKWARD, b'/app/* -- "?" [': b'\n"Succeeded" : true\n', b"/app/large": bytes(range(256)) * 4000}

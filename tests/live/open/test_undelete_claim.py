@@ -1,4 +1,4 @@
-"""`undelete` removes the owners of a volume claim whose owner has an owner, and changes nothing else.
+"""`undelete` removes the owners of a volume claim that a StatefulSet owns, and changes nothing else.
 
 Its script runs on a real member.  The field numbers are those of Kubernetes' generated.proto files.
 """
@@ -82,7 +82,7 @@ class UndeleteClaim(Case):
     def test_json_loses_only_its_owners(self):
         self.assertEqual(json.loads(self.restored(json_claim([STATEFUL_SET, DATABASE]))), json.loads(json_claim([])))
 
-    def test_an_owner_without_an_owner_stays(self):
+    def test_another_kind_of_owner_stays(self):
         self.assertEqual(self.restored(protobuf_claim([DATABASE])), protobuf_claim([DATABASE]))
 
 

@@ -7,14 +7,13 @@ The member starts from a restored snapshot, so its WAL does not begin with an em
 
 import argparse
 import json
-import os
 import shutil
 import sys
 import time
 import types
 
 from kubelet import Kubelet
-from open_harness import b64, cleanup, ours, restored, run, same, tests, workspace
+from open_harness import cleanup, history_flags, ours, restored, run, same, tests, workspace
 
 sys.path.insert(0, tests + "/live/serve")
 from kubernetes import PROGRAMS, kubectl, skip, start_control_plane, wait_for, write
@@ -22,8 +21,6 @@ from kubernetes import PROGRAMS, kubectl, skip, start_control_plane, wait_for, w
 OBJECTS = "deployment/web service/web pvc/data secret/password widget/one job/once"
 APPLICATION_KINDS = "sa,secret,cm,rolebinding,pvc,svc,pdb,deploy,rs,sts,ds,job,cj,widget"
 SETTLE_SECONDS = 60
-ENCRYPTION = {"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": [
-    {"resources": ["secrets"], "providers": [{"aesgcm": {"keys": [{"name": "k", "secret": b64(os.urandom(32))}]}}]}]}
 
 
 def create(api_version, kind, metadata, **fields):
@@ -169,10 +166,8 @@ def check_applications(before):
 
 
 def main():
-    write("encryption.json", json.dumps(ENCRYPTION))
     m = restored("member", tests + "/fixtures/plain.db")
-    start_control_plane(cleanup, types.SimpleNamespace(urls=[m.url]), "--encryption-provider-config=encryption.json",
-                        "--etcd-compaction-interval=0")
+    start_control_plane(cleanup, types.SimpleNamespace(urls=[m.url]), *history_flags())
     define("Widget")
     define("Gadget")
     populate("scripted")

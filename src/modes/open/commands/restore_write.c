@@ -236,10 +236,13 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 
 	if (item->value && !plan->store->ops->fetch(plan->store, item->value, &kv))
 		item->value = NULL;
-	if (item->terminating && item->encrypted) {
+	if (item->has_terminating_claim || (item->terminating && item->encrypted)) {
 		restore_plan_warn(plan, item->last.key,
-				  "left out: only a terminating version is left, and it is "
-				  "encrypted; `undelete -o yaml` restores it");
+				  item->has_terminating_claim
+				      ? "left out: it would replace its terminating claims with "
+					"empty ones; `diff --script` restores them too"
+				      : "left out: only a terminating version is left, and it is "
+					"encrypted; `undelete -o yaml` restores it");
 		return false;
 	}
 	while (!restore_group_add(&t->group, item, 1, 2 * kv.key.n + kv.value.n))
@@ -285,8 +288,7 @@ static bool is_generated(const struct restore_item *item)
 {
 	struct key_path path = key_path_of(item->last.key);
 
-	return (item->owner == OWNER_RESTORED &&
-		key_path_is_kind(&path, BYTES("po,rs,job,endpointslices,controllerrevisions"))) ||
+	return (item->owner == OWNER_RESTORED && key_path_is_kind(&path, GENERATED_KINDS)) ||
 	       bytes_is(path.resource, "ipaddresses") ||
 	       (bytes_is(path.resource, "configmaps") && bytes_is(path.name, "kube-root-ca.crt"));
 }

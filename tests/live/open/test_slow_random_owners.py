@@ -1,0 +1,157 @@
+"""Runs both restore scripts on random histories of owners and dependents, and checks each revision that they make.
+
+The selection, the changes before each run and the point of an interruption are random too.  TEST_SEED chooses the sample.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+import subprocess
+import unittest
+
+from scripts import SHELLS, ScriptCase, revision
+from harness import ETCDSCOPE, endpoints
+
+HISTORIES = 40
+SEED = int(os.environ.get("TEST_SEED") or 0)
+# An object can only own those after it.
+OBJECTS = [("ConfigMap", "top"), ("Deployment", "web"), ("StatefulSet", "db"), ("ReplicaSet", "web-1"), ("Pod", "p"),
+           ("PersistentVolumeClaim", "data-0"), ("PersistentVolumeClaim", "data-1"), ("Secret", "s")]
+
+
+def owners(value: dict) -> list[dict]:
+    return value["metadata"].get("ownerReferences", [])
+
+
+def is_generated(value: dict) -> bool:
+    return value["kind"] in ("ReplicaSet", "Pod") and any(owner["controller"] for owner in owners(value))
+
+
+def without_owners(value: dict) -> dict:
+    return {**value, "metadata": {name: field for name, field in value["metadata"].items() if name != "ownerReferences"}}
+
+
+class History:
+    """The objects of one namespace."""
+
+    def __init__(self, client, number: int):
+        self.client, self.random, self.ns = client, random.Random(SEED << 32 | number), "n%d" % number
+        self.keys = ["/registry/%ss/%s/%s" % (kind.lower(), self.ns, name) for kind, name in OBJECTS]
+
+    def state(self, at: int = 0) -> dict[str, dict]:
+        return {kv[1].decode(): json.loads(kv[5]) for kv in self.client.call("KV/Range", {1: "/", 2: "0", 4: at}).all(2)}
+
+    def choose_owners(self, key: str, state: dict) -> list[dict]:
+        candidates = [state[k] for k in self.keys[:self.keys.index(key)] if k in state]
+        candidates += [value for value in candidates if value["kind"] == "StatefulSet"] * 4
+        chosen = self.random.sample(candidates, min(len(candidates), self.random.choice([0, 1, 1, 1, 2])))
+        return [{"kind": value["kind"], "name": value["metadata"]["name"], "uid": value["metadata"]["uid"],
+                 "controller": self.random.random() < 0.7} for value in chosen]
+
+    def create(self, key: str, state: dict) -> None:
+        kind, name = OBJECTS[self.keys.index(key)]
+        metadata = {"name": name, "namespace": self.ns, "uid": "%x" % self.random.getrandbits(64)}
+        self.put(key, {"apiVersion": "v1", "kind": kind, "metadata": metadata}, self.choose_owners(key, state))
+
+    def put(self, key: str, value: dict, references: list[dict]) -> None:
+        value = without_owners(value)
+        if references:
+            value["metadata"]["ownerReferences"] = references
+        self.client.put(key, json.dumps(value))
+
+    def delete(self, key: str, orphans: bool) -> None:
+        uid = self.state()[key]["metadata"]["uid"]
+        self.client.call("KV/DeleteRange", {1: key})
+        for other in self.keys:
+            value = self.state().get(other)
+            kept = value and [owner for owner in owners(value) if owner["uid"] != uid]
+            if value and kept != owners(value):
+                self.put(other, value, kept) if orphans or kept else self.delete(other, False)
+
+    def change(self, times: int) -> None:
+        for _ in range(times):
+            key, state = self.random.choice(self.keys), self.state()
+            action = self.random.choice(["edit", "edit", "adopt", "terminate", "delete", "delete", "orphan", "replace"])
+            if key not in state or action == "replace":
+                self.create(key, state)
+            elif action in ("delete", "orphan"):
+                self.delete(key, action == "orphan")
+            else:
+                value = {**state[key], "data": self.random.randrange(1000)}
+                if action == "terminate":
+                    value["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+                self.put(key, value, self.choose_owners(key, state) if action == "adopt" else owners(value))
+
+    def choose_selection(self) -> tuple[list[str], list[str]]:
+        """Returns the arguments, and the keys that they select."""
+        kinds = self.random.sample(sorted({kind for kind, _ in OBJECTS}), 3)
+        key = self.random.choice(self.keys)
+        whole = ["-n", self.ns], self.keys
+        return self.random.choice([whole, whole, whole, ([key], [key]), (
+            ["-n", self.ns, "--kind=" + ",".join(kinds)], [k for k, (kind, _) in zip(self.keys, OBJECTS) if kind in kinds])])
+
+
+class RandomOwners(ScriptCase):
+    def check_step(self, before: dict, after: dict) -> None:
+        for key, old in before.items():
+            self.assertIn(key, after)
+            self.assertEqual((after[key]["metadata"]["uid"], owners(after[key])), (old["metadata"]["uid"], owners(old)), key)
+        for key, new in after.items():
+            if new != before.get(key):
+                self.assertNotIn("deletionTimestamp", new["metadata"], key)
+            if key not in before and new["kind"] == "PersistentVolumeClaim":
+                self.assertNotIn("StatefulSet", [owner["kind"] for owner in owners(new)], key)
+
+    def run_checked(self, history: History, requests: int) -> int:
+        """The script's etcdctl fails after so many requests.  Returns the status."""
+        (self.home / "left").write_text("%d\n" % requests)
+        first = revision(self.etcd)
+        status = self.restore("script.sh", endpoints([self.etcd]), shell=history.random.choice(SHELLS))[0]
+        for at in range(first, revision(self.etcd)):
+            self.check_step(history.state(at), history.state(at + 1))
+            self.writes += 1
+        return status
+
+    def check_success(self, state: dict, wanted: dict, selected: list[str]) -> None:
+        """After status 0, only generated objects and removed owners differ from the wanted state."""
+        for key in selected:
+            both = [side[key] for side in (state, wanted) if key in side]
+            if both and not any(map(is_generated, both)):
+                self.assertEqual([without_owners(value) for value in both], [without_owners(both[0])] * 2, key)
+
+    def check_history(self, history: History) -> None:
+        history.client.call("KV/DeleteRange", {1: "/", 2: "0"})
+        for key in history.keys:
+            history.create(key, history.state())
+        history.change(history.random.randrange(3))
+        target = revision(self.etcd)
+        history.change(history.random.randrange(1, 8))
+        arguments, selected = history.choose_selection()
+        is_diff = history.random.random() < 0.7
+        command = ["diff", "end", str(target), "--script"] if is_diff else ["undelete", "--rev=%d" % target]
+        self.etcd.ctl("snapshot", "save", str(self.home / "now.db"))
+        done = subprocess.run([ETCDSCOPE, "open", "now.db", *command, *arguments], cwd=self.home, env=self.environment, capture_output=True)
+        self.assertTrue(done.stdout or (not is_diff and not history.state(target).keys() & set(selected)), done.stderr)
+        (self.home / "script.sh").write_bytes(done.stdout)
+        saved = history.state()
+        for requests in history.random.choice([[], [history.random.randrange(1, 6)]]) + [1000]:
+            history.change(history.random.choice([0, 0, 1, 3]))
+            untouched = [key for key in selected if history.state().get(key) == saved.get(key)]
+            if self.run_checked(history, requests) == 0 and is_diff:
+                self.check_success(history.state(), history.state(target), untouched)
+
+    def test_no_script_deletes_an_object_or_changes_its_identity(self):
+        self.etcd, self.writes = self.member(), 0
+        client = self.etcd.client()
+        self.wrap("etcdctl", 'read -r left <left; [ "$left" != 0 ] || exit 1; echo $((left - 1)) >left')
+        for number in range(HISTORIES):
+            with self.subTest(history=number):
+                self.check_history(History(client, number))
+        if not SEED:
+            self.assertGreater(self.writes, HISTORIES // 2)
+
+
+if __name__ == "__main__":
+    unittest.main()
