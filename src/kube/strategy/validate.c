@@ -310,6 +310,7 @@ static const struct rules {
     {"PersistentVolumeClaim", NAME_SUBDOMAIN, validate_claim},
     {"Ingress", NAME_SUBDOMAIN, validate_ingress},
     {"Job", NAME_SUBDOMAIN, validate_job},
+    {"PodDisruptionBudget", NAME_SEGMENT, validate_budget},
     {"Service", NAME_SERVICE, validate_service},
     {"ConfigMap", NAME_SUBDOMAIN, validate_config_map},
     {"Secret", NAME_SUBDOMAIN, validate_secret},

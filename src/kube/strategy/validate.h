@@ -15,5 +15,7 @@ void validate_stateful_set(const struct spot *set, const cJSON *old);
 void validate_set(const struct spot *set, const cJSON *old);
 void validate_cron_job(const struct spot *cron, const cJSON *old);
 void validate_job(const struct spot *job, const cJSON *old);
+/* A PodDisruptionBudget. */
+void validate_budget(const struct spot *budget, const cJSON *old);
 
 #endif

@@ -65,18 +65,34 @@ static void validate_replicas(const struct spot *spec)
 		      "Forbidden: activeDeadlineSeconds in ReplicaSet is not Supported");
 }
 
-/* A number of pods or a percentage, which is returned. */
+/* A number of pods or a percentage, which is returned; 0 for other text. */
 static int64_t validate_share(const struct spot *share)
 {
 	const char *text = spot_text(share);
 	size_t digits = strspn(text, "0123456789");
 
 	must_not_be_negative(share);
-	if (cJSON_IsString(share->node) && (!digits || strcmp(text + digits, "%") != 0))
+	if (digits && strcmp(text + digits, "%") == 0)
+		return strtoll(text, NULL, 10);
+	if (cJSON_IsString(share->node))
 		cause_invalid(
 		    share, "a valid percent string must be a numeric string followed by an ending "
 			   "'%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')");
-	return digits ? strtoll(text, NULL, 10) : tree_int(share->node, "");
+	return tree_int(share->node, "");
+}
+
+void validate_budget(const struct spot *budget, const cJSON *old)
+{
+	const struct spot *shares[] = {AT(budget, "spec.minAvailable"),
+				       AT(budget, "spec.maxUnavailable")};
+
+	(void)old;
+	if (shares[0]->node && shares[1]->node)
+		cause_invalid(AT(budget, "spec"),
+			      "minAvailable and maxUnavailable cannot be both set");
+	for (size_t i = 0; i < sizeof shares / sizeof *shares; i++)
+		if (validate_share(shares[i]) > 100 && *spot_text(shares[i]))
+			cause_invalid(shares[i], "must not be greater than 100%");
 }
 
 static void validate_strategy(const struct spot *strategy)

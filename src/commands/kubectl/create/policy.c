@@ -33,7 +33,8 @@ static void begin_priority_class(struct kubectl *k)
 static void begin_budget(struct kubectl *k)
 {
 	const char *least = kubectl_flag(k, "min-available"),
-		   *most = kubectl_flag(k, "max-unavailable");
+		   *most = kubectl_flag(k, "max-unavailable"), *share = *least ? least : most;
+	size_t digits = strspn(share, "0123456789");
 	cJSON *budget = create_begin(k, "PodDisruptionBudget");
 
 	if (!*kubectl_flag(k, "selector"))
@@ -42,9 +43,12 @@ static void begin_budget(struct kubectl *k)
 		kubectl_fail(k, "one of min-available or max-unavailable must be specified");
 	if (*least && *most)
 		kubectl_fail(k, "min-available and max-unavailable cannot be both specified");
+	if (!digits || (share[digits] && strcmp(share + digits, "%") != 0))
+		kubectl_fail(k, "invalid format specified for %s",
+			     *least ? "min-available" : "max-unavailable");
 	create_set_labels(k, budget, "spec.selector.matchLabels", kubectl_flag(k, "selector"));
 	tree_set(budget, *least ? "spec.minAvailable" : "spec.maxUnavailable",
-		 create_number_or_text(*least ? least : most));
+		 create_number_or_text(share));
 	create_send(k, budget);
 }
 
