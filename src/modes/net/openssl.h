@@ -35,6 +35,7 @@
 	X(SSL_CTX_set_verify)                                                                      \
 	X(SSL_CTX_use_PrivateKey_file)                                                             \
 	X(SSL_CTX_use_certificate_chain_file)                                                      \
+	X(SSL_add1_host)                                                                           \
 	X(SSL_ctrl)                                                                                \
 	X(SSL_free)                                                                                \
 	X(SSL_get0_param)                                                                          \

@@ -2,10 +2,10 @@
 
 import re
 
-from harness import SeriesCase, endpoints
+from harness import ENVIRONMENT, SeriesCase, endpoints
 from certificates import certificate, extensions
 from realetcd import free_port
-from served import main
+from served import ETCDSCOPE, main, run
 
 
 class Addresses(SeriesCase):
@@ -40,6 +40,23 @@ class Addresses(SeriesCase):
             self.assertEqual(status == 0, is_valid, text)
             self.assertIn("found 0 leases" if is_valid else "not valid for the host name",
                           self.etcdscope("connect", endpoints([member]), ca, lines="lease list\n")[1])
+
+    def test_wildcards_and_a_final_dot(self):
+        """The file name of a Unix socket stands for a host name, and needs no DNS."""
+        hosts = {"etcd-0.etcd": True, "ETCD-1.Etcd": True, "etcd_0.db.local": True, "a.my_db.local": True, "exact.name.": True,
+                 "etcd-2.etcd.": True, "a.b.etcd": False, "etcd": False, "a.etcd2": False, "part1.db.test": False, "a.b.middle.test": False}
+        names = "*.etcd", "*.db.local", "*.my_db.local", "exact.name", "part*.db.test", "a.*.middle.test"
+        certificate(self.home, "ca")
+        certificate(self.home, "server", "ca", *extensions("subjectAltName=" + ",".join("DNS:" + name for name in names)))
+        self.member("--listen-client-urls=" + ",".join("unixs://%s:0" % host for host in hosts),
+                    "--cert-file=home/server.pem", "--key-file=home/server.key")
+        for host, is_valid in hosts.items():
+            options = "--endpoints=unixs://%s:0" % host, "--cacert=home/ca.pem"
+            timeout = "--command-timeout=" + ("20s" if is_valid else "500ms")
+            status, text = run(self.programs + "/etcdctl", *options, timeout, "get", "a", cwd=self.directory, env=ENVIRONMENT)
+            self.assertEqual(status == 0, is_valid, host + text)
+            text = run(ETCDSCOPE, "connect", *options, input="lease list\n", cwd=self.directory, env=self.environment)[1]
+            self.assertIn("found 0 leases" if is_valid else "not valid for the host name", text, host)
 
 
 class Addresses35(Addresses):

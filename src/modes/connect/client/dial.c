@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <netdb.h>
+#include <stdio.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -96,6 +97,21 @@ bool dialer_start(struct dialer *d)
 	return try_next_address(d, 0);
 }
 
+/* Go ignores a final dot, and matches only the alternative names.  Its wildcard is any whole first label,
+ * whereas OpenSSL's accepts no underscore and needs two more labels. */
+static void set_host_name(SSL *tls, const char *host)
+{
+	char name[URL_MAX], wildcard[URL_MAX + 1];
+	size_t n = strlen(host);
+
+	snprintf(name, sizeof name, "%.*s", (int)(n - (n > 1 && host[n - 1] == '.')), host);
+	snprintf(wildcard, sizeof wildcard, "*%s", name + strcspn(name, "."));
+	openssl.SSL_set_hostflags(tls, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT |
+					   X509_CHECK_FLAG_NO_WILDCARDS);
+	check_that(openssl.SSL_set1_host(tls, name) && openssl.SSL_add1_host(tls, wildcard));
+	openssl.SSL_set_tlsext_host_name(tls, name);
+}
+
 static void start_tls(struct dialer *d)
 {
 	static const unsigned char protocols[] = {2, 'h', '2'};
@@ -105,13 +121,8 @@ static void start_tls(struct dialer *d)
 	openssl.SSL_set_fd(d->tls, d->source.fd);
 	openssl.SSL_set_connect_state(d->tls);
 	openssl.SSL_set_alpn_protos(d->tls, protocols, sizeof protocols);
-	if (openssl.X509_VERIFY_PARAM_set1_ip_asc(openssl.SSL_get0_param(d->tls), d->url.host))
-		return;
-	/* Go matches only the alternative names, and only a wildcard that is a whole label. */
-	openssl.SSL_set_hostflags(d->tls, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT |
-					      X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
-	check_that(openssl.SSL_set1_host(d->tls, d->url.host));
-	openssl.SSL_set_tlsext_host_name(d->tls, d->url.host);
+	if (!openssl.X509_VERIFY_PARAM_set1_ip_asc(openssl.SSL_get0_param(d->tls), d->url.host))
+		set_host_name(d->tls, d->url.host);
 }
 
 bool dialer_continue(struct dialer *d)
