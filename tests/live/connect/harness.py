@@ -9,6 +9,7 @@ import os
 import pathlib
 import pty
 import re
+import shutil
 import signal
 import struct
 import subprocess
@@ -26,6 +27,7 @@ from wire import PATIENCE, Connection
 # A member that listens on a Unix socket would connect to itself through https_proxy.
 ENVIRONMENT = {name: value for name, value in os.environ.items()
                if not name.startswith(("ETCD_", "ETCDCTL_", "XDG_")) and name.lower() != "https_proxy"}
+WITH_FSYNC = "--unsafe-no-fsync=false"  # for a member whose WAL is to hang
 
 
 def end_process(process):
@@ -195,6 +197,21 @@ class Case(unittest.TestCase):
 
     def member(self, *flags, **options):
         return self.cluster(1, *flags, **options)[0]
+
+    def hang_wal(self, member):
+        """Returns strace, which holds the member's next WAL sync until it is ended.  A hung database would also block Status."""
+        if not shutil.which("strace"):
+            self.skipTest("strace is not installed")
+        log = self.directory / "strace.log"
+        with log.open("w") as output:
+            tracer = subprocess.Popen(["strace", "-f", "-o", os.devnull, "-P", next(member.data.glob("member/wal/*.wal")),
+                                       "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=1000000000",
+                                       "-p", str(member.process.pid)], stderr=output)
+        self.addCleanup(end_process, tracer)
+        until(lambda: "attached" in log.read_text() or tracer.poll() is not None, "strace to attach")
+        if "attached" not in log.read_text():
+            self.skipTest("strace may not trace etcd: " + log.read_text().strip())
+        return tracer
 
     def etcdscope(self, *arguments, lines=""):
         return run(ETCDSCOPE, *arguments, input=lines, cwd=self.home, env=self.environment)

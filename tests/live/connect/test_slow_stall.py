@@ -1,36 +1,17 @@
 """Real members whose WAL hangs, and healthy endpoints that must not be taken for them."""
 
-import os
-import shutil
-import subprocess
 import types
 
-from harness import ENVIRONMENT, Case, SeriesCase, end_process, endpoints, until
+from harness import ENVIRONMENT, WITH_FSYNC, Case, SeriesCase, end_process, endpoints, until
 from proxies import DelayingRelay, accepts
 from realetcd import free_ports, start_etcd
 from served import Server, main
 
 STALLED = "DEGRADED: m1 does not serve linearizable reads"
-WITH_FSYNC = "--unsafe-no-fsync=false"
 END_OF_PROBE = b"health\x48\x01"  # its key, and count_only
 
 
 class Stall34(SeriesCase):
-    def hang_wal(self, member):
-        """Returns strace, which holds the member's next WAL sync until it is ended.  A hung database would also block Status."""
-        if not shutil.which("strace"):
-            self.skipTest("strace is not installed")
-        log = self.directory / "strace.log"
-        with log.open("w") as output:
-            tracer = subprocess.Popen(["strace", "-f", "-o", os.devnull, "-P", next(member.data.glob("member/wal/*.wal")),
-                                       "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=1000000000",
-                                       "-p", str(member.process.pid)], stderr=output)
-        self.addCleanup(end_process, tracer)
-        until(lambda: "attached" in log.read_text() or tracer.poll() is not None, "strace to attach")
-        if "attached" not in log.read_text():
-            self.skipTest("strace may not trace etcd: " + log.read_text().strip())
-        return tracer
-
     def why(self, members, *options):
         return " ".join(self.etcdscope("connect", endpoints(members), "--dial-timeout=60s", *options, lines="why\n")[1].split())
 
@@ -113,6 +94,16 @@ class Stall34(SeriesCase):
         self.assertIn("the request was not sent: the login got no response from " + first.url, text)
         self.assertEqual(self.etcdscope("connect", endpoints(members[1:]), "--user=root:pw", lines="get k\n"), (0, "k\nserved\n"))
 
+    def test_a_login_that_hangs_is_sent_to_another_member(self):
+        first, second, _ = members = self.cluster(3, WITH_FSYNC)
+        second.lead(members)
+        for line in "put k served", "user add root:pw", "auth enable":
+            second.ctl(*line.split())
+        self.hang_wal(first)
+        others = [DelayingRelay(self, member, b"") for member in members[1:]]  # so that m1 responds first
+        status, text = self.etcdscope("connect", endpoints([first, *others]), "--user=root:pw", lines="get k --command-timeout=3s\n")
+        self.assertEqual((status, text), (0, "k\nserved\n"))
+
     def test_an_expired_token_is_not_sent_again(self):
         key = self.directory / "key"
         key.write_text("a key for tests")
@@ -144,7 +135,7 @@ class Stall35(Stall34):
 
 
 class Stall36(Case):
-    def test_a_login_that_hangs_names_its_member(self):
+    def test_a_login_that_hangs_is_sent_to_another_member(self):
         """Status needs a login here, so no member can be polled without it."""
         script = self.directory / "stall.scope"
         script.write_text("set etcd 3.6\nuser add root:pw\nuser grant-role root root\nauth enable\n"
@@ -154,12 +145,10 @@ class Stall36(Case):
         stalled = types.SimpleNamespace(url=server.urls[1])
         first, third = (DelayingRelay(self, types.SimpleNamespace(port=port), b"", seconds=2)  # so that S2 responds first
                         for port in server.ports[::2])
-        status, text = self.etcdscope("connect", endpoints([first, stalled, third]), "--user=root:pw", lines="get k\n")
+        self.assertEqual(self.etcdscope("connect", endpoints([first, stalled, third]), "--user=root:pw", lines="get k\n"), (0, "k\nserved\n"))
+        status, text = self.etcdscope("connect", endpoints([stalled]), "--user=root:pw", lines="get k\n")
         self.assertEqual(status, 1)
         self.assertIn(stalled.url + ": the login got no response", text)
-        for member in first, third:
-            self.assertIn(member.url + ": it waits for the login at another member", text)
-        self.assertEqual(self.etcdscope("connect", endpoints([first, third]), "--user=root:pw", lines="get k\n"), (0, "k\nserved\n"))
 
 
 if __name__ == "__main__":

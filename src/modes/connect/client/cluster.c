@@ -22,6 +22,7 @@ enum {
 	SILENCE_MS = 5000,	   /* after which a connection is replaced */
 	LIST_INTERVAL_MS = 3000,
 	LOGIN_INTERVAL_MS = 1000,
+	LOGIN_LATE_MS = 2000,
 	CALL_TIMEOUT_MS = 10000,
 	OPENING_TURN_MS = 10,
 	PASSWORD_MAX = 1024
@@ -329,21 +330,26 @@ const char *remote_member_url(const struct remote *r, unsigned member, bool disc
 
 /* ---- the login ---- */
 
-static void poll_login(struct remote *r)
+static struct remote_call new_login(const struct remote *r, member_set members)
 {
-	if (!r->token && !r->login.request && r->now_ms >= r->next_login_ms)
-		r->login = (struct remote_call){.request = &r->credentials,
-						.token = "",
-						.timeout_ms = CALL_TIMEOUT_MS,
-						.needs_leader = true};
-	const struct response *response = remote_call_poll(r, &r->login);
+	return (struct remote_call){.request = &r->credentials,
+				    .members = members,
+				    .token = "",
+				    .timeout_ms = CALL_TIMEOUT_MS,
+				    .needs_leader = true};
+}
+
+static void poll_login(struct remote *r, struct remote_call *login)
+{
+	const struct response *response = remote_call_poll(r, login);
+
 	if (!response)
 		return;
 	r->next_login_ms = r->now_ms + LOGIN_INTERVAL_MS;
 	r->login_attempts++;
 	r->login_failure = NULL;
 	if (!response->error || response->error == ERR_AUTH_NOT_ENABLED) {
-		r->token = response->error ? "" : remote_call_token(r, &r->login);
+		r->token = response->error ? "" : remote_call_token(r, login);
 		r->logins++;
 	} else if (response->error == ERR_AUTH_FAILED ||
 		   response->error == ERR_AUTH_NO_PASSWORD_USER) {
@@ -354,6 +360,27 @@ static void poll_login(struct remote *r)
 	} else if (response->error != ERR_DEADLINE) {
 		r->login_failure = response_error_text(response);
 	}
+	if (r->token || r->fatal.n) {
+		remote_call_cancel(&r->login);
+		remote_call_cancel(&r->second_login);
+	}
+}
+
+/* A stalled member does not respond to a login, and where polls need a token, no probe can find it.
+ * So a late login is also sent to another member.  The first one stays, since it may only be slow. */
+static void poll_logins(struct remote *r)
+{
+	bool is_due = !r->token && r->now_ms >= r->next_login_ms;
+
+	if (is_due && !r->login.request)
+		r->login = new_login(r, 0);
+	if (is_due && r->login.stream && !r->second_login.request &&
+	    r->now_ms - r->login.start_ms >= LOGIN_LATE_MS)
+		for (unsigned i = 0; i < r->nmembers; i++)
+			if (r->members[i].channel == r->login.channel)
+				r->second_login = new_login(r, ~(1u << i));
+	poll_login(r, &r->login);
+	poll_login(r, &r->second_login);
 }
 
 const char *remote_why_no_login(const struct remote *r, const char *otherwise)
@@ -431,7 +458,7 @@ void remote_turn(struct remote *r, int timeout_ms)
 	for (unsigned i = 0; i < r->nmembers; i++)
 		if (r->members[i].channel)
 			poll_member(r, &r->members[i]);
-	poll_login(r);
+	poll_logins(r);
 	poll_members(r);
 	for (unsigned i = 0; i < r->nmembers; i++) {
 		poll_own_list(r, &r->members[i]);
@@ -556,6 +583,7 @@ int remote_open(struct remote *r, const struct connect_options *o, struct buf *e
 void remote_close(struct remote *r)
 {
 	remote_call_cancel(&r->login);
+	remote_call_cancel(&r->second_login);
 	remote_call_cancel(&r->listing);
 	for (struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
 		close_member(m);

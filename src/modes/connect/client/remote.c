@@ -245,12 +245,12 @@ static const struct rpc_method *method_for(enum request_kind kind)
 }
 
 /* While the polls wait for the login, each attempt goes to the next member that has been reached. */
-static struct channel *channel_for_first_login(const struct remote *r)
+static struct channel *channel_for_first_login(const struct remote *r, member_set members)
 {
 	for (unsigned i = 0; i < r->nmembers; i++) {
 		const struct remote_member *m = &r->members[(r->login_attempts + i) % r->nmembers];
-		if (m->poll.request && !m->poll.stream &&
-		    (m->channel->dialer.connected || m->channel->spoke_http2))
+		if ((!members || members >> (m - r->members) & 1) && m->poll.request &&
+		    !m->poll.stream && (m->channel->dialer.connected || m->channel->spoke_http2))
 			return m->channel;
 	}
 	return NULL;
@@ -263,7 +263,9 @@ static struct channel *channel_for(struct remote *r, const struct remote_call *c
 		if (call == &m->poll)
 			return m->channel;
 	struct channel *channel = remote_channel_of(remote_choose(r, call->members));
-	return !channel && call == &r->login ? channel_for_first_login(r) : channel;
+	return !channel && call->request == &r->credentials
+		   ? channel_for_first_login(r, call->members)
+		   : channel;
 }
 
 static bool is_unsafe_read(const struct remote *r, const struct request *request)

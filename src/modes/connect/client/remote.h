@@ -76,7 +76,8 @@ struct remote {
 	const char *rejected_token; /* a value of `token` that a member has called invalid */
 
 	struct request credentials;
-	struct remote_call login;
+	struct remote_call login,
+	    second_login;  /* the second is at another member, if the first is late */
 	const char *token; /* NULL: a login is needed; "": there is none */
 	unsigned logins;   /* that have succeeded */
 	int64_t next_login_ms;
