@@ -89,6 +89,14 @@ static void end_streams_that_need_leader(const struct serving *sv, unsigned memb
 	}
 }
 
+/* Will its pending fsync outlast a request that begins now? */
+static bool is_stalled(const struct world *w, const struct member *m)
+{
+	return m->cycle.busy && !m->cycle.synced &&
+	       m->cycle.began_ms + m->cycle.fsync_ms >
+		   w->now_ms + server_request_timeout_ms(w->cfg.election_ms);
+}
+
 /* Would a linearizable read succeed?  The member must reach its leader, and the leader a quorum. */
 static bool can_read(const struct world *w, const struct member *m)
 {
@@ -97,7 +105,8 @@ static bool can_read(const struct world *w, const struct member *m)
 
 	return leader && !((own.down | own.paused | own.cut_off) >> leader & 1) &&
 	       raft_lead(world_member(w, leader)->raft) == raft_lead(m->raft) &&
-	       !quorum_obstacle(w, leader).kind;
+	       !quorum_obstacle(w, leader).kind && !is_stalled(w, m) &&
+	       !is_stalled(w, world_member(w, leader));
 }
 
 static void follow_leader(struct serving *sv, const struct member *m)

@@ -5,7 +5,7 @@ import sys
 
 sys.path.append("tests/live/connect")
 import gateway
-from harness import SeriesCase, end_process
+from harness import WITH_FSYNC, SeriesCase, end_process
 from served import Server, main, until
 
 QUOTA = 1000000
@@ -15,7 +15,7 @@ HEALTH = ["/health", "/health?serializable=true", "/health?exclude=NOSPACE", "/h
 class Health(SeriesCase):
     def setUp(self):
         super().setUp()
-        self.members = self.cluster(3, "--quota-backend-bytes=%d" % QUOTA)
+        self.members = self.cluster(3, "--quota-backend-bytes=%d" % QUOTA, WITH_FSYNC)
         script = self.directory / "start"
         script.write_text("set etcd %s\nset quota-backend-bytes %d\n" % (self.series, QUOTA))
         self.server = Server(self.directory, os.fspath(script))
@@ -40,6 +40,28 @@ class Health(SeriesCase):
             self.compare(405, ["/health", "/version", "/readyz"], method)
         self.lose_quorum()
         self.compare(503)
+
+    def test_a_follower_whose_fsync_hangs(self):
+        stalled, leader, _ = self.members
+        leader.lead(self.members)
+        self.hang_wal(stalled)
+        leader.ctl("put", "k", "v")
+        self.server.type("disk S2 --delay=1h", "put k v")
+        for path in "/health", "/readyz":
+            for real, served in (stalled.port, self.server.ports[1]), (leader.port, self.server.ports[0]):
+                self.assertEqual(gateway.request(served, "GET", path)[0], gateway.request(real, "GET", path)[0], path)
+        self.assertEqual(gateway.request(self.server.ports[1], "GET", "/health")[0], 503)
+        self.server.type("wait 1h")
+        self.assertEqual(gateway.request(self.server.ports[1], "GET", "/health")[0], 200)
+
+    def test_a_leader_whose_fsync_hangs(self):
+        stalled = self.members[0]
+        stalled.lead(self.members)
+        self.hang_wal(stalled)
+        stalled.client().start("KV/Put", {1: "k"})
+        self.server.type("disk S1 --delay=1h", "put k v --endpoints=S1 --command-timeout=100ms", may_fail=True)
+        until(lambda: gateway.request(stalled.port, "GET", "/health")[0] == 503)
+        self.assertEqual(gateway.request(self.server.ports[0], "GET", "/health")[0], 503)
 
     def test_an_alarm(self):
         until(lambda: "space exceeded" in self.members[0].try_ctl("put", "k", "x" * 100000)[1])
