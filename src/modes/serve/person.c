@@ -13,6 +13,7 @@
 #include "commands/whatif/command.h"
 #include "modes/serve/control/cut.h"
 #include "session/interactive/rows.h"
+#include "session/player/live.h"
 #include "shell/interpreter/pipes.h"
 
 /* Clients renew a lease after a third of its time, by their own clock: at 4 times, all run out. */
@@ -339,6 +340,8 @@ enum session_result person_types(void *serving, const struct command_line *l, st
 
 	if (status)
 		buf_clear(&sv->activity.failure);
+	if (player_line_is_usage_error(sv->feed.player))
+		return result;
 	loop_settle(sv); /* it may run the requests of clients */
 	player_set_line_status(sv->feed.player, status);
 	return result;

@@ -30,7 +30,9 @@ class Control(Case):
         self.assertEqual(self.ctl("show", "endpoints"), (0, ",".join(self.server.urls) + "\n"))
         self.assertEqual(self.ctl("put", "a b", "$HOME; 'x'\n"), (0, "OK\n"))
         self.assertEqual(self.connect().call("KV/Range", {1: "a b"})[2, 5], b"$HOME; 'x'\n")
-        for line, status in [("get a --rev=99", 1), ("put", 128), ("kill S9", 128), ("show nothing", 128), ("nonsense", 2), ("", 2),
+        for line, status in [("get a --rev=99", 1), ("put", 128), ("kill S9", 2), ("show nothing", 2), ("nonsense", 2), ("", 2),
+                             ("kill S9 2>/dev/null", 2), ("set nothing 1", 2), ("disk S1 --nothing", 2), ("wait soon", 2),
+                             ("get a --endpoints=S9", 2), ("get a --nothing", 1),
                              ("cut nobody", 2), ("zoom", 2), ("show clients", 0)]:
             self.assertEqual(self.ctl(line)[0], status, line)
         result = self.json("-w", "json", "get a --rev=99")
@@ -104,7 +106,7 @@ class Control(Case):
         for line in ("kill follower follower", "kill follower S2", "pause-member S2,follower", "partition follower,follower",
                      "partition follower,S2", "disk follower S2"):
             status, text = self.ctl(line)
-            self.assertEqual(status, 128, line)
+            self.assertEqual(status, 2, line)
             self.assertIn("follower means S2, which is already listed", text)
 
     def test_filters(self):

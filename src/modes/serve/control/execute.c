@@ -1,6 +1,7 @@
 /* Runs one command of the control socket (control.h). */
 #include "session/run/run.h"
 #include "modes/serve/control/control.h"
+#include "session/player/live.h"
 #include "session/script/line_reader.h"
 #include "shell/interpreter/pipes.h"
 #include "shell/output/report.h"
@@ -66,7 +67,8 @@ static void run_line(struct serving *sv, const struct command_line *l, struct re
 		buf_printf(&r->err, "%s works only when typed on the screen", l->row->name);
 	}
 	r->quits = result == SESSION_QUIT;
-	r->status = r->err.n && result != SESSION_OK ? PROGRAM_USAGE : player_line_status(p);
+	bool is_rejected = (r->err.n && result != SESSION_OK) || player_line_is_usage_error(p);
+	r->status = is_rejected ? PROGRAM_USAGE : player_line_status(p);
 	if ((r->status || l->cut.npipes) && l->cut.pipes->errors != ERRORS_PIPED)
 		move_messages(sv, r);
 	if (r->status)
