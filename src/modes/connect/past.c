@@ -106,12 +106,6 @@ static void put_coverage(struct past *past, const struct observation *o)
 	if (past->missing)
 		buf_printf(&past->note, "; %zu earlier value%s could not be fetched", past->missing,
 			   past->missing == 1 ? "" : "s");
-	if (o->store.current_rev < o->unconfirmed_end)
-		buf_printf(
-		    &past->note,
-		    "; a key that was created and deleted after that, up to revision %" PRId64
-		    ", could be missing",
-		    o->unconfirmed_end);
 	if (past->lacks_start)
 		buf_puts(&past->note, "; " PAST_LACKS_START);
 	else if (o->store.compact_rev > 1)

@@ -85,11 +85,9 @@ struct observation {
 	struct key_browser *browser; /* shared by all observations */
 	const char *prefix;	     /* only keys with this prefix are observed */
 	int64_t replay_end;	     /* with --rev, the revision to reach; 0: nothing is awaited */
-	int64_t
-	    unconfirmed_end; /* a replay_end with the same keys, which the watch did not reach */
-	const char *store_problem;  /* why there is no store; else NULL */
-	const char *watched_member; /* NULL: the watch is not live */
-	int64_t previous_revision;  /* the store's revision at the previous sample */
+	const char *store_problem;   /* why there is no store; else NULL */
+	const char *watched_member;  /* NULL: the watch is not live */
+	int64_t previous_revision;   /* the store's revision at the previous sample */
 	uint64_t changes;
 	unsigned gaps;
 

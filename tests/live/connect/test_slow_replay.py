@@ -5,15 +5,17 @@ import re
 import select
 import socket
 import time
+import types
 
 from harness import ENVIRONMENT, Case, SeriesCase, end_process, endpoints, run
 from fakes import FakeMember, response_header
-from proxies import LosingRelay, Relay, split_frames
+from proxies import DelayingRelay, LosingRelay, Relay, split_frames
 from realetcd import free_ports, start_etcd, until
 from served import main
 
 CHANGES = 6000  # etcd sends 1,000 revisions at a time
 MARKER = b"marker"
+END_OF_WATCH = b"\x18\x03\x20\x01"  # start_revision 3, and progress_notify
 
 
 class FailingRelay(Relay):
@@ -52,8 +54,16 @@ class SlowEvents(Relay):
                     held = b""
 
 
+class RecordingRelay(Relay):
+    data = b""
+
+    def alter(self, data):
+        self.data += data
+        return data
+
+
 class WholePast(SeriesCase):
-    short_lived = "4  del /app/k|created and deleted after that, up to revision 5, could be missing"
+    watches_all_keys = True
 
     def test_a_rollback_reaches_the_old_revision(self):
         member = self.member()
@@ -78,30 +88,89 @@ class WholePast(SeriesCase):
         return self.pipe(SlowEvents(self, member), "deleted\n", "--rev=2", "--prefix=/app/")
 
     def test_a_slow_member_with_a_put(self):
-        self.assertRegex(self.slow_past("put /app/config marker"), "observed revisions 2 to [34],")
+        self.assertRegex(self.slow_past("put /app/config marker"), "observed revisions 2 to 4,")
 
     def test_a_slow_member_with_a_deletion(self):
         self.assertIn("5  del /app/config", self.slow_past("put /app/k marker", "del /app/k", "del /app/config"))
 
     def test_a_slow_member_with_a_key_that_came_and_went(self):
-        self.assertRegex(self.slow_past("put /app/k marker", "del /app/k"), self.short_lived)
+        self.assertRegex(self.slow_past("put /app/k marker", "del /app/k"), "(?s)4  del /app/k.*observed revisions 2 to 5,")
 
-    def test_through_the_grpc_proxy(self):
-        member, port = self.member(), free_ports(1)[0]
-        for write in "put /app/config v", "del /app/config", "put /elsewhere v":
-            member.ctl(*write.split())
-        address = "127.0.0.1:%d" % port
+    def grpc_proxy(self, member):
+        address = "127.0.0.1:%d" % free_ports(1)[0]
         self.addCleanup(end_process, start_etcd(["grpc-proxy", "start", endpoints([member]), "--listen-addr=" + address], self.programs,
                                                 cwd=self.directory, env=ENVIRONMENT))
         until(lambda: run(self.programs + "/etcdctl", "--endpoints=" + address, "get", "ready", env=ENVIRONMENT)[0] == 0)
-        text = self.etcdscope("connect", "--endpoints=" + address, "--rev=2", "--prefix=/app/", lines="deleted\n")[1]
-        self.assertRegex(text, "(?s)3  del /app/config.*up to revision 4, could be missing")
+        return types.SimpleNamespace(url="http://" + address)
+
+    def test_two_sessions_through_the_grpc_proxy(self):
+        """The proxy caches serializable ranges, so the second session gets the first one's responses."""
+        member = self.member()
+        proxy = self.grpc_proxy(member)
+        for write in "put /app/config v", "del /app/config":
+            member.ctl(*write.split())
+        for last in 5, 7:
+            member.ctl("put", "/elsewhere", "v")
+            member.ctl("del", "/elsewhere")
+            text = self.pipe(proxy, "deleted\n", "--rev=2", "--prefix=/app/")
+            self.assertRegex(text, "(?s)3  del /app/config.*observed revisions 2 to %d," % last)
+            self.assertNotIn("/elsewhere", text)
+
+    def test_beside_another_watcher_of_the_grpc_proxy(self):
+        member = self.member()
+        client, proxy = member.client(), self.grpc_proxy(member)
+        client.put("/app/config", "v")
+        for _ in range(CHANGES // 2):
+            client.put("/elsewhere")
+        client.call("KV/DeleteRange", {1: "/app/config"})
+        self.connect([proxy], "--plain").expect("Watching")
+        for options in [], ["--prefix=/app/"]:
+            self.assertIn("%d  del /app/config" % (CHANGES // 2 + 3), self.pipe(proxy, "deleted\n", "--rev=2", *options))
+
+    def test_other_keys_cross_the_connection_only_for_the_past(self):
+        member = self.member()
+        for write in "put /app/config v", "put /elsewhere past":
+            member.ctl(*write.split())
+        relay = RecordingRelay(self, member)
+        session = self.connect([relay], "--rev=2", "--prefix=/app/", "--plain")
+        session.send("deleted\n")
+        session.expect("observed revisions 2 to 3,")
+        for write in "put /elsewhere present", "put /app/config new":
+            member.ctl(*write.split())
+        session.expect("5 PUT /app/config new")
+        self.assertEqual((b"past" in relay.data, b"present" in relay.data), (self.watches_all_keys, False))
+        self.assertNotRegex(session.text, "/elsewhere|interrupted")
+
+    def test_a_user_who_may_read_only_the_prefix(self):
+        member = self.member()
+        for line in ("put /app/config v", "del /app/config", "put /elsewhere v", "role add app", "role grant-permission app read /app/ --prefix",
+                     "user add ann:pw", "user grant-role ann app", "user add root:pw", "auth enable"):
+            member.ctl(*line.split())
+        options = endpoints([member]), "--user=ann:pw", "--prefix=/app/"
+        status, text = self.etcdscope("connect", *options, "--rev=2", lines="deleted\n")
+        self.assertEqual(status, 2 if self.watches_all_keys else 0, text)
+        self.assertRegex(text, "permission denied.*needs a watch of all keys" if self.watches_all_keys else "3  del /app/config")
+        self.assertEqual(self.etcdscope("connect", *options, "--rev=4", lines="deleted\n")[0], 0)  # there is no past
+
+    def test_a_compaction_before_the_watch_is_no_gap(self):
+        for options in [], ["--prefix=/app/"]:
+            member = self.member()
+            for write in "put /app/config v", "put /app/k v", "del /app/k", "put /elsewhere v":
+                member.ctl(*write.split())
+            relay = DelayingRelay(self, member, END_OF_WATCH, seconds=3600)
+            session = self.connect([relay], "--rev=2", *options)
+            until(relay.has_delayed.is_set, "the watch request")
+            member.ctl("compact", "5")
+            relay.close_connections()
+            session.send("deleted\nquit\n")
+            self.assertEqual(session.exit_status(), 2, session.text)
+            session.expect("Cannot load the changes after revision 2: compacted; omit --rev")
 
 
 class WholePast35(WholePast):
     """etcd 3.5.16 confirms the end with a progress notification."""
 
-    series, short_lived = "3.5", "(?s)4  del /app/k.*observed revisions 2 to 5,(?!.*missing)"
+    series, watches_all_keys = "3.5", False
 
 
 class PartOfThePast(Case):
@@ -117,20 +186,19 @@ class PartOfThePast(Case):
         return LosingRelay(self, self.source, MARKER)
 
     def test_a_pipe_fails(self):
-        cases = [(self.losing_relay(), "--prefix=/app/", "deleted"),
-                 (self.losing_relay(), "--prefix=/app/", "history /app/config"),
-                 (self.losing_relay(), "--prefix=/app/", "show store"),
-                 (self.losing_relay(), "--prefix=/app/", "show watch"),
-                 (FailingRelay(self, self.source), "--allow=admin", "compact 4"),
-                 (FailingRelay(self, self.source), "--prefix=/app/", "diff end 2 --script"),
-                 (FailingRelay(self, self.source), "--plain", "history / --prefix")]
+        cases = [("--prefix=/app/", "deleted"), ("--prefix=/app/", "history /app/config"), ("--prefix=/app/", "show store"),
+                 ("--prefix=/app/", "show watch"), ("--allow=admin", "compact 4"), ("--prefix=/app/", "diff end 2 --script"),
+                 ("--plain", "history / --prefix")]
         sessions = []
-        for relay, option, command in cases:  # they wait side by side
-            sessions.append(self.connect([relay], "--rev=2", option))
+        for option, command in cases:  # they wait side by side
+            sessions.append(self.connect([FailingRelay(self, self.source)], "--rev=2", option))
             sessions[-1].send(command + "\nquit\n")
         for session in sessions:
             self.assertEqual(session.exit_status(), 2, session.text)
             session.expect(r"the past is still arriving \(revision 2 of 4\)")
+
+    def test_a_lost_watch_is_opened_again(self):
+        self.assertIn("4  del /app/config", self.pipe(self.losing_relay(), "deleted\n", "--rev=2", "--prefix=/app/"))
 
     def test_a_frozen_display_stays_incomplete(self):
         session = self.connect([self.losing_relay()], "--rev=2", "--prefix=/app/", "--plain")
@@ -144,7 +212,7 @@ class PartOfThePast(Case):
         self.assertEqual(result, (2, "Listing keys.\n"))
 
     def test_the_screen_does_not_wait(self):
-        """Without a prefix, the silent watch is opened again within a pipe's wait, and the past then arrives."""
+        """The silent watch is opened again within a pipe's wait, and the past then arrives."""
         session = self.connect([self.losing_relay()], "--rev=2", terminal=True)
         session.expect("Loaded")
         self.assertIn("still loading", session.text)

@@ -12,6 +12,12 @@ void remote_watch_close(struct remote_watch *w)
 	w->npartial = w->buffered = 0;
 }
 
+void remote_watch_restart(struct remote_watch *w)
+{
+	remote_watch_close(w);
+	w->retry_ms = 0;
+}
+
 static void open_stream(struct remote *r, struct remote_watch *w)
 {
 	const struct remote_member *member = remote_choose(r, w->members);
@@ -31,19 +37,12 @@ static void open_stream(struct remote *r, struct remote_watch *w)
 
 /* Corrected in 3.4.31 and 3.5.13 (etcd issue 15220, pull request 17557).  Only later releases deny
  * Status. */
-bool remote_watch_has_safe_progress(const struct remote_watch *w)
+bool remote_has_safe_progress(const struct remote_member *m)
 {
-	if (!w->member || !w->member->status)
-		return w->member && w->member->status_denied;
-	unsigned release = remote_release(w->member);
+	if (!m || !m->status)
+		return m && m->status_denied;
+	unsigned release = remote_release(m);
 	return release >= 30513 || (release >= 30431 && release < 30500);
-}
-
-bool remote_watch_is_idle(const struct remote *r, const struct remote_watch *w)
-{
-	if (!w->stream || !w->stream->has_response || !remote_is_responsive(r, w->member))
-		return false;
-	return !w->npartial && !fifo_bytes(&w->stream->in).n;
 }
 
 void remote_watch_request_progress(struct remote_watch *w)
@@ -112,8 +111,7 @@ static bool retry_after_login(struct remote *r, struct remote_watch *w, const ch
 	    !remote_renew_token(r, w->login))
 		return false;
 	w->renewed = true;
-	w->retry_ms = 0;
-	remote_watch_close(w);
+	remote_watch_restart(w);
 	return true;
 }
 
@@ -132,7 +130,7 @@ static bool track(struct remote *r, struct remote_watch *w, struct watch_answer 
 	}
 	if (!answer
 		 ->nevents) { /* a periodic notification has the watcher's ID, and is always safe */
-		if ((answer->id != WATCH_ID_NONE || remote_watch_has_safe_progress(w)) &&
+		if ((answer->id != WATCH_ID_NONE || remote_has_safe_progress(w->member)) &&
 		    answer->header.revision >= w->spec.revision)
 			w->spec.revision = answer->header.revision + 1;
 		return true;
@@ -161,8 +159,7 @@ static bool retry_with_fragments(struct remote_watch *w)
 	if (w->wants_fragments)
 		return false;
 	w->wants_fragments = true;
-	w->retry_ms = 0;
-	remote_watch_close(w);
+	remote_watch_restart(w);
 	return true;
 }
 

@@ -25,12 +25,11 @@ struct remote_watch {
 /* Advances the watch.  True: *answer is its next response, in the heap.  Only the first is
  * `created`.  After a `canceled` one, close the watch. */
 bool remote_watch_poll(struct remote *r, struct remote_watch *w, struct watch_answer *answer);
-/* Does its member send a requested progress notification only after all earlier events? */
-bool remote_watch_has_safe_progress(const struct remote_watch *w);
-/* Is it open on a responsive member, with no response partly received?  Call it after
- * remote_watch_poll has returned false. */
-bool remote_watch_is_idle(const struct remote *r, const struct remote_watch *w);
+/* Does the member send a requested progress notification only after all earlier events?  NULL: no. */
+bool remote_has_safe_progress(const struct remote_member *m);
 void remote_watch_request_progress(struct remote_watch *w);
+/* Closes its stream, so that the next poll opens another with `spec`. */
+void remote_watch_restart(struct remote_watch *w);
 void remote_watch_close(struct remote_watch *w);
 
 #endif

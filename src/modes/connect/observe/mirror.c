@@ -15,7 +15,6 @@ enum {
 	TIMEOUT_MS = 10000,
 	PROGRESS_MS = 2000,
 	STALL_MS = 15000,
-	REPLAY_SILENCE_MS = 5000,
 	RESTORE_CHECK_MS = 5000
 };
 
@@ -123,14 +122,6 @@ static void replace_store(struct mirror *m, int64_t revision)
 	buf_free(&keys);
 }
 
-static void report_same_keys(struct mirror *m, int64_t revision)
-{
-	story_add(m->story,
-		  "The keys at revision %" PRId64 " are those of revision %" PRId64
-		  ". Only a key that was created and deleted in between could be missing.",
-		  revision, m->story->now.store.current_rev);
-}
-
 static void start_watching(struct mirror *m)
 {
 	struct observation *o = &m->story->now;
@@ -138,7 +129,10 @@ static void start_watching(struct mirror *m)
 
 	o->store_problem = NULL;
 	if (m->may_be_intact && revision > seen && is_unchanged(m)) {
-		report_same_keys(m, revision);
+		story_add(m->story,
+			  "The keys at revision %" PRId64 " are those of revision %" PRId64
+			  ". Only a key that was created and deleted in between could be missing.",
+			  revision, seen);
 		o->store.current_rev = revision;
 		o->gaps--;
 	} else {
@@ -272,15 +266,37 @@ static void poll_listing(struct mirror *m)
 
 /* ---- watching ---- */
 
+static bool watches_all_keys(const struct mirror *m)
+{
+	return !*m->story->now.prefix || m->is_widened;
+}
+
+/* A part of the past would give wrong results, so none of it is kept. */
+static void abandon_replay(struct mirror *m, const char *reason)
+{
+	m->story->now.store_problem = story_add(
+	    m->story,
+	    "Cannot load the changes after revision %" PRId64
+	    ": %s; omit --rev, or give a later one.%s",
+	    m->story->now.store.current_rev, reason,
+	    m->is_widened ? " Here --rev needs a watch of all keys, despite --prefix." : "");
+	remote_watch_close(&m->watch);
+	clear_store(m, 1, 0);
+	m->phase = MIRROR_STOPPED;
+}
+
 static void report_gap(struct mirror *m, const char *reason)
 {
 	struct observation *o = &m->story->now;
 
+	if (o->replay_end) {
+		abandon_replay(m, reason);
+		return;
+	}
 	o->store_problem =
 	    story_add(m->story, "The watch ended after revision %" PRId64 ": %s. Listing again.",
 		      o->store.current_rev, reason);
 	o->gaps++;
-	o->replay_end = 0;
 	m->may_be_intact = false;
 	restart(m, 0);
 	if (m->remote->now_ms < m->watch.retry_ms && o->gaps > 1) /* it has only just been opened */
@@ -293,19 +309,23 @@ static void take_events(struct mirror *m, const struct event *events, size_t n)
 
 	for (size_t i = 0; i < n; i++) {
 		const struct row *row = events[i].row;
-		if (row->main < o->store.current_rev || !key_range_has(m->range, row_key(row)) ||
-		    (!*o->prefix && row->main > o->store.current_rev + 1)) {
+		if (row->main < o->store.current_rev ||
+		    !key_range_has(m->watch.spec.range, row_key(row)) ||
+		    (watches_all_keys(m) && row->main > o->store.current_rev + 1)) {
 			report_gap(m, "revisions were not consecutive");
 			return;
 		}
-		row = load(m, row);
-		story_log_change(m->story, row);
-		key_tree_apply(&o->keys, row);
+		if (key_range_has(m->range, row_key(row))) {
+			row = load(m, row);
+			story_log_change(m->story, row);
+			key_tree_apply(&o->keys, row);
+			o->changes++;
+		}
 		o->store.current_rev = row->main;
-		o->changes++;
 	}
-	m->active_ms = m->remote->now_ms;
-	remote_call_cancel(&m->end_check);
+	/* After one batch of the past, the gRPC proxy may merge the watch with one that is up to date. */
+	if (o->replay_end && m->remote->has_proxy)
+		remote_watch_restart(&m->watch);
 	trim(m);
 }
 
@@ -333,7 +353,7 @@ static void keep_up(struct mirror *m)
 {
 	struct remote_watch *w = &m->watch;
 	int64_t now_ms = m->remote->now_ms;
-	bool quiet = *m->story->now.prefix, asks = quiet && remote_watch_has_safe_progress(w),
+	bool quiet = !watches_all_keys(m), asks = quiet && remote_has_safe_progress(w->member),
 	     behind = w->member && w->member->revision >= w->spec.revision;
 
 	if (!behind || (quiet && !asks))
@@ -347,50 +367,32 @@ static void keep_up(struct mirror *m)
 	}
 }
 
-/* Compares the keys with the store: the count is that of all, and the list has only newer ones. */
-static void ask_for_newer_keys(struct mirror *m)
+/* Can a progress notification confirm the last change, wherever the watch is?  The gRPC proxy ignores
+ * requests for one. */
+static bool can_confirm_end(const struct remote *r)
 {
-	m->newer_keys = (struct request){.kind = REQ_RANGE,
-					 .range = {.range = m->range,
-						   .min_mod = m->story->now.store.current_rev + 1,
-						   .limit = 1,
-						   .serializable = true,
-						   .keys_only = true}};
-	m->end_check = (struct remote_call){.request = &m->newer_keys, .timeout_ms = TIMEOUT_MS};
+	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++)
+		if (m->status && !remote_has_safe_progress(m))
+			return false;
+	return !r->has_proxy;
 }
 
-static void take_newer_keys(struct mirror *m, const struct response *response)
+/* Clears replay_end once the changes since --rev have arrived, and polls the watch.  Under a prefix, the
+ * last event may be older than replay_end.  Unless the server can confirm that it is the last, the watch
+ * covers all keys until then, because every revision has an event. */
+static bool poll_watch(struct mirror *m, struct watch_answer *answer)
 {
-	struct observation *o = &m->story->now;
-
-	m->active_ms = m->remote->now_ms;
-	if (response->error || response->header.revision < o->replay_end || response->range.n ||
-	    response->range.count != o->keys.root->count)
-		return;
-	report_same_keys(m, o->replay_end);
-	o->unconfirmed_end = o->replay_end;
-	o->replay_end = 0;
-}
-
-/* Clears replay_end once the changes since --rev have arrived.  Under a prefix, the last event may be
- * older than replay_end, and only a progress notification confirms that it is the last.  Older releases
- * and the gRPC proxy send no usable one.  When they are silent, the keys tell whether a change is due. */
-static void check_replay(struct mirror *m)
-{
+	const struct key_range all_keys = {{"", 1}, {"", 1}};
 	struct observation *o = &m->story->now;
 
 	if (o->store.current_rev >= o->replay_end)
 		o->replay_end = 0;
-	if (!o->replay_end || !*o->prefix || !remote_watch_is_idle(m->remote, &m->watch) ||
-	    (remote_watch_has_safe_progress(&m->watch) && !m->remote->has_proxy)) {
-		remote_call_cancel(&m->end_check);
-		m->active_ms = m->remote->now_ms;
-	} else if (!m->end_check.request && m->remote->now_ms - m->active_ms >= REPLAY_SILENCE_MS) {
-		ask_for_newer_keys(m);
+	if (m->is_widened != (o->replay_end && *o->prefix && !can_confirm_end(m->remote))) {
+		m->is_widened = !m->is_widened;
+		m->watch.spec.range = m->is_widened ? all_keys : m->range;
+		remote_watch_restart(&m->watch);
 	}
-	const struct response *response = remote_call_poll(m->remote, &m->end_check);
-	if (response)
-		take_newer_keys(m, response);
+	return remote_watch_poll(m->remote, &m->watch, answer);
 }
 
 static void take_response(struct mirror *m, const struct watch_answer *answer)
@@ -418,16 +420,14 @@ void mirror_turn(struct mirror *m)
 	struct watch_answer answer;
 
 	poll_listing(m);
-	if (m->phase == MIRROR_STOPPED)
-		m->story->now.replay_end = 0;
 	if (m->phase == MIRROR_WATCHING)
 		check_for_restore(m);
-	while (m->phase == MIRROR_WATCHING && remote_watch_poll(m->remote, &m->watch, &answer))
+	while (m->phase == MIRROR_WATCHING && poll_watch(m, &answer))
 		take_response(m, &answer);
-	if (m->phase == MIRROR_WATCHING) {
+	if (m->phase == MIRROR_WATCHING)
 		keep_up(m);
-		check_replay(m);
-	}
+	if (m->phase == MIRROR_STOPPED)
+		m->story->now.replay_end = 0;
 }
 
 /* Returns the cluster's revision, or without a leader the highest of any member; at least 1. */
@@ -456,7 +456,6 @@ void mirror_init(struct mirror *m, struct remote *r, struct story *story, struct
 void mirror_free(struct mirror *m)
 {
 	remote_call_cancel(&m->call);
-	remote_call_cancel(&m->end_check);
 	remote_watch_close(&m->watch);
 	vec_free(&m->listed);
 }

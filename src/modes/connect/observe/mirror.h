@@ -22,10 +22,8 @@ struct mirror {
 	bool may_be_intact;  /* the watch ended only because a quiet prefix was compacted */
 	int64_t progress_ms; /* when progress was last requested */
 	int64_t in_step_ms;  /* when the watch was last known to have all events */
-	int64_t active_ms;   /* when the watch last had events, or its member could not send any */
 	struct remote_watch watch;
-	struct request newer_keys;
-	struct remote_call end_check; /* sends newer_keys: has the past arrived? */
+	bool is_widened; /* the watch covers all keys instead of `range`, to find the past's end */
 
 	uint64_t loaded_bytes;	/* since the start */
 	uint64_t trimmed_bytes; /* loaded_bytes at the last trim */
