@@ -74,6 +74,45 @@ static bool go_back(struct player *p, const struct command_line *l, struct buf *
 
 /* --- goto K, goto K.E */
 
+static void put_missing_place(const struct player *p, uint64_t step, uint64_t event,
+			      struct buf *err)
+{
+	if (step > p->b->starts.n && step <= player_steps(p))
+		buf_printf(err, "branch %s ends in step %zu: `branch %s` goes back", p->b->name,
+			   p->b->starts.n, p->b->parent);
+	else if (step > p->b->starts.n)
+		buf_printf(err, "there is no step %llu: the last one is %zu",
+			   (unsigned long long)step, p->b->starts.n);
+	else
+		buf_printf(
+		    err, "step %llu has no event %llu: it has %llu", (unsigned long long)step,
+		    (unsigned long long)event,
+		    step ? (unsigned long long)player_events_since(p, branch_step_begin(p->b, step))
+			 : 0);
+}
+
+/* Only running a step shows how many events it has.  If it has too few, that run is taken back. */
+static bool go_to_event(struct player *p, uint64_t step, uint64_t event, struct buf *err)
+{
+	const struct branch *from = p->b;
+	struct player_position at = p->at;
+	uint64_t interrupts = p->interrupts;
+
+	if (step > p->b->starts.n)
+		player_leave_empty_branch(p);
+	size_t fresh = branch_fresh(p->b);
+
+	if (player_goto(p, step, event))
+		return true;
+	put_missing_place(p, step, event, err);
+	if (p->interrupts != interrupts)
+		return false;
+	player_seek(p, at);
+	branch_forget(p->b, fresh);
+	player_switch(p, from->name);
+	return false;
+}
+
 static bool go_to(struct player *p, const struct command_line *l, struct buf *out, struct buf *err)
 {
 	const struct bytes *w = l->args;
@@ -97,23 +136,7 @@ static bool go_to(struct player *p, const struct command_line *l, struct buf *ou
 		return false;
 	if (dot && event == 0)
 		event = UINT64_MAX;
-	if (step > p->b->starts.n)
-		player_leave_empty_branch(p);
-	if (player_goto(p, step, event))
-		return true;
-	if (step > p->b->starts.n && step <= player_steps(p))
-		buf_printf(err, "branch %s ends in step %zu: `branch %s` goes back", p->b->name,
-			   p->b->starts.n, p->b->parent);
-	else if (step > p->b->starts.n)
-		buf_printf(err, "there is no step %llu: the last one is %zu",
-			   (unsigned long long)step, p->b->starts.n);
-	else
-		buf_printf(
-		    err, "step %llu has no event %llu: it has %llu", (unsigned long long)step,
-		    (unsigned long long)event,
-		    step ? (unsigned long long)player_events_since(p, branch_step_begin(p->b, step))
-			 : 0);
-	return false;
+	return go_to_event(p, step, event, err);
 }
 
 /* --- continue */
