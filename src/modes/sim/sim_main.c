@@ -152,10 +152,15 @@ static void run_all(struct page *p, const struct sim_run *j, double start)
 
 static void name_script(const struct sim_run *j, uint64_t seed, struct buf *name)
 {
-	if (j->out)
+	if (j->out) {
 		buf_puts(name, j->out);
-	else
-		buf_printf(name, "sim-%" PRIu64 ".scope", seed);
+		return;
+	}
+	buf_printf(name, "sim-%" PRIu64 ".scope", seed);
+	for (unsigned number = 1; access(name->p, F_OK) == 0; number++) {
+		buf_clear(name);
+		buf_printf(name, "sim-%" PRIu64 "-%u.scope", seed, number);
+	}
 }
 
 static bool write_script(const char *name, struct seed *s, const struct verdict *v)
