@@ -191,6 +191,8 @@ int session_finish(struct session *s, bool is_piped, int status)
 	lines.rejections = is_piped ? lines.rejections + session_restore_failed(s) : 0;
 	if (lines.exit || !status)
 		status = script_status_of(&lines);
+	if (!status && is_piped && s->has_violation)
+		status = EXIT_FAILURE;
 	if (!is_piped || s->restored)
 		session_tell_kept(s);
 	return end(s, false) || status ? status : EXIT_FAILURE;

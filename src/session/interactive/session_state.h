@@ -78,6 +78,7 @@ struct session {
 	bool sourcing;			   /* the command comes from a script, through `source` */
 	unsigned loads;			   /* see session_loads */
 	const char *undo_obstacle; /* why the last typed line cannot be undone; NULL: it can */
+	bool has_violation;	   /* see session_report_failures */
 	bool has_annotations;	   /* session_annotate has kept a line since the last load */
 	struct app *screen;	   /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
@@ -129,6 +130,9 @@ void session_free_own_files(struct session *s);
 struct buf *session_interruption(struct session *s, struct buf *err);
 /* The buffer to which one more warning is appended. */
 struct buf *session_warning(struct session *s);
+/* Warns of the player's new failures (failures.h), and counts them for the exit status.  The screen and
+ * a restore discard them. */
+void session_report_failures(struct session *s);
 /* Moves a message to the report, if is_reporting is set.  `l` is the command to quote, or NULL. */
 void session_move_to_report(struct session *s, enum report_kind kind, const struct command_line *l,
 			    struct buf *message);

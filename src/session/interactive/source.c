@@ -14,6 +14,7 @@
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/policy.h"
+#include "session/script/request_names.h"
 #include "session/script/script_file.h"
 #include "session/script/unknown_lease.h"
 
@@ -22,6 +23,7 @@ struct sourced {
 	struct buf text;
 	struct scope scope;
 	struct line_reader reader;
+	struct request_names names;
 	size_t next, line;   /* the next item, and the line of the current one */
 	bool is_pending;     /* the reader's command has yet to run */
 	bool confirmed;	     /* the user has allowed it to replace its files */
@@ -140,6 +142,8 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 		line_reader_next(&script->reader, !script->declined && session_succeeded(s)))) {
 		size_t printed = out->n;
 
+		if (!request_names_check(&script->names, &script->reader.command, err))
+			return SESSION_ERROR;
 		result = run_command(s, &script->reader.command, out, err);
 		result =
 		    sourced_note_status(s, &script->reader, result,
@@ -202,6 +206,8 @@ static bool read_to_command(struct session *s)
 
 		if (it->kind == ITEM_COMMAND)
 			return true;
+		if (it->kind == ITEM_QUESTION)
+			request_names_ask(&script->names, player_world(s->player));
 		if (it->kind == ITEM_NARRATION)
 			transcript_note_comment(&script->reader.note, it->line, it->text);
 		struct bytes line = marked_line(&script->scope, it->text);
@@ -349,6 +355,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_path(t, 0);
 	if (read_script(s->sourced, t->err)) {
+		s->sourced->names.is_in_set_up = s->sourced->scope.has_questions;
 		read_to_command(s); /* a title must stay the first line */
 		use_version_of_scripts(s, t);
 		return resume(s, t->out, t->err);
@@ -364,9 +371,8 @@ const struct command_row cmd_source = {
     .unnoted = true,
     .usage = "source <file>",
     .summary = "Runs the commands of a script",
-    .description = "They run as if you had typed them, so the requests of the script's set-up get "
-		   "names such as r1 too. Later requests then have higher numbers than under "
-		   "`demo` or `etcdscope run`. Narration, questions and answers are kept for "
+    .description = "They run as if you had typed them, and the prompt inherits their variables. "
+		   "Narration, questions and answers are kept for "
 		   "`save`, but the set-up becomes a step: `demo FILE` continues a demo as it is.",
     .example = "source lesson.scope",
     .arguments = "@file",

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "session/interactive/session_state.h"
+#include "session/player/failures.h"
 
 void session_remember_place(struct session *s)
 {
@@ -51,6 +52,19 @@ struct buf *session_warning(struct session *s)
 	if (s->warning.n)
 		buf_puts(&s->warning, "; ");
 	return &s->warning;
+}
+
+void session_report_failures(struct session *s)
+{
+	struct player_failures failures = player_take_failures(s->player);
+
+	if (!s->screen && !s->restoring) {
+		if (failures.messages.n)
+			buf_put_bytes(session_warning(s), buf_bytes(&failures.messages));
+		s->reader.status.rejections += failures.rejections;
+		s->has_violation |= failures.has_violation;
+	}
+	buf_free(&failures.messages);
 }
 
 const struct report *session_report(const struct session *s)

@@ -25,6 +25,7 @@ struct input {
 	bool new_world;	  /* it began one: its mark is that one's start */
 	bool rewinds;	  /* back or goto of a script: the world is that before input rewind_to */
 	bool free_play;	  /* it ends a script: requests take numbers from here on */
+	bool is_excused;  /* see struct scope_item */
 	uint32_t refs;	  /* branches that hold it */
 	uint32_t command_at; /* in its text, behind `as NAME`; known with its row */
 	uint32_t rewind_to;

@@ -28,6 +28,7 @@ void branch_add_script(struct branch *b, const struct scope *s)
 		bool command = it->kind == ITEM_COMMAND;
 		struct input *in = input_of_item(it);
 		in->row = it->row || !command ? it->row : command_row_of(it->text);
+		in->is_excused = it->is_excused;
 		if (s->has_questions)
 			in->recorded_size = recorded_output_size(it->output);
 		branch_insert(b, b->inputs.n, in, it->kind == ITEM_QUESTION);

@@ -90,6 +90,7 @@ void player_release(struct player *p)
 	recent_free(&p->recent);
 	vec_free(&p->line_parts);
 	buf_free(&p->opening);
+	buf_free(&p->failures.messages);
 	buf_free(&p->line_error.text);
 	explanation_free(&p->line_error.explanation);
 	buf_free(&p->looks->question);

@@ -186,6 +186,8 @@ static void finish_input(struct player *p)
 	struct input *in = p->b->inputs.v[p->at.input];
 
 	if (!in->done) {
+		if (in->kind == ITEM_COMMAND)
+			player_note_result(p, in);
 		in->done = true;
 		in->events = p->at.event;
 		in->next_number = p->stage.sh->w->next_number;
@@ -219,6 +221,7 @@ static void print_mistake(struct player *p, const struct input *in, struct buf *
 {
 	buf_printf(&p->stage.sh->out, "%s:%zu: %s\n", p->name ? p->name : "input", (size_t)in->line,
 		   buf_str(err));
+	player_note_rejection(p, in, buf_bytes(err));
 	buf_free(err);
 }
 

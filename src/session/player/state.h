@@ -2,6 +2,7 @@
 #ifndef SESSION_PLAYER_STATE_H
 #define SESSION_PLAYER_STATE_H
 
+#include "session/player/failures.h"
 #include "session/player/lessons.h"
 #include "session/player/history.h"
 #include "session/player/whatif.h"
@@ -105,6 +106,7 @@ struct player {
 	struct looks *looks;
 	VEC(struct submission *) submissions; /* owned; oldest first */
 	struct hints hints;
+	struct player_failures failures;
 	struct player_whatif whatif;
 	bool begins_script_line;
 	struct player *replica; /* owned; NULL until a script pictures itself (replica.h) */
@@ -150,6 +152,10 @@ bool player_find_rewind(const struct player *p, struct input *in, struct buf *er
 void player_consider_interrupt(struct player *p, struct input *in);
 /* interrupt.c: writes an input that was interrupted as what it has been. */
 void player_write_interrupt(struct player *p);
+/* failures.c: call it when a command has run to its end for the first time. */
+void player_note_result(struct player *p, const struct input *in);
+/* Counts a line of the loaded script as rejected, unless it is excused or has run before. */
+void player_note_rejection(struct player *p, const struct input *in, struct bytes error);
 /* Keeps a checkpoint of the present position. */
 void player_save_point(struct player *p, bool passing);
 /* The first position that one can go back to: behind the set-up. */

@@ -286,6 +286,8 @@ static bool rerun_item(struct rerun *x, size_t i, struct buf *err)
 	put_with_files(x, from);
 	if (!ok)
 		scope_error(err, x->scope.name, it->line, buf_str(&what));
+	else if (x->runner.reader.is_output) /* such as a pasted table's rows */
+		keep(x, cut_to(x, region_end(x, i)));
 	else
 		finish_region(x, it, cut_to(x, region_end(x, i)));
 	buf_free(&what);
@@ -380,9 +382,14 @@ static void note_other_release(struct rerun *x)
 
 static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct buf *err)
 {
+	struct run_options o = *x->o;
+
+	for (size_t i = 0; o.cfg.check == CHECK_END && i < x->scope.items.n; i++)
+		if (scope_item_injects_bug(&x->scope.items.v[i]))
+			o.cfg.check = CHECK_STEP;
 	x->left = x->scope.text;
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
-	runner_init(&x->runner, x->o, x->scope.name, !x->scope.has_questions, x->want_trace);
+	runner_init(&x->runner, &o, x->scope.name, !x->scope.has_questions, x->want_trace);
 	diff_init(&x->diff, x->scope.name, x->out);
 	x->diff.marks_spaces = true;
 	bool ok = rerun_items(x, flow, err);
@@ -426,6 +433,28 @@ static bool check_has_command(const struct rerun *x, struct buf *err)
 	return false;
 }
 
+/* A first question that is added to a recording changes the numbers of its requests.  Returns false, with
+ * the cause in `err`, if that alone explains why the output differs. */
+static bool check_request_names(const struct rerun *x, struct buf *err)
+{
+	if (x->o->mode != RUN_UPDATE || x->o->target || !x->scope.has_questions ||
+	    !x->scope.has_output || !x->runner.names.are_used)
+		return true;
+	struct run_options verify = *x->o;
+	struct buf ignored = {0};
+	struct rerun numbered = {.o = &verify, .scope = x->scope, .out = &ignored};
+
+	verify.mode = RUN_VERIFY;
+	numbered.scope.has_questions = false;
+	bool was_numbered = rerun_scope(&numbered, NULL, &ignored) == RERUN_SAME;
+
+	if (was_numbered)
+		buf_printf(err, "%s: not updated, because a name would mean another request: %s",
+			   x->scope.name, REQUEST_NAMES_IN_SET_UP);
+	buf_free(&ignored);
+	return !was_numbered;
+}
+
 enum rerun_result rerun(const struct run_options *o, const char *name, struct bytes text,
 			struct buf *out, struct sink *flow, int *status, struct buf *err)
 {
@@ -438,6 +467,10 @@ enum rerun_result rerun(const struct run_options *o, const char *name, struct by
 	if (parsed || o->mode == RUN_TRANSCRIPT) {
 		struct buf earlier = {0};
 		result = rerun_scope(&x, flow, &earlier);
+		if (result == RERUN_DIFFERS && !check_request_names(&x, err)) {
+			result = RERUN_BROKEN;
+			buf_clear(&earlier);
+		}
 		if (earlier.n) {
 			buf_clear(err);
 			buf_put_bytes(err, buf_bytes(&earlier));

@@ -130,12 +130,13 @@ static bool print_item(struct run *r, struct runner *x, const char *name,
 	struct buf what = {0}, where = {0};
 
 	warn_of_rejection(r, x, name);
-	if (it->kind == ITEM_QUESTION) {
+	bool is_question = it->kind == ITEM_QUESTION;
+	bool ok =
+	    is_question ? runner_check_set_up(x, &what) : runner_command(x, it, following, &what);
+
+	if (ok && is_question) {
 		runner_question(x);
-		return true;
-	}
-	bool ok = runner_command(x, it, following, &what);
-	if (ok) {
+	} else if (ok) {
 		print_command(r, x);
 		pasted_warn_of_host(it->text, &x->noted_host, &what);
 		buf_put_on_new_line(&what, buf_bytes(&x->warnings));
@@ -168,8 +169,11 @@ static void print_script(struct run *r, const char *name, int fd)
 	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
 	int got = reader_find_question(&in, &err);
+	struct run_options o = *r->o;
 
-	runner_init(&x, r->o, name, got == 0, r->o->trace != TRACE_NONE);
+	if (got >= 0 && o.cfg.check == CHECK_END && reader_find_bug(&in))
+		o.cfg.check = CHECK_STEP;
+	runner_init(&x, &o, name, got == 0, o.trace != TRACE_NONE);
 	in.note = &x.reader.note;
 	in.status = &x.reader.status;
 	for (bool continues = got >= 0; continues;) {

@@ -5,6 +5,7 @@
 #include "commands/whatif/command.h"
 #include "session/run/explanatory.h"
 #include "session/script/line_reader.h"
+#include "session/script/request_names.h"
 #include "session/script/stage.h"
 #include "session/run/run.h"
 #include "session/script/scope.h"
@@ -16,6 +17,7 @@ struct runner {
 	struct stage stage;
 	const struct run_target *target;
 	struct line_reader reader;
+	struct request_names names;
 	struct trace *trace;
 	bool (*picture)(struct player *p, const char *what, int columns, int rows, struct buf *out);
 	struct progress_report progress;
@@ -54,6 +56,9 @@ void runner_init(struct runner *r, const struct run_options *o, const char *name
 		 bool want_trace);
 void runner_free(struct runner *r);
 
+/* Call it before runner_question if the script may be a pipe.  Returns false, with the cause in `err`, if
+ * its set-up has named a request. */
+bool runner_check_set_up(struct runner *r, struct buf *err);
 void runner_question(struct runner *r);
 /* Runs the commands of an item to their end; `following` is for line_reader_read.
  * False: a script error, which err names. */

@@ -187,18 +187,39 @@ static int unreadable(struct reader *r, struct buf *err)
 	return -1;
 }
 
+/* Call it after the first fill of a file. */
+static bool has_mark(const struct reader *r, struct bytes mark)
+{
+	return r->eof ? bytes_find(reader_following(r), mark) != NULL : file_has_mark(r->fd, mark);
+}
+
 int reader_find_question(struct reader *r, struct buf *err)
 {
-	const struct bytes mark = BYTES("\n#?");
-
 	if (!is_regular_file(r->fd))
 		return 0;
 	if (fill(r) < 0)
 		return unreadable(r, err);
-	struct bytes text = reader_following(r);
+	return bytes_starts(reader_following(r), BYTES("#?")) || has_mark(r, BYTES("\n#?"));
+}
 
-	return bytes_starts(text, BYTES("#?")) ||
-	       (r->eof ? bytes_find(text, mark) != NULL : file_has_mark(r->fd, mark));
+bool reader_find_bug(const struct reader *r)
+{
+	if (!is_regular_file(r->fd) || !has_mark(r, BYTES("bug")))
+		return false;
+	off_t offset = lseek(r->fd, 0, SEEK_CUR);
+	struct reader ahead;
+	struct scope_item it;
+	struct buf ignored = {0};
+	bool found = false;
+
+	lseek(r->fd, 0, SEEK_SET);
+	reader_init(&ahead, r->name, r->fd);
+	while (!found && reader_next(&ahead, &it, &ignored) > 0)
+		found = scope_item_injects_bug(&it);
+	lseek(r->fd, offset, SEEK_SET);
+	reader_free(&ahead);
+	buf_free(&ignored);
+	return found;
 }
 
 /* Reads on until it is known whether a manifest follows the line, so that the answer does not depend on

@@ -83,6 +83,7 @@ static void add_command(struct resolver *r, struct scope_item it, const struct c
 		vec_push(&r->texts, text);
 		it.text = (struct bytes){text, l->text.n};
 	}
+	it.is_excused = script_status_excuses(&r->reader, it.output);
 	if (r->script.items.n > r->latest)
 		it.output = it.trace = (struct bytes){0};
 	it.row = l->row;

@@ -40,10 +40,13 @@ struct scope_item {
 	struct bytes output;
 	struct bytes trace;
 	const struct command_row *row; /* set by a resolver (resolver.h) */
+	bool is_excused;	       /* likewise: see script_status_excuses */
 };
 
 /* Returns true if the item is a `say` command. */
 bool scope_item_is_say(const struct scope_item *it);
+/* Returns true if one of the item's commands is `bug` with arguments. */
+bool scope_item_injects_bug(const struct scope_item *it);
 
 struct scope {
 	const char *name;  /* for messages */

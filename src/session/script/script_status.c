@@ -6,8 +6,7 @@
 
 enum { EXIT_MAX = 255 };
 
-/* Returns the status that `exit` or `quit` names, or -1 if its operands are invalid. */
-static int exit_operand(const struct command_line *l, int last)
+int script_status_exit_operand(const struct command_line *l, int last)
 {
 	uint64_t status = 0;
 
@@ -20,7 +19,7 @@ static int exit_operand(const struct command_line *l, int last)
 
 bool script_status_is_invalid_exit(const struct command_line *l)
 {
-	return l->row == &cmd_quit && exit_operand(l, 0) < 0;
+	return l->row == &cmd_quit && script_status_exit_operand(l, 0) < 0;
 }
 
 /* As in `get a || exit`. */
@@ -52,30 +51,51 @@ bool script_status_is_handled(const struct line_reader *r)
 	return handler_of(r) != HANDLER_NONE;
 }
 
+bool script_status_is_rejection(int status, bool is_usage_error, struct output printed)
+{
+	size_t at;
+
+	return status && (is_usage_error ||
+			  output_first_kind(output_find_error(printed, &at)) == OUTPUT_USAGE_ERROR);
+}
+
+static bool pipes_errors(const struct command_line *l)
+{
+	return l->cut.pipes[0].errors == ERRORS_PIPED;
+}
+
+/* A recording keeps only the text of its lines. */
+static bool expects_error(struct bytes recorded, bool is_error_piped)
+{
+	return is_error_piped ? recorded.n > 0 : bytes_find(recorded, BYTES("Error: ")) != NULL;
+}
+
+bool script_status_excuses(const struct line_reader *r, struct bytes recorded)
+{
+	return script_status_is_handled(r) || expects_error(recorded, pipes_errors(&r->command));
+}
+
 void script_status_ran(struct line_reader *r, int status, bool is_usage_error,
 		       struct output printed)
 {
 	struct script_status *s = &r->status;
 	enum handler handler = status ? handler_of(r) : HANDLER_NONE;
-	size_t at;
 
 	if (r->has_quit)
-		s->exit = passes_status_on(r) ? s->last : exit_operand(&r->command, s->last);
+		s->exit = passes_status_on(r) ? s->last
+					      : script_status_exit_operand(&r->command, s->last);
 	s->last = handler == HANDLER_TRUE ? 0 : status;
-	if (status && handler == HANDLER_NONE &&
-	    (is_usage_error ||
-	     output_first_kind(output_find_error(printed, &at)) == OUTPUT_USAGE_ERROR)) {
-		s->is_error_piped = r->command.cut.pipes[0].errors == ERRORS_PIPED;
+	if (handler == HANDLER_NONE &&
+	    script_status_is_rejection(status, is_usage_error, printed)) {
+		s->is_error_piped = pipes_errors(&r->command);
 		s->rejections++;
 		s->in_line++;
 	}
 }
 
-/* A recording keeps only the text of its lines. */
 void script_status_recorded(struct script_status *s, struct bytes recorded)
 {
-	if (!s->in_line ||
-	    !(s->is_error_piped ? recorded.n > 0 : bytes_find(recorded, BYTES("Error: ")) != NULL))
+	if (!s->in_line || !expects_error(recorded, s->is_error_piped))
 		return;
 	s->rejections -= s->in_line;
 	s->in_line = 0;

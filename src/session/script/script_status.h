@@ -25,6 +25,13 @@ struct script_status {
 
 /* Returns true if the command is `exit` or `quit` with operands other than one status or $?. */
 bool script_status_is_invalid_exit(const struct command_line *l);
+/* Returns the status that `exit` or `quit` names, or -1 if its operands are invalid.  `last` is $?. */
+int script_status_exit_operand(const struct command_line *l, int last);
+/* Returns true if a command with this exit status and output was rejected by etcdscope. */
+bool script_status_is_rejection(int status, bool is_usage_error, struct output printed);
+/* Returns true if a rejection of the command that line_reader_next returned last would not count.
+ * `recorded` is the recorded output of its line. */
+bool script_status_excuses(const struct line_reader *r, struct bytes recorded);
 /* Call it after each command that line_reader_next has returned, with its exit status and its output.
  * `is_usage_error` counts even if a filter has removed the error from the output. */
 void script_status_ran(struct line_reader *r, int status, bool is_usage_error,

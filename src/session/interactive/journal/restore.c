@@ -458,6 +458,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 			 (!r->refused && (i >= restart || survives_restart(r))))
 			restore_record(&g, r);
 	}
+	session_report_failures(s);
 	s->restoring = false;
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);

@@ -364,6 +364,7 @@ void session_sync(struct session *s, struct buf *warnings)
 	session_update_recording(s);
 	session_keep_solution(s);
 	session_keep_progress(s);
+	session_report_failures(s);
 	session_move_to_report(s, REPORT_NOTE, NULL, &s->warning);
 	if (s->sourcing || !s->warning.n)
 		return;

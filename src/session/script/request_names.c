@@ -1,0 +1,46 @@
+#include "session/script/request_names.h"
+
+#include "commands/faults/faults.h"
+#include "commands/simulator/rows.h"
+#include "session/script/rows.h"
+#include "shell/interpreter/background.h"
+
+void request_names_ask(struct request_names *n, const struct world *w)
+{
+	if (!n->has_question)
+		n->are_shifted = w->next_number > 1;
+	n->has_question = true;
+	n->is_in_set_up = false;
+}
+
+/* Returns the command's operand of the form rN; NULL if it names no request. */
+static const struct bytes *request_of(const struct command_line *l)
+{
+	bool takes_request = l->row == &cmd_kill || l->row == &cmd_interrupt ||
+			     l->row == &cmd_terminate || l->row == &cmd_why;
+	uint64_t number;
+
+	for (size_t i = 0; takes_request && i < l->nargs; i++)
+		if (background_number(l->args[i], &number))
+			return &l->args[i];
+	return NULL;
+}
+
+bool request_names_check(struct request_names *n, const struct command_line *l, struct buf *err)
+{
+	const struct bytes *name = request_of(l);
+
+	n->are_shifted = n->are_shifted && l->row != &cmd_new;
+	if (!name)
+		return true;
+	n->are_used = true;
+	if (n->is_in_set_up)
+		buf_puts(err, REQUEST_NAMES_IN_SET_UP);
+	else if (n->are_shifted)
+		buf_printf(err,
+			   "%.*s means another request here, because those before the first `#?` "
+			   "have taken numbers: start the client with `as NAME` and use that name, "
+			   "or use `etcdscope run FILE` or `demo FILE`",
+			   (int)name->n, name->p);
+	return !n->is_in_set_up && !n->are_shifted;
+}
