@@ -110,9 +110,6 @@ static void a_quantity_matches_in_any_unit(void **state)
 	    {"disk S1 --delay=1s", "disk S1 --delay=1000-1000", true},
 	    {"net --duplicate=5 --loss=1% --reorder=2%", "net --loss=1 --duplicate=5% --reorder=02",
 	     true},
-	    {"clock S1 --skew=+10%", "clock S1 --skew=1.1x", true},
-	    {"clock S1 --skew=0.995x", "clock S1 --skew=-0.5%", true},
-	    {"clock S1 --skew=10%", "clock S1 --skew=-10%", false},
 	};
 
 	(void)state;
@@ -124,19 +121,18 @@ static void the_members_of_a_fault_match_in_any_order(void **state)
 	static const struct spelled cases[] = {
 	    {"kill S2 S3", "kill S3 S2", true},
 	    {"kill S3 S2", "kill S2 S3", true},
-	    {"kill S2,S3", "kill S3 s2", true},
+	    {"kill S2 S3", "kill S3,s2", true},
 	    {"kill S1 S2 S3 --power", "kill --power S2,leader S3", true},
 	    {"kill S2 S3", "kill S3 S1", false},
 	    {"resume-member S2 S3", "pause-member S2 S3\nresume S3 S2", true},
 	    {"cut S1 S2", "cut S2 S1", true},
-	    {"cut client S1", "cut S1 clients --oneway=false", true},
+	    {"cut client S1", "cut S1 client --oneway=false", true},
 	    {"cut S1 S2 *", "cut S2 S1 --oneway", false},
 	    {"net S1 S2 *", "net S2 S1 --loss=5", true},
 	    {"net S1 S2 *", "net S2 S1 --loss=5 --oneway", false},
-	    {"partition S2,S3 S1", "partition S1 S3,S2", true},
+	    {"partition S2 S3", "partition S3 S2", true},
 	    {"partition S1,S2 S3", "partition S1 S2,S3", false},
-	    {"partition S1 S2 S3", "partition S1,S3 S2", false},
-	    {"partition S1 S2 S3 |", "partition S1 | S2 S3", false},
+	    {"partition * S1 S2 S3 *", "partition S1 | S2 S3", false},
 	    {"put a b", "put b a", false},
 	};
 

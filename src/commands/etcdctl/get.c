@@ -3,7 +3,7 @@
 #include "base/go/quote.h"
 #include "etcd/api/version.h"
 #include "shell/interpreter/scratch.h"
-#include "shell/interpreter/normal_form.h"
+#include "shell/interpreter/spelling.h"
 
 enum {
 	GET_CONSISTENCY,

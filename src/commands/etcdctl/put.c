@@ -2,7 +2,7 @@
 #include "commands/etcdctl/operations.h"
 #include "base/go/number.h"
 #include "shell/interpreter/scratch.h"
-#include "shell/interpreter/normal_form.h"
+#include "shell/interpreter/spelling.h"
 
 enum { PUT_IGNORE_LEASE, PUT_IGNORE_VALUE, PUT_LEASE, PUT_PREV_KV, PUT_FLAGS };
 

@@ -4,21 +4,17 @@
 
 #include "base/decimal.h"
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
 #include "commands/faults/faults.h"
 #include "commands/faults/arguments.h"
 
 enum { CLOCK_SKEW, CLOCK_RESET, CLOCK_FLAGS };
 enum { SLOWEST = CLOCK_RIGHT / 10, FASTEST = CLOCK_RIGHT * 10 };
 
-static value_normalizer normal_skew;
-
 static const struct flag_row flags[CLOCK_FLAGS] = {
     [CLOCK_SKEW] =
 	{.name = "skew",
 	 .type = FLAG_STRING,
 	 .values = "+10%|-5%|2x|0",
-	 .normalize = normal_skew,
 	 .help = "set the clock's speed, such as +10%, -5% or 2x; 0 restores the normal speed"},
     [CLOCK_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --skew=0"},
 };
@@ -59,19 +55,6 @@ static bool read_rate(struct bytes w, int64_t *rate_ppm, size_t *places)
 	if (minus)
 		v = -v;
 	*rate_ppm = unit == 'x' ? v : CLOCK_RIGHT + v / 100;
-	return true;
-}
-
-static bool normal_skew(struct buf *out, struct bytes value)
-{
-	int64_t rate_ppm;
-	size_t places;
-
-	if (!read_rate(value, &rate_ppm, &places))
-		return false;
-	buf_puts(out, rate_ppm < CLOCK_RIGHT ? "-" : rate_ppm > CLOCK_RIGHT ? "+" : "");
-	normal_put_fraction(out, imaxabs(rate_ppm - CLOCK_RIGHT), CLOCK_RIGHT / 100);
-	buf_putc(out, '%');
 	return true;
 }
 

@@ -2,30 +2,19 @@
 #include <stdio.h>
 
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/spelling.h"
 #include "commands/faults/arguments.h"
 #include "commands/faults/faults.h"
 #include "base/go/number.h"
 
 enum { NET_DELAY, NET_LOSS, NET_DUPLICATE, NET_REORDER, NET_ONEWAY, NET_RESET, NET_FLAGS };
 
-static bool read_percent(struct bytes text, uint8_t *out)
-{
-	uint64_t n;
-
-	text.n -= text.n && text.p[text.n - 1] == '%';
-	if (!go_parse_uint(text, 10, &n, NULL) || n > 100)
-		return false;
-	*out = (uint8_t)n;
-	return true;
-}
-
 static bool normal_percent(struct buf *out, struct bytes value)
 {
-	uint8_t percent;
-
-	if (!read_percent(value, &percent))
+	value.n -= value.n && value.p[value.n - 1] == '%';
+	if (!normal_integer(out, value))
 		return false;
-	buf_printf(out, "%u%%", percent);
+	buf_putc(out, '%');
 	return true;
 }
 
@@ -84,13 +73,18 @@ static bool delay_flag(struct shell *s, struct job *j, const struct parsed *p,
 static bool percent_flag(struct shell *s, struct job *j, const struct parsed *p, size_t flag,
 			 uint8_t field, uint8_t *out, struct link_change *c)
 {
-	struct bytes text = flag_text(p, flag);
+	struct bytes text = flag_text(p, flag), number = text;
+	uint64_t n;
 
 	if (!p->own[flag].set)
 		return true;
 	c->fields |= field;
-	if (read_percent(text, out))
+	if (number.n && number.p[number.n - 1] == '%')
+		number.n--;
+	if (go_parse_uint(number, 10, &n, NULL) && n <= 100) {
+		*out = (uint8_t)n;
 		return true;
+	}
 	command_fail(
 	    s, j, STATUS_BAD_ARGS,
 	    "invalid --%s \"%.*s\": expected a whole percentage from 0%% to 100%%, as in --%s=20%%",

@@ -2,7 +2,6 @@
 #include <stdio.h>
 
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
 #include "commands/faults/arguments.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/name_list.h"
@@ -81,14 +80,6 @@ static bool read_parts(struct shell *s, struct job *j, const struct parsed *p, s
 	return true;
 }
 
-static bool normal_group(struct buf *out, struct bytes list)
-{
-	if (bytes_find(list, BYTES("|")))
-		return false;
-	normal_put_sorted(out, list, ',', false);
-	return true;
-}
-
 static bool separates(const struct world *w, const struct parts *parts)
 {
 	for (unsigned m = 2; m <= w->nmembers; m++)
@@ -153,7 +144,6 @@ const struct command_row cmd_partition = {
     .example = "partition S1,S2 S3",
     .offers = {{OFFER_CONNECTED_MEMBER, "@", "cut it off from the others"}},
     .arguments = "@member ...",
-    .normalize = normal_group,
     .run = run_partition,
 };
 

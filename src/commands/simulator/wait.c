@@ -4,7 +4,6 @@
 #include "base/decimal.h"
 #include "base/split.h"
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
 #include "base/go/number.h"
 #include "kube/components/control.h"
 
@@ -48,7 +47,7 @@ static bool normal_time(struct buf *out, struct bytes value)
 
 	if (first.n && !read_time((struct bytes[]){first, value}, value.n ? 2 : 1, &ms))
 		return false;
-	normal_put_fraction(out, ms, 1000);
+	buf_printf(out, "%.15g", (double)ms / 1000);
 	return true;
 }
 

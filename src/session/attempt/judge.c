@@ -45,31 +45,25 @@ void judge_set_variables(const struct judge *j, struct program_memory *m, struct
 		program_set_number(m, heap, "REV", o->watched_after);
 }
 
-/* The result may point into `storage`, which the caller frees. */
-static struct bytes expand(const struct judge *j, struct bytes pattern, struct buf *storage)
+/* Matches the command, or the text if `command` is NULL. */
+static bool matches_either(const struct judge *j, struct bytes pattern, struct bytes text,
+			   const struct spelling *command)
 {
-	if (!j->variables || !memchr(pattern.p, '$', pattern.n))
-		return pattern;
-	judge_put_expanded(storage, j, pattern);
-	return buf_bytes(storage);
+	struct buf expanded = {0};
+
+	if (j->variables && memchr(pattern.p, '$', pattern.n)) {
+		judge_put_expanded(&expanded, j, pattern);
+		pattern = buf_bytes(&expanded);
+	}
+	bool matched = command ? pattern_matches_command(pattern, command, j->answer)
+			       : pattern_matches(pattern, text, j->answer);
+	buf_free(&expanded);
+	return matched;
 }
 
 static bool matches(const struct judge *j, struct bytes pattern, struct bytes text)
 {
-	struct buf storage = {0};
-	bool matched = pattern_matches(expand(j, pattern, &storage), text, j->answer);
-
-	buf_free(&storage);
-	return matched;
-}
-
-static bool matches_command(const struct judge *j, struct bytes pattern, const struct spelling *s)
-{
-	struct buf storage = {0};
-	bool matched = pattern_matches_command(expand(j, pattern, &storage), s, j->answer);
-
-	buf_free(&storage);
-	return matched;
+	return matches_either(j, pattern, text, NULL);
 }
 
 /* --- the history */
@@ -94,8 +88,8 @@ static void observe(struct judge *j, const struct spelling *command, struct byte
 		const struct exercise_condition *c = &j->exercise->conditions.v[i];
 
 		if (is_awaited(j, i, command ? CONDITION_RESPONSE : CONDITION_TRACE) &&
-		    (!command || matches_command(j, c->subject, command)) &&
-		    matches(j, command ? c->output : c->subject, text))
+		    matches_either(j, c->subject, text, command) &&
+		    (!command || matches(j, c->output, text)))
 			j->marked[i / 64] |= UINT64_C(1) << i % 64;
 	}
 }

@@ -1,5 +1,6 @@
 #include "shell/interpreter/spelling.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 
 #include "base/go/number.h"
@@ -8,7 +9,6 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
 #include "shell/interpreter/syntax/words.h"
 
 struct given_flag {
@@ -18,35 +18,53 @@ struct given_flag {
 
 struct speller {
 	enum spelling_form form;
-	const struct shell *sh; /* NULL: only s1 to s9 are known as members */
+	const struct shell *sh; /* NULL for a pattern, whose words are not looked up */
 	struct buf text;
 };
 
-static unsigned member_of(const struct speller *s, struct bytes name)
+bool normal_lease_id(struct buf *out, struct bytes value)
 {
-	if (s->sh)
-		return command_member(s->sh->w, name);
-	return name.n == 2 && name.p[0] == 's' && name.p[1] >= '1' && name.p[1] <= '9'
-		   ? (unsigned)(name.p[1] - '0')
-		   : 0;
+	int64_t id;
+
+	if (!go_parse_int(value, 16, &id, NULL))
+		return false;
+	buf_printf(out, "%" PRIx64, (uint64_t)id);
+	return true;
+}
+
+bool normal_integer(struct buf *out, struct bytes value)
+{
+	int64_t number;
+
+	if (!go_parse_int(value, 10, &number, NULL))
+		return false;
+	buf_put_i64(out, number);
+	return true;
+}
+
+bool normal_capitals(struct buf *out, struct bytes value)
+{
+	for (const char *c = value.p; c < value.p + value.n; c++)
+		buf_putc(out, (char)toupper((unsigned char)*c));
+	return true;
 }
 
 /* Appends each part of a list such as leader,S3, as a member's name where it is one. */
-static void put_members(struct buf *out, const struct speller *s, struct bytes list, char separator)
+static void put_members(struct speller *s, struct bytes list, char separator)
 {
 	struct bytes name;
 
 	while (bytes_split(&list, ',', &name)) {
-		unsigned member = member_of(s, name);
+		unsigned member = s->sh ? command_member(s->sh->w, name) : 0;
 
 		if (member)
-			buf_printf(out, "S%u", member);
-		else if (s->form >= SPELLING_NORMAL && bytes_is(name, "clients"))
-			buf_puts(out, "client");
+			buf_printf(&s->text, "S%u", member);
+		else if (name.n == 2 && name.p[0] == 's' && isdigit((unsigned char)name.p[1]))
+			normal_capitals(&s->text, name);
 		else
-			buf_put_bytes(out, name);
+			buf_put_bytes(&s->text, name);
 		if (list.n)
-			buf_putc(out, separator);
+			buf_putc(&s->text, separator);
 	}
 }
 
@@ -84,16 +102,6 @@ static bool put_client(struct speller *s, const struct command_row *row, struct 
 	return true;
 }
 
-/* A list stays one word only if the command has a normal form for it, as for a partition's group. */
-static void put_member_list(struct speller *s, const struct command_row *row, struct bytes word)
-{
-	struct buf list = {0};
-
-	put_members(&list, s, word, s->form >= SPELLING_NORMAL && row->normalize ? ',' : ' ');
-	put_value(s, row->normalize, buf_bytes(&list));
-	buf_free(&list);
-}
-
 /* The first argument stays one word, so that the key "/a b" is not taken for a key and a value. */
 static void put_argument(struct speller *s, const struct command_row *row, struct bytes word,
 			 bool is_first)
@@ -104,7 +112,7 @@ static void put_argument(struct speller *s, const struct command_row *row, struc
 	if (s->form != SPELLING_TYPED && put_client(s, row, word))
 		return;
 	if (s->form != SPELLING_TYPED && takes_members(row)) {
-		put_member_list(s, row, word);
+		put_members(s, word, ' ');
 		return;
 	}
 	buf_put_bytes(&s->text, word);
@@ -113,31 +121,47 @@ static void put_argument(struct speller *s, const struct command_row *row, struc
 			s->text.p[i] = '\x1f';
 }
 
-static bool takes_any_order(const struct parsed *p, struct bytes arguments)
+static int by_bytes(const void *a, const void *b)
 {
-	for (size_t i = 0; i < p->row->nflags; i++)
-		if (p->row->flags[i].orders_arguments && flag_bool(p, i))
-			return false;
-	return (p->row->group == GROUP_FAULTS || p->row->for_member) &&
-	       !bytes_find(arguments, BYTES("|"));
+	return bytes_cmp(*(const struct bytes *)a, *(const struct bytes *)b);
 }
 
-/* Rewrites the arguments, which are the text from offset `from` on, as one value or as sorted members. */
+/* Appends the arguments of a fault in the form's order; nothing if their order matters. */
+static void put_sorted(struct buf *out, enum spelling_form form, const struct parsed *p,
+		       struct bytes arguments)
+{
+	VEC(struct bytes) words = {0};
+
+	for (size_t i = 0; i < p->row->nflags; i++)
+		if (p->row->flags[i].orders_arguments && flag_bool(p, i))
+			return;
+	if (!arguments.n || bytes_find(arguments, BYTES("|")))
+		return;
+	while (arguments.n)
+		vec_push(&words, bytes_take(&arguments, ' '));
+	qsort(words.v, words.n, sizeof *words.v, by_bytes);
+	for (size_t i = 0; i < words.n; i++) {
+		buf_puts(out, i ? " " : "");
+		buf_put_bytes(out, words.v[form == SPELLING_ASCENDING ? i : words.n - 1 - i]);
+	}
+	vec_free(&words);
+}
+
+/* Rewrites the arguments, which are the text from offset `from` on. */
 static void normalize_arguments(struct speller *s, const struct parsed *p, size_t from)
 {
-	bool is_value = p->row->normalize && !takes_members(p->row);
 	size_t start = from + (s->text.n > from);
 	struct bytes arguments = {s->text.p + start, s->text.n - start};
 	struct buf normal = {0};
 
-	if (is_value)
+	if (p->row->normalize)
 		p->row->normalize(&normal, arguments);
-	else if (s->form >= SPELLING_ASCENDING && takes_any_order(p, arguments))
-		normal_put_sorted(&normal, arguments, ' ', s->form == SPELLING_DESCENDING);
+	else if (s->form >= SPELLING_ASCENDING &&
+		 (p->row->group == GROUP_FAULTS || p->row->for_member))
+		put_sorted(&normal, s->form, p, arguments);
 	if (normal.n) {
 		s->text.n = from;
-		buf_putc(&s->text, ' ');
-		buf_put_bytes(&s->text, buf_bytes(&normal));
+		buf_printf(&s->text, " %s", normal.p);
 	}
 	buf_free(&normal);
 }
@@ -156,7 +180,7 @@ static void put_flag(struct speller *s, const struct given_flag *f)
 	else if (f->row->type == FLAG_DURATION && s->form >= SPELLING_NORMAL)
 		go_put_duration(&s->text, f->value.number);
 	else if (s->form != SPELLING_TYPED && f->row == &global_flags[GLOBAL_ENDPOINTS])
-		put_members(&s->text, s, f->value.text, ',');
+		put_members(s, f->value.text, ',');
 	else
 		put_value(s, f->row->normalize, f->value.text);
 }
@@ -204,7 +228,7 @@ void spelling_put_normal(struct buf *out, const struct command_row *row, struct 
 	if (s.text.n == out->n) {
 		buf_putc(&s.text, ' ');
 		if (takes_members(row))
-			put_member_list(&s, row, word);
+			put_members(&s, word, ',');
 		else
 			put_value(&s, row->normalize, word);
 	}
@@ -215,7 +239,8 @@ void spelling_put_normal(struct buf *out, const struct command_row *row, struct 
 
 static const char *name_of(const struct speller *s, const struct command_line *l)
 {
-	bool names_member = s->form != SPELLING_TYPED && l->nargs && member_of(s, l->args[0]);
+	bool names_member =
+	    s->form != SPELLING_TYPED && l->nargs && command_member(s->sh->w, l->args[0]);
 
 	return names_member && l->row->for_member ? l->row->for_member : l->row->name;
 }

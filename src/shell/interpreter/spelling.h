@@ -38,6 +38,8 @@ const struct spelling *spelling_of(const struct shell *sh, const struct command_
 /* Appends a space and the word, in its normal form if it is an argument or a --name=value of the
  * command. */
 void spelling_put_normal(struct buf *out, const struct command_row *row, struct bytes word);
+/* Normal forms: short hexadecimal, decimal without a plus sign or leading zeros, and upper case. */
+value_normalizer normal_lease_id, normal_integer, normal_capitals;
 /* Appends the flags as a spelling has them, each after a space. */
 void spelling_put_flags(struct buf *out, const struct parsed *p);
 /* Appends a word as it must be typed: in quotes, unless it needs none. */

@@ -173,7 +173,7 @@ struct command_row {
 	const char *versions; /* where etcd's answer depends on its version; NULL: nowhere */
 	/* completion of the positional arguments: "@key", "@member ..."; NULL */
 	const char *arguments;
-	/* Gets the arguments, joined by spaces, or else each list of members; may be NULL. */
+	/* Gets the arguments, joined by spaces.  NULL: they have one spelling, or are members. */
 	value_normalizer *normalize;
 	struct command_offer offers[COMMAND_OFFERS];
 	const struct flag_row *flags;

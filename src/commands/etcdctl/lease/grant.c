@@ -1,6 +1,6 @@
 /* lease grant (etcd: lease_command.go). */
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
+#include "shell/interpreter/spelling.h"
 #include "base/go/number.h"
 #include "shell/interpreter/scratch.h"
 

@@ -8,7 +8,7 @@
 
 #include "base/go/number.h"
 #include "shell/interpreter/streams.h"
-#include "shell/interpreter/normal_form.h"
+#include "shell/interpreter/spelling.h"
 
 enum { KEEP_ONCE, KEEP_FLAGS };
 enum { PHASE_ONCE = 0, PHASE_AGAIN = 1 };

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
+#include "shell/interpreter/spelling.h"
 #include "shell/interpreter/scratch.h"
 
 /* The client's struct for the answer has no marshaler (etcd: printer.go, pbPrinter). */

@@ -1,7 +1,7 @@
 /* lease timetolive (etcd: lease_command.go).  The client sets no limit of its own: without a leader
  * it waits. */
 #include "shell/interpreter/command.h"
-#include "shell/interpreter/normal_form.h"
+#include "shell/interpreter/spelling.h"
 
 enum { TTL_KEYS, TTL_FLAGS };
 
