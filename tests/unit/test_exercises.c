@@ -104,9 +104,16 @@ static struct exercise *load_with_line(const char *line)
 
 static void a_stored_copy_keeps_its_slips(void **state)
 {
-	static const char *const slips[] = {"allow gte",	   "response put /a",
-					    "response put * ->OK", "response put * # why",
-					    "probe get /a -> “a”", "trace S1 aply *"};
+	static const char *const slips[] = {"allow gte",
+					    "response put /a",
+					    "response put * ->OK",
+					    "response put * # why",
+					    "probe get /a -> “a”",
+					    "trace S1 aply *",
+					    "response wait >10",
+					    "response put * or response del *",
+					    "trace * lease expire *",
+					    "probe get -> *"};
 	struct buf text = {0};
 
 	(void)state;
@@ -125,6 +132,32 @@ static void a_stored_copy_keeps_its_slips(void **state)
 		exercise_free(copy);
 	}
 	buf_free(&text);
+}
+
+static void operators_are_checked_by_the_kind_of_exercise(void **state)
+{
+	static const char *const cases[][2] = {
+	    {"safe\n#! setup N=1\n#? Q\n#! goal G\n#! probe get /a -> /a >=$N\n", NULL},
+	    {"safe\n#! setup N=1\n#? Q\n#! goal G\n#! trace S1 commit $N\n", NULL},
+	    {"safe\n#! setup N=1\n#? Q\n#! goal G\n#! probe get /a -> /a <$N\n", "t:6: \"<$N\""},
+	    {"safe\n#? Q\n#! goal G\n#! probe get /a -> /a 1 or undisturbed\n", "t:5: \"or\""},
+	    {"predict\n#? Q\n#! goal G\n#! probe get /a -> /a >=$ANSWER\n", "t:5: \">=$ANSWER\""},
+	    {"predict\n#? Q\n#! goal G\n#! probe get /a -> /a 1 and answer no\n", "t:5: \"and\""},
+	    {"predict\n#? Q\n#! goal G\n#! answer >5\n", NULL},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct buf text = {0};
+
+		buf_printf(&text, "# T\n#! exercise t %s", cases[i][0]);
+		struct exercise *e = exercise_load("t", buf_bytes(&text));
+
+		assert_contains(e->error ? e->error : "valid", cases[i][1] ? cases[i][1] : "valid");
+		assert_true(!e->error == !cases[i][1]);
+		exercise_free(e);
+		buf_free(&text);
+	}
 }
 
 static void a_pattern_that_cannot_match_is_rejected(void **state)
@@ -154,7 +187,7 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"response get a --rev=0x1", "\"--rev=0x1\" can never match: expected --rev=1"},
 	    {"response get a --limit=010", "expected --limit=8"},
 	    {"response get a --rev=+2", "expected --rev=2"},
-	    {"response get a --rev=>=2", "can never match"},
+	    {"response get a --rev=>=2", "is only text here"},
 	    {"response get a --rev=1 --limit=1 --rev=2", "each flag once"},
 	    {"response get a --command-timeout=5", "can never match"},
 	    {"response get * --consistency=serializable *", "with a valid value"},
@@ -208,6 +241,50 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"allow get * --rev 2", "can never match"},
 	    {"allow lease", "unknown command"},
 	    {"allow put “/a” *", "typographic"},
+	    {"response wait >10", "\">10\" is only text here: expected the only comparison"},
+	    {"response wait >= 10", "or \\ before a literal word"},
+	    {"response wait >=10s", "such as >=10"},
+	    {"response net --delay=>=50ms", "such as >=10"},
+	    {"allow wait <=5", "such as >=10"},
+	    {"probe get /a -> /a <5", "such as >=10"},
+	    {"probe get /a -> /a !=1", "such as >=10"},
+	    {"probe get /a -> /a !$X", "such as >=10"},
+	    {"probe get /a -> /a >=$X", "such as >=10"},
+	    {"response del * -> =0", "such as >=10"},
+	    {"trace S? commit > 2", "such as >=10"},
+	    {"response put * or response del *",
+	     "\"or\" is only text here: expected each condition"},
+	    {"response put * -> OK then response as A get *", "or \\ before a literal word"},
+	    {"response put * -> OK and not probe get /a -> /a 1", "a `#!` line of its own"},
+	    {"response put * or response * -> Error: *", "a `#!` line of its own"},
+	    {"probe get /a or probe get /b -> /a 1", "a `#!` line of its own"},
+	    {"probe get /a -> and trace S1 fault *", "a `#!` line of its own"},
+	    {"trace * fault * or trace client fault *", "a `#!` line of its own"},
+	    {"trace * lease expire *",
+	     "expected `lease ID granted|renewed ttl N` or `lease ID expired|revoked` or `lease "
+	     "lessor promoted`; put \\ before"},
+	    {"trace * lease expired *", "`lease ID expired|revoked`"},
+	    {"trace * lease * expire *", "`lease ID expired|revoked`"},
+	    {"trace S? lease revoke *", "`lease ID expired|revoked`"},
+	    {"trace S? lease 0000000000000001 expired", "`lease ID expired|revoked`"},
+	    {"trace S? apply * put /a", "`apply N ... revision N`"},
+	    {"trace S? append put *", "`append N term N ...`"},
+	    {"trace S? role Leader *", "candidate|leader term N`"},
+	    {"trace S? role leader", "candidate|leader term N`"},
+	    {"trace S? event w1 put *", "PUT|DELETE"},
+	    {"trace S? event PUT *", "PUT|DELETE"},
+	    {"trace S? watch w1 cancelled *", "created|canceled"},
+	    {"trace S? watch w1 stalled", "created|canceled"},
+	    {"trace S1 send heartbeat *", "MsgTYPE"},
+	    {"trace S1 recv * to S2", "from SN"},
+	    {"trace S1 fsync", "`fsync N`"},
+	    {"trace S1 commit index *", "`commit N`"},
+	    {"trace S1 truncate 2", "`truncate N term N`"},
+	    {"probe get /a /b /c --prefix --from-key -> *", "cannot be set at the same time"},
+	    {"probe get /a --endpoints=S3 --consistency=serializable -> *", "unknown consistency"},
+	    {"probe put /b 1; get -> *", "needs one argument"},
+	    {"probe lease timetolive one -> *", "bad lease ID"},
+	    {"probe wait soon; get /a -> *", "wait needs a duration"},
 	};
 
 	(void)state;
@@ -273,6 +350,26 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	    "response put a {\"x\":1}",
 	    "probe get /b -> /b «don’t»",
 	    "allow put, compact, lease *, as A get",
+	    "probe get /v -> /v request and response",
+	    "probe get /v -> * request and response *",
+	    "probe get /v -> /v done, wait",
+	    "probe txn if 'version(\"/a\") > \"1\"' then 'get /a' -> SUCCESS *",
+	    "probe get /v -> /v this \\or response del *",
+	    "probe put /v '>5'; get /v -> /v \\>5",
+	    "probe endpoint health -> * took = 0s",
+	    "response put /v >=1.2.0",
+	    "response put /v <none>",
+	    "response wait >=0.5",
+	    "probe get /a --endpoints=S4 -> /a 1",
+	    "probe get /a --endpoints S4 -> /a 1",
+	    "probe put /a 1 --lease=5 -> OK",
+	    "probe get /a --rev=99 -> /a 1",
+	    "probe show S4 -> *",
+	    "trace * lease revoke *",
+	    "trace * \\lease revision *",
+	    "trace * fault reply * lost",
+	    "trace S? lease * expire*",
+	    "trace S? commit >=2",
 	};
 
 	(void)state;
@@ -527,6 +624,7 @@ int main(void)
 	    cmocka_unit_test(the_commands_of_a_file_are_limited),
 	    cmocka_unit_test(a_pattern_that_cannot_match_is_rejected),
 	    cmocka_unit_test(a_stored_copy_keeps_its_slips),
+	    cmocka_unit_test(operators_are_checked_by_the_kind_of_exercise),
 	    cmocka_unit_test(an_unusual_pattern_that_can_match_is_accepted),
 	    cmocka_unit_test(the_spelling_of_each_example_has_enough_arguments),
 	    cmocka_unit_test(a_never_is_judged_at_the_end_of_the_instant),

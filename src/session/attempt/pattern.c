@@ -36,6 +36,15 @@ struct bytes pattern_flag_name(struct bytes word)
 	return (struct bytes){word.p, equals ? (size_t)(equals - word.p) : word.n};
 }
 
+struct bytes pattern_literal_start(struct bytes word)
+{
+	size_t n = 0;
+
+	while (n < word.n && !strchr("*?[\\$", word.p[n]))
+		n++;
+	return (struct bytes){word.p, n};
+}
+
 void pattern_put_words(struct buf *out, struct bytes text)
 {
 	enum { SHOWN_MAX = 200 }; /* bytes */

@@ -24,6 +24,8 @@ bool pattern_is_literal(struct bytes pattern);
 struct bytes pattern_next_word(struct bytes *text);
 /* Returns the word up to its first `=`. */
 struct bytes pattern_flag_name(struct bytes word);
+/* Returns the word up to its first wildcard or variable. */
+struct bytes pattern_literal_start(struct bytes word);
 /* Appends the start of a text as one line that is safe to show, with one space between its words. */
 void pattern_put_words(struct buf *out, struct bytes text);
 

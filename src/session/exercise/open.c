@@ -1,7 +1,10 @@
 #include "session/exercise/open.h"
 
+#include "base/split.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/simulator/rows.h"
 #include "session/exercise/catalog.h"
+#include "shell/interpreter/command.h"
 #include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/results.h"
 
@@ -48,26 +51,31 @@ static const struct exercise_command *run_set_up(struct stage *d, const struct e
 }
 
 /* Whether the command's arguments are right or wrong whatever the student has done. */
-static bool has_fixed_arguments(const struct command_line *l)
+static bool has_fixed_arguments(const struct world *w, const struct command_line *l)
 {
-	for (size_t i = 0; i < l->nargs; i++)
-		if (memchr(l->args[i].p, '$', l->args[i].n) ||
-		    bytes_starts(l->args[i], BYTES("--endpoints")))
+	for (size_t i = 0; i < l->nargs; i++) {
+		struct bytes value = l->args[i];
+
+		if (memchr(value.p, '$', value.n) ||
+		    (bytes_is(bytes_take(&value, '='), "--endpoints") && !command_member(w, value)))
 			return false;
-	return !l->block.p &&
-	       (l->row == &cmd_put || l->row == &cmd_get || l->row == &cmd_del ||
-		l->row == &cmd_txn || l->row == &cmd_compact || l->row == &cmd_lease_grant);
+	}
+	return !l->block.p && (l->row == &cmd_put || l->row == &cmd_get || l->row == &cmd_del ||
+			       l->row == &cmd_txn || l->row == &cmd_compact ||
+			       l->row == &cmd_lease_grant || l->row == &cmd_lease_revoke ||
+			       l->row == &cmd_lease_timetolive || l->row == &cmd_wait);
 }
 
 /* Returns the first command that rejects its arguments; NULL if there is none. */
-static const struct exercise_command *try_rival(struct shell *sh, const struct exercise *e,
-						struct index_range commands, struct buf *err)
+static const struct exercise_command *try_commands(struct shell *sh, const struct exercise *e,
+						   struct index_range commands, struct buf *err)
 {
 	const struct exercise_command *failed = NULL;
 	struct command_line l = {0};
 
 	for (size_t i = commands.first; !failed && i < commands.first + commands.n; i++) {
-		if (!command_line_peek(&l, e->commands.v[i].text) || !has_fixed_arguments(&l))
+		if (!command_line_peek(&l, e->commands.v[i].text) ||
+		    !has_fixed_arguments(sh->w, &l))
 			continue;
 		struct shell *copy = shell_copy(sh);
 		if (!shell_try(copy, &l)) {
@@ -80,7 +88,7 @@ static const struct exercise_command *try_rival(struct shell *sh, const struct e
 	return failed;
 }
 
-/* Invalidates the exercise if a set-up or a rival's command is rejected.  Returns e. */
+/* Invalidates the exercise if a command of a set-up, a rival or a probe is rejected.  Returns e. */
 static struct exercise *check_commands(struct exercise *e)
 {
 	struct buf err = {0};
@@ -94,8 +102,10 @@ static struct exercise *check_commands(struct exercise *e)
 	const struct exercise_command *failed = NULL;
 	for (size_t i = 0; !failed && i < e->set_ups.n; i++)
 		failed = run_set_up(&d, e, e->set_ups.v[i].commands, &err);
-	for (size_t i = 0; !failed && i < e->rivals.n; i++)
-		failed = try_rival(d.sh, e, e->rivals.v[i], &err);
+	for (size_t i = 0; !failed && !e->is_stored && i < e->rivals.n; i++)
+		failed = try_commands(d.sh, e, e->rivals.v[i], &err);
+	for (size_t i = 0; !failed && !e->is_stored && i < e->conditions.n; i++)
+		failed = try_commands(d.sh, e, e->conditions.v[i].commands, &err);
 	if (failed)
 		exercise_fail(e, failed->line, "%s", buf_str(&err));
 	stage_free(&d);

@@ -4,8 +4,8 @@
 
 #include "session/script/stage.h"
 
-/* Returns a new exercise like exercise_parse, but also marks it invalid if a set-up or a rival's
- * command is rejected. */
+/* Returns a new exercise like exercise_parse, but also marks it invalid if a command of a set-up, a
+ * rival or a probe is rejected. */
 struct exercise *exercise_load(const char *path, struct bytes text);
 /* Likewise for a stored copy, in which slips are accepted (exercise_slip). */
 struct exercise *exercise_load_stored(const char *path, struct bytes text);

@@ -263,6 +263,7 @@ bool parse_allow(struct exercise *e, struct bytes text, size_t line)
 				     "missing commands: expected `allow get, put, faults`");
 	pattern_check_typography(e, text, line);
 	while (!e->error && bytes_split(&text, ',', &item)) {
+		pattern_check_operators(e, item, line);
 		if (bytes_is(without_outer_whitespace(item), "faults"))
 			pattern = BYTES("faults");
 		else
@@ -397,7 +398,7 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 		return parse_command_pattern(e, text, line, false, &c->subject);
 	c->subject = keep(e, text);
 	e->reads_trace = true;
-	return pattern_check_trace(e, text, line);
+	return pattern_check_comment(e, text, line) && pattern_check_trace(e, text, line);
 }
 
 static bool is_in_history(const struct exercise_condition *c)
@@ -448,6 +449,8 @@ bool parse_condition(struct exercise *e, struct exercise_check *check, struct by
 	if (e->kind != EXERCISE_PREDICT && bytes_find(text, BYTES("$ANSWER")))
 		return exercise_fail(e, line, "$ANSWER has a value only in a predict exercise");
 	c.kind = (enum condition_kind)kind;
+	if (c.kind != CONDITION_ANSWER && !pattern_check_operators(e, text, line))
+		return false;
 	if (!check_link(e, &c, line) || !parse_operands(e, &c, text, line) ||
 	    !pattern_check_comment(e, c.subject, line) || !pattern_check_comment(e, c.output, line))
 		return false;

@@ -2,25 +2,17 @@
 
 #include <ctype.h>
 
+#include "base/decimal.h"
 #include "commands/etcdctl/rows.h"
 #include "etcd/api/version.h"
 #include "session/attempt/pattern.h"
+#include "session/exercise/trace_shape.h"
 #include "session/exercise/typography.h"
 #include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/shell.h"
 #include "shell/interpreter/spelling.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "sim/cluster/client/address.h"
-
-/* The word up to its first wildcard or variable. */
-static struct bytes literal_start(struct bytes word)
-{
-	size_t n = 0;
-
-	while (n < word.n && !strchr("*?[\\$", word.p[n]))
-		n++;
-	return (struct bytes){word.p, n};
-}
 
 static bool is_flag(struct bytes word)
 {
@@ -96,7 +88,8 @@ static bool rejects_arguments(const struct command_row *row, struct bytes words)
 	size_t at = line.n;
 
 	for (struct bytes word; (word = pattern_next_word(&words)).n && !is_flag(word) &&
-				pattern_is_literal(word) && literal_start(word).n == word.n;) {
+				pattern_is_literal(word) &&
+				pattern_literal_start(word).n == word.n;) {
 		spelling_put_word(&line, word);
 		buf_putc(&line, ' ');
 	}
@@ -141,7 +134,7 @@ static bool can_begin_flag(struct bytes start, const struct flag_row *f)
 /* A flag without wildcards must be its own spelling.  Otherwise `spelled` gets that, if it has one. */
 static bool can_match_flag(const struct command_row *row, struct bytes word, struct buf *spelled)
 {
-	struct bytes start = literal_start(word);
+	struct bytes start = pattern_literal_start(word);
 	bool can = false;
 
 	if (start.n == word.n) {
@@ -167,7 +160,7 @@ static bool replaces_operand(const struct command_row *row, struct bytes flags)
 	for (struct bytes word; name && (word = pattern_next_word(&flags)).n;) {
 		if (pattern_matches(word, bytes_of(name), BYTES("")))
 			return true;
-		if (bytes_cmp(literal_start(word), bytes_of(name)) > 0)
+		if (bytes_cmp(pattern_literal_start(word), bytes_of(name)) > 0)
 			break; /* flags are sorted, so no later wildcard can match it */
 	}
 	return false;
@@ -184,7 +177,8 @@ static void check_operand_count(const struct command_row *row, struct bytes word
 	for (struct bytes rest = words, word; (word = pattern_next_word(&rest)).n && !is_flag(word);
 	     flags = rest) {
 		is_open |= bytes_is(word, "*") || memchr(word.p, '$', word.n);
-		needs.has_flag &= !bytes_starts(BYTES("--"), literal_start(word)); /* as *loss* */
+		needs.has_flag &=
+		    !bytes_starts(BYTES("--"), pattern_literal_start(word)); /* as *loss* */
 		operands++;
 	}
 	if (is_open || row->is_program || row->has_clauses)
@@ -219,7 +213,7 @@ static const char *check_word(const struct command_row *row, struct bytes word,
 		return "-> before an output; put \\ before a literal word";
 	if ((word.p[0] == '"' || word.p[0] == '\'') && !bytes_is(word, "\"\""))
 		return "a word without quotes, or \\ before a literal one";
-	if (is_flag(word) || !literal_start(word).n || row->is_program)
+	if (is_flag(word) || !pattern_literal_start(word).n || row->is_program)
 		return NULL;
 	if (row->has_clauses)
 		return "only flags, since patterns do not see the clauses";
@@ -316,8 +310,9 @@ static bool check_choice(struct exercise *e, struct bytes word, const struct buf
 
 bool pattern_check_trace(struct exercise *e, struct bytes pattern, size_t line)
 {
-	struct bytes place = pattern_next_word(&pattern), kind = pattern_next_word(&pattern);
-	struct buf places = {0}, kinds = {0};
+	struct bytes rest = pattern, place = pattern_next_word(&rest),
+		     kind = pattern_next_word(&rest);
+	struct buf places = {0}, kinds = {0}, shapes = {0};
 
 	for (unsigned i = 0; i < ADDRESS_REAL; i++)
 		buf_printf(&places, " %s", link_end_name(i));
@@ -325,6 +320,9 @@ bool pattern_check_trace(struct exercise *e, struct bytes pattern, size_t line)
 		buf_printf(&kinds, " %s", trace_kind_name(k));
 	if (!bytes_is(place, "*") && check_choice(e, place, &places, line))
 		check_choice(e, kind, &kinds, line);
+	if (!trace_shape_fits(pattern, &shapes))
+		exercise_slip(e, line, "this trace line can never match: expected %s", shapes.p);
+	buf_free(&shapes);
 	buf_free(&places);
 	buf_free(&kinds);
 	return !e->error;
@@ -355,6 +353,63 @@ bool pattern_check_comment(struct exercise *e, struct bytes pattern, size_t line
 			return exercise_slip(
 			    e, line,
 			    "a pattern has no comment: remove it, or write \\# for the character");
+	return !e->error;
+}
+
+/* Whether the word is a comparison other than >=N, alone or with the next word.  Outputs have a
+ * lone =, and => is taken for an arrow. */
+static bool is_comparison(const struct exercise *e, struct bytes word, struct bytes next)
+{
+	size_t from = is_flag(word) ? pattern_flag_name(word).n + 1 : 0, end = from;
+
+	while (end < word.n && strchr("<>!=", word.p[end]))
+		end++;
+	struct bytes operand = end < word.n ? (struct bytes){word.p + end, word.n - end} : next;
+	bool is_variable = bytes_starts(operand, BYTES("$"));
+
+	if (end == strlen(">=") && end < word.n && bytes_starts(word, BYTES(">=")) &&
+	    (is_variable ? e->kind == EXERCISE_SAFE : decimal_read(operand, &(struct decimal){0})))
+		return false;
+	return end > from && !bytes_is(word, "=") && !bytes_is(word, "=>") &&
+	       (is_variable || decimal_is_quantity(operand));
+}
+
+static bool begins_condition(const struct exercise *e, struct bytes words)
+{
+	struct bytes kind = pattern_next_word(&words);
+
+	if (bytes_is(kind, "not"))
+		kind = pattern_next_word(&words);
+	struct bytes rest = words, first = pattern_next_word(&rest),
+		     second = pattern_next_word(&rest);
+
+	if (bytes_is(kind, "trace"))
+		return second.n && (bytes_is(first, "client") || strchr("*SPEK", first.p[0]));
+	if (bytes_is(kind, "response") || bytes_is(kind, "probe"))
+		return begins_with_command(words) ||
+		       ((bytes_is(first, "*") || bytes_is(first, "as")) && second.n);
+	return e->kind == EXERCISE_PREDICT ? bytes_is(kind, "answer") && first.n && !second.n
+					   : bytes_is(kind, "undisturbed") && !first.n;
+}
+
+bool pattern_check_operators(struct exercise *e, struct bytes pattern, size_t line)
+{
+	for (struct bytes word; (word = pattern_next_word(&pattern)).n;) {
+		struct bytes rest = pattern;
+		bool is_link =
+		    bytes_is(word, "or") || bytes_is(word, "and") || bytes_is(word, "then");
+		const char *expected = is_link && begins_condition(e, pattern)
+					   ? "each condition on a `#!` line of its own"
+				       : is_comparison(e, word, pattern_next_word(&rest))
+					   ? "the only comparison, a word such as >=10"
+					   : NULL;
+
+		if (expected)
+			exercise_slip(
+			    e, line,
+			    "\"%.*s\" is only text here: expected %s, or \\ before a literal word",
+			    (int)word.n, word.p, expected);
+	}
 	return !e->error;
 }
 
