@@ -201,14 +201,13 @@ static struct response *status(struct member *m, const struct server_env *env)
 {
 	struct response *r = server_response(m, REQ_STATUS);
 	struct member_status *s = heap_alloc(m->answers, sizeof *s);
-	uint64_t lead = raft_lead(m->raft);
 
 	*s = (struct member_status){
 	    .version = etcd_release(env->set->etcd_version)->server,
 	    .db_size = m->file_size,
 	    .db_size_in_use = server_file_size(m->store.size),
-	    .leader = lead,
-	    .raft_index = raft_commit(m->raft),
+	    .leader = m->lead_seen,
+	    .raft_index = server_commit_seen(m),
 	    .raft_applied_index = m->applied,
 	    .raft_term = m->applied_term,
 	    .is_learner = server_is_learner(m),

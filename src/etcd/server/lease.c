@@ -114,7 +114,7 @@ const struct response *server_lease_answer(struct member *m, struct server_env *
 {
 	int64_t now_ms = server_clock_ms(m, env->now_ms);
 
-	if (!m->lessor.primary || m->applied < raft_commit(m->raft) ||
+	if (!m->lessor.primary || m->applied < server_commit_seen(m) ||
 	    is_running_out(m, req, now_ms))
 		return NULL;
 	struct response *r = server_response(m, req->kind);

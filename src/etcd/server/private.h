@@ -43,10 +43,10 @@ struct response *server_apply_txn(struct member *m, const struct txn_request *t,
 				  struct row_memo *memo);
 /* Why a transaction that writes is refused by a member at which nobody waits for it. */
 enum error server_refuse_txn(struct member *m, const struct txn_request *t);
-/* Does anybody here wait for what is being worked out?  Where nobody does etcd strikes the reads
- * out of a transaction that writes, and so also what they would have been refused for: then this
- * member goes another way than the one that was asked (etcd: apply.go, removeNeedlessRangeReqs;
- * etcd issue 18667). */
+/* Whether a client of this member waits for the response to the request that is being executed.
+ * If none does, etcd removes the reads from a transaction that writes.  A read that fails therefore
+ * aborts the transaction only on the client's member, whose store then differs from the others'
+ * (etcd: apply.go, removeNeedlessRangeReqs; etcd issue 18667). */
 static inline bool server_is_heard(const struct member *m)
 {
 	return m->answers == m->heap;
@@ -137,6 +137,9 @@ void server_hold_snapshot(struct member *m, struct server_env *env, const struct
 void server_applied_all(struct member *m, struct server_env *env);
 
 /* ready.c */
+/* Returns the commit index as of the last Ready (etcd: getCommittedIndex).  Raft's own may be higher,
+ * because Raft handles messages while the server waits for an fsync. */
+uint64_t server_commit_seen(const struct member *m);
 /* The process cannot go on: the world ends it after this event. */
 void server_fail(struct member *m, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* An entry or a snapshot has been applied, for which sending may wait. */

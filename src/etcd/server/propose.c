@@ -280,7 +280,7 @@ static void dispatch(struct member *m, struct server_env *env, struct waiting *w
 					  txn_is_serializable(&req->txn))) {
 		server_answer_read(m, env, w);
 	} else if (request_is_write(req) && req->kind != REQ_AUTHENTICATE) {
-		if (raft_commit(m->raft) > m->applied + 5000)
+		if (server_commit_seen(m) > m->applied + 5000)
 			server_reply_error(m, env, w, ERR_TOO_MANY_REQUESTS);
 		else
 			server_begin_write(m, env, w);

@@ -54,6 +54,13 @@ void server_fail(struct member *m, const char *fmt, ...)
 	buf_free(&text);
 }
 
+uint64_t server_commit_seen(const struct member *m)
+{
+	const struct ready_cycle *c = &m->cycle;
+
+	return (c->busy && c->has_hard_state ? c->hard_state : m->storage.hard_state).commit;
+}
+
 /* An fsync takes what the disk takes. */
 static void cause_fsync(struct member *m, struct server_env *env)
 {
@@ -304,7 +311,8 @@ void server_poll(struct member *m, struct server_env *env)
 		   rd.committed[rd.ncommitted - 1]->index >= rd.entries[0]->index;
 	size_t now = own ? 0 : rd.ncommitted;
 	m->cycle.apply_after = own ? rd.ncommitted : 0;
-	if (sends_first(m, env) && m->cycle.messages.n)
+	m->cycle.append_is_unrecorded = sends_first(m, env) && m->cycle.messages.n;
+	if (m->cycle.append_is_unrecorded)
 		server_cause(m, env, WORK_SEND, 0);
 	else
 		begin_write(m, env);

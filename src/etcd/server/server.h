@@ -224,6 +224,8 @@ struct waiting {
 struct ready_cycle {
 	bool busy;
 	bool must_sync, has_hard_state, sent, synced;
+	/* Set if the leader sends before it writes; the observer clears it. */
+	bool append_is_unrecorded;
 	int64_t began_ms;
 	uint32_t fsync_ms;   /* that its write takes */
 	size_t apply_after;  /* entries of the Ready that are applied only once it is written */

@@ -243,6 +243,15 @@ static inline bool end_look(struct checker *c, const struct world *w)
 	return holds(c);
 }
 
+/* A deposed leader acts as one until its fsync ends and it takes the next Ready. */
+static void note_unaware_leaders(struct checker *c, const struct world *w)
+{
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (c->members[i].up && c->members[i].raft.role != STATE_LEADER &&
+		    w->members[i]->role_seen == STATE_LEADER)
+			c->deposed_ms = w->now_ms;
+}
+
 bool check_step(struct checker *c, const struct world *w)
 {
 	bool anew = w->cluster != c->cluster && holds(c);
@@ -257,6 +266,8 @@ bool check_step(struct checker *c, const struct world *w)
 		check_calls_begin(c, w);
 	check_each(c, w, new.written, check_disk);
 	check_each(c, w, new.touched, check_raft);
+	if (c->model.leases.n || c->model.ended.n)
+		note_unaware_leaders(c, w);
 	if (c->model.leases.n && etcd_has(w->cfg.etcd_version, ETCD_STUCK_LEADER_KEEPS_LEASES))
 		check_each(c, w, new.touched, check_stuck_leader);
 	if (w->nflights != c->nflights)

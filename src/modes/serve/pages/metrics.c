@@ -79,14 +79,13 @@ static void put_server(struct buf *out, const struct world *w, const struct memb
 		   etcd_release(w->cfg.etcd_version)->server);
 	put_family(out, "etcd_server_id", "gauge", "The member's ID.");
 	buf_printf(out, "etcd_server_id{server_id=\"%" PRIx64 "\"} 1\n", m->id);
-	gauge(out, "etcd_server_has_leader", raft_lead(m->raft) != 0,
-	      "1 if the member knows a leader.");
-	gauge(out, "etcd_server_is_leader", raft_role(m->raft) == STATE_LEADER,
+	gauge(out, "etcd_server_has_leader", m->lead_seen != 0, "1 if the member knows a leader.");
+	gauge(out, "etcd_server_is_leader", m->role_seen == STATE_LEADER,
 	      "1 if the member is the leader.");
 	gauge(out, "etcd_server_is_learner", server_is_learner(m), "1 if the member is a learner.");
 	counter(out, "etcd_server_leader_changes_seen_total", m->stats.leader_changes,
 		"New leaders seen.");
-	gauge(out, "etcd_server_proposals_committed_total", (int64_t)raft_commit(m->raft),
+	gauge(out, "etcd_server_proposals_committed_total", (int64_t)m->storage.hard_state.commit,
 	      "The commit index.");
 	gauge(out, "etcd_server_proposals_applied_total", (int64_t)m->applied,
 	      "The applied index.");

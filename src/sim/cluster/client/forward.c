@@ -84,7 +84,7 @@ static unsigned whom_to_ask(const struct world *w, const struct member *m, struc
 		at->asked = 0;
 	if (at->asked)
 		return at->asked;
-	unsigned leader = world_member_in_cluster(w, m->cluster, raft_lead(m->raft));
+	unsigned leader = world_member_in_cluster(w, m->cluster, m->lead_seen);
 	if (!leader || apparent_life(world_member(w, leader)) == NO_PROCESS)
 		return 0;
 	at->asked = (uint8_t)leader;
