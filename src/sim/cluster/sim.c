@@ -22,6 +22,14 @@ static inline void changed(struct world *w, struct member *m, const struct obser
 		watch_client_move_all(w);
 }
 
+/* A leader that sends before its WAL write has already appended the entries to its log in memory. */
+static inline void observe_early_append(struct world *w, struct member *m)
+{
+	if (m->cycle.append_is_unrecorded && member_alive(m))
+		observe_append(w, m);
+	m->cycle.append_is_unrecorded = false;
+}
+
 static void run_tick(struct world *w, struct member *m)
 {
 	struct server_env env = sim_env(w);
@@ -109,7 +117,8 @@ static void run_append(struct world *w, struct member *m)
 	struct server_env env = sim_env(w);
 	struct observed before = observe_before(m);
 
-	observe_append(w, m);
+	if (!m->cycle.sent)
+		observe_append(w, m);
 	server_append(m, &env);
 	changed(w, m, &before);
 }
@@ -144,6 +153,7 @@ static void run_send(struct world *w, struct member *m)
 {
 	struct observed before = observe_before(m);
 
+	observe_early_append(w, m); /* if a fault or another member's event has caused the Ready */
 	net_send_ready(w, m);
 	changed(w, m, &before);
 }
@@ -385,6 +395,8 @@ static inline void end_event(struct world *w, unsigned member)
 {
 	struct member *m = member ? world_member(w, member) : NULL;
 
+	if (m)
+		observe_early_append(w, m);
 	if (m && m->reads_moved)
 		stages_note_reads(w, m);
 	if (m && m->kill_at == KILL_WHEN_FOLLOWER)
