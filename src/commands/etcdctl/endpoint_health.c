@@ -75,6 +75,9 @@ static void print_all(struct shell *s, struct job *j)
 	}
 }
 
+/* Each endpoint's `took`, which is the time of its read and excludes the list of alarms. */
+static const struct job_state_kind read_times_kind = {sizeof(int64_t[MEMBERS_MAX])};
+
 /* What a job keeps of each call, to be put in another order. */
 struct answer {
 	uint64_t call;
@@ -105,6 +108,7 @@ static void sort_answers(struct shell *s, struct job *j)
 		all[i] = answer_at(j, i);
 	for (size_t i = 0; i < j->nshown; i++)
 		put_answer(j, i, &all[j->id >> i & 1 ? alarms++ : errors++]);
+	memcpy(j->took_ms, job_state(j, &read_times_kind), sizeof j->took_ms);
 	print_all(s, j);
 }
 
@@ -115,6 +119,7 @@ static void ask_for_alarms(struct shell *s, struct job *j)
 	struct answer bad[MEMBERS_MAX];
 	size_t nbad = 0;
 
+	memcpy(job_add_state(j, &read_times_kind), j->took_ms, sizeof j->took_ms);
 	j->ncalls = 0;
 	for (size_t i = 0; i < j->nshown; i++) {
 		struct answer a = answer_at(j, i);
