@@ -6,7 +6,7 @@
  * time has passed, but ticks that were missed are not made up for (Go's ticker drops them; the one
  * that it would keep is left out here).
  *
- * Others notice in their own time: peers after peer_notice_ms, clients after CLIENT_NOTICE_MS.
+ * Clients notice after CLIENT_NOTICE_MS.  Peers do so only on etcd 3.4, after peer_notice_ms.
  */
 #include "sim/cluster/private.h"
 

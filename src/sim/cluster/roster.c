@@ -14,6 +14,12 @@
 
 /* ---- connections ---- */
 
+/* From etcd 3.5 on only TCP's keep-alives test a connection, and a paused process's kernel answers them. */
+static bool pause_keeps_connections(const struct world *w)
+{
+	return etcd_has(w->cfg.etcd_version, ETCD_PEER_STREAMS_KEEP_ALIVE);
+}
+
 int64_t roster_active_since(const struct world *w, unsigned from, unsigned to)
 {
 	const struct member *peer = world_member(w, to);
@@ -23,7 +29,7 @@ int64_t roster_active_since(const struct world *w, unsigned from, unsigned to)
 		return LONG_AGO;
 	if (world_restored_between(w, world_member(w, from)->cluster, peer->cluster))
 		return NOT_CONNECTED;
-	if (!member_up(peer))
+	if (pause_keeps_connections(w) ? !member_alive(peer) : !member_up(peer))
 		lost = peer->silent || member_alive(peer) ? peer->still_ms : LONG_AGO;
 	else if (!net_connected(w, from, to))
 		lost = w->cut_ms[from][to];
@@ -54,7 +60,7 @@ void roster_heal(struct world *w)
 
 void roster_resume(struct world *w, const struct member *m)
 {
-	if (w->now_ms - m->still_ms >= peer_notice_ms(w))
+	if (!pause_keeps_connections(w) && w->now_ms - m->still_ms >= peer_notice_ms(w))
 		roster_connect_all(w, m->number);
 }
 
