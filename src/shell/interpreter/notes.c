@@ -159,6 +159,8 @@ static void put_as_etcdctl(const struct shell *s, struct buf *out, struct output
 	if (n->kind == NOTE_CANCELED) {
 		w.canceled = error_text(n->reason);
 		w.compact_revision = n->revision;
+		if (!n->revision) /* the client library makes this response from an error */
+			w.header = (struct response_header){0};
 	}
 	print_watch(out, &w,
 		    &(struct print_options){.flags.format = (enum print_format)f->format,
