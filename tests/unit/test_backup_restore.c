@@ -331,6 +331,29 @@ static void restores_with_the_same_flags_give_two_clusters(void **state)
 	finish(s);
 }
 
+/* Real members with equal IDs talk to each other, and the restored one panics. */
+static void a_member_does_not_start_beside_old_peers_with_its_ids(void **state)
+{
+	const char *source = "b.db --initial-cluster-token=etcd-cluster-1";
+	struct shell *s = backed_up(3);
+
+	(void)state;
+	say(s, "put a 2");
+	say(s, "kill S1");
+	prepare_one_of_three(s, 1, source);
+	assert_contains(say(s, "start S1"), "S2 still runs in the old cluster");
+	say(s, "kill S2");
+	say(s, "pause S3");
+	assert_contains(say(s, "start S1"), "S3 still runs in the old cluster");
+	assert_int_equal(s->w->nclusters, 0);
+	say(s, "kill S3");
+	assert_string_equal(say(s, "start S1"), "");
+	restore_as_one_of_three(s, 2, source);
+	say(s, "wait 8");
+	assert_string_equal(say(s, "get a --endpoints=S2"), "a\n1\n");
+	finish(s);
+}
+
 /* The power failure leaves the old leader replicating to S3's ID, which a second restore gives S3 again. */
 static void a_death_is_not_reported_across_a_restore(void **state)
 {
@@ -342,7 +365,9 @@ static void a_death_is_not_reported_across_a_restore(void **state)
 	uint64_t old_id = world_member(s->w, 3)->id;
 
 	say(s, "kill S3 --power");
-	restore_as_one_of_three(s, 3, "b.db");
+	restore_alone(s, 3,
+		      "b.db --name=S3 --initial-advertise-peer-urls=http://127.0.0.1:32380 "
+		      "--initial-cluster=S3=http://127.0.0.1:32380");
 	assert_int_equal(world_member(s->w, 3)->id, old_id);
 	say(s, "kill S3");
 	assert_int_equal(raft_nprogress(leader), 3);
@@ -877,7 +902,9 @@ static void make_random_move(struct shell *s, struct prng *prng)
 	case 1:
 	case 2:
 	case 3:
-		restore_as_one_of_three(s, member, file);
+		run(s, "kill S%u", member);
+		prepare_one_of_three(s, member, file);
+		run(s, "start S%u", member); /* rejected if an old peer with its IDs runs */
 		break;
 	case 4:
 		run(s, "%s S%u", prng_below(prng, 2) ? "kill" : "restart", member);
@@ -933,6 +960,7 @@ int main(void)
 	    cmocka_unit_test(a_removed_member_is_added_again_without_a_restore),
 	    cmocka_unit_test(a_replayed_entry_adds_no_member),
 	    cmocka_unit_test(restores_with_the_same_flags_give_two_clusters),
+	    cmocka_unit_test(a_member_does_not_start_beside_old_peers_with_its_ids),
 	    cmocka_unit_test(a_death_is_not_reported_across_a_restore),
 	    cmocka_unit_test(an_entry_is_judged_by_its_own_log),
 	    cmocka_unit_test(another_database_is_known_damage),

@@ -55,6 +55,37 @@ static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned
 	return j->failed ? NULL : d;
 }
 
+/* Returns a running member of an older cluster that d's member would take for its peer, because
+ * their IDs are equal; 0 if there is none. */
+static unsigned old_peer(const struct world *w, const struct data_dir *d)
+{
+	uint32_t cluster = world_cluster_of_dir(w, d); /* 0: d begins a new one */
+
+	for (unsigned n = 1; n <= w->nmembers; n++) {
+		const struct member *old = world_member(w, n);
+
+		if (old->raft && (!cluster || old->cluster != cluster) &&
+		    old->cluster_id == d->origin->cluster_id && old->id != d->id &&
+		    membership_find(&d->origin->membership, old->id))
+			return n;
+	}
+	return 0;
+}
+
+static void start_restored(struct shell *s, struct job *j, unsigned m, const struct data_dir *d)
+{
+	unsigned old = old_peer(s->w, d);
+
+	if (old)
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "S%u still runs in the old cluster, which has the same ID, so a real "
+			     "S%u would panic or lose the restored data: stop all old members "
+			     "first, or restore with a new --initial-cluster-token",
+			     old, m);
+	else
+		sim_start_from(s->w, m, d);
+}
+
 /* A process that has ended can be another one's place. */
 static bool has_ended(const struct world *w, unsigned m)
 {
@@ -136,7 +167,7 @@ static void start_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (j->failed)
 		return;
 	if (d)
-		sim_start_from(s->w, m, d);
+		start_restored(s, j, m, d);
 	else
 		start_added(s, j, m);
 	command_end(j);
