@@ -294,14 +294,17 @@ void strip_of_step(struct strip *s, struct player *p, const struct touch *t,
 		leave_finished_path(s, p);
 }
 
-void strip_of_latest(struct strip *s, struct player *p)
+void strip_of_latest(struct strip *s, struct player *p, const struct touch *t)
 {
 	const struct world *w = player_world(p);
 	const struct call *blamed = account_background_failure(&player_shell(p)->account);
+	const struct call *own = account_request(&player_shell(p)->account, w);
 
 	if (own_strip(s, p, NULL))
 		return;
-	if (blamed)
+	if (own && own->endpoint && own->endpoint != ADDRESS_E1)
+		strip_of_endpoint(s, w, t, own);
+	else if (blamed)
 		strip_of_call(s, w, why_find_call(player_shell(p), blamed->id));
 	else
 		strip_of_path(s, w, &player_recent(p)->path);

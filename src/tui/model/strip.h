@@ -58,7 +58,7 @@ void strip_of_selection(struct strip *s, struct player *p, const struct touch *t
 			struct selection chosen);
 /* Builds the strip of the latest command's request, or of one that has failed in the background
  * since.  Without either, it uses the newest request, election or repair, however old. */
-void strip_of_latest(struct strip *s, struct player *p);
+void strip_of_latest(struct strip *s, struct player *p, const struct touch *t);
 
 /* Appends a station with its state: "fsync√", "►ACK 1 of 3◄". */
 void station_put(struct buf *out, const struct station *station);

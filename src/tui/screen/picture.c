@@ -28,7 +28,7 @@ static void path(const struct scene *s, struct canvas *c, struct rect r)
 	struct strip strip = s->strip;
 
 	if (strip.kind == STRIP_NONE)
-		strip_of_latest(&strip, s->p);
+		strip_of_latest(&strip, s->p, &s->touch);
 	if (strip.kind == STRIP_NONE)
 		canvas_puts(c, r.x, r.y, STYLE_NORMAL, "no request yet");
 	else
