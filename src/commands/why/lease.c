@@ -241,9 +241,9 @@ static void put_renewal_advice(struct buf *out, const struct shell *s, const str
 	if (!label || label->row != &cmd_lease_keep_alive || why_lease_is_renewed(s, lease))
 		return;
 	if (!unapplied_expiries_find(s, lease, 0).pending.count)
-		buf_printf(out,
-			   "Once there is a leader, keeping the lease needs a new `lease "
-			   "keep-alive %" PRIx64 " &`. ",
+		buf_printf(out, "%s the lease needs a new `lease keep-alive %" PRIx64 " &`. ",
+			   sim_leader_has_quorum(s->w) ? "Keeping"
+						       : "Once there is a leader, keeping",
 			   (uint64_t)lease);
 }
 
@@ -357,6 +357,22 @@ static struct obstacle keep_alive_obstacle(const struct shell *s, int64_t lease)
 			break;
 	}
 	return obstacle;
+}
+
+bool why_keep_alive_is_held(struct buf *out, const struct shell *s, const struct job *j)
+{
+	int64_t lease = recipe(j) ? job_renewed_lease(j) : 0;
+
+	if (!lease || sim_pending(s->w) || !lessor_find(&most_applied_member(s->w)->lessor, lease))
+		return false;
+	struct obstacle obstacle = keep_alive_obstacle(s, lease);
+
+	/* A healthy endpoint also has each request for a while. */
+	if (!obstacle.kind || obstacle.kind == OBSTACLE_ENDPOINT)
+		return false;
+	why_put_job_name(out, j);
+	buf_printf(out, " cannot renew lease %" PRIx64 ". ", (uint64_t)lease);
+	return why_put_obstacle(out, s->w, obstacle, PRESENT);
 }
 
 const struct lease_change *why_last_keep_alive(const struct account *a, int64_t lease)

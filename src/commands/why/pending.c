@@ -12,8 +12,11 @@ bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 {
 	struct obstacle obstacle = why_job_obstacle(s, j);
 
-	if (!obstacle.kind)
-		return why_keep_alive_is_denied(out, s, j) || why_lock_waits(out, s, j);
+	if (!obstacle.kind) {
+		bool told = why_keep_alive_is_denied(out, s, j) || why_lock_waits(out, s, j);
+
+		return why_keep_alive_is_held(out, s, j) || told;
+	}
 	why_put_job_name(out, j);
 	buf_puts(out, " is waiting for a response. ");
 	if (obstacle.forward == FORWARD_LOST && retry_is_safe(why_open_call(s, j)->req)) {

@@ -198,6 +198,9 @@ bool why_lease_is_renewed(const struct shell *s, int64_t lease);
 /* Appends that the latest keep-alive of a running command was denied by authentication.  Returns
  * false, and appends nothing, if it was not. */
 bool why_keep_alive_is_denied(struct buf *out, const struct shell *s, const struct job *j);
+/* Appends what holds the keep-alive of a running `lock` or `elect`.  Returns false, and appends
+ * nothing, if none is held, if the lease is gone, or if events of this instant are pending. */
+bool why_keep_alive_is_held(struct buf *out, const struct shell *s, const struct job *j);
 /* Returns the request for whose response a command waits; NULL if there is none. */
 const struct call *why_open_call(const struct shell *s, const struct job *j);
 /* Returns what holds the open request of a command; OBSTACLE_NONE if nothing does, or none is open. */

@@ -156,12 +156,19 @@ static void update_command(struct shell *s)
 	}
 }
 
+/* A client may give up its session in the same instant in which the leader revokes the lease. */
+static bool awaits_lease_end(const struct shell *s)
+{
+	return s->error_is_unexplained && s->last_error_cause.session_lease && shell_busy(s) &&
+	       sim_pending(s->w);
+}
+
 void accounting_update(struct shell *s)
 {
 	account_read(&s->account, s->w);
 	if (running_command(s) == s->account.command.start.number)
 		update_command(s);
-	if (!s->settling)
+	if (!s->settling && !awaits_lease_end(s))
 		accounting_explain(s);
 }
 

@@ -417,6 +417,23 @@ static bool request_is_open(const struct claim *c)
 	return false;
 }
 
+static bool keep_alive_is_open(const struct claim *c)
+{
+	for (size_t i = 0; i < c->w->calls.n; i++) {
+		const struct call *call = &c->w->calls.v[i];
+
+		if (call->state == CALL_OPEN && call->req->kind == REQ_LEASE_KEEP_ALIVE &&
+		    call->req->keep_alive.id == hex(c, 1))
+			return lease_in(c->w, hex(c, 1)) != NULL;
+	}
+	return false;
+}
+
+static bool has_running_leader(const struct claim *c)
+{
+	return world_leader(c->w) && world_member(c->w, world_leader(c->w))->condition == MEMBER_UP;
+}
+
 static bool has_no_leader(const struct claim *c)
 {
 	return member(c, 1)->raft && !raft_lead(member(c, 1)->raft);
@@ -1591,6 +1608,8 @@ static const struct claim_row claims[] = {
     {"r" N "[r0-9, and]* (failed|finished|stopped renewing|got the|became holders)",
      output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
+    {"r[0-9]+ cannot renew lease " ID, keep_alive_is_open},
+    {"Keeping the lease needs a new", has_running_leader},
     {"S" N " (has|had) no leader", has_no_leader},
     {"After a start, S" N " serves no client until it has caught up", is_starting},
     {"S" N " ha. yet to apply its publish entry", is_starting},

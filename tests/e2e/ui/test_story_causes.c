@@ -321,7 +321,7 @@ static void there_is_no_all_clear_without_a_quorum(void **state)
 	    {"kill S1", NULL, NO_QUORUM, "nothing is held up"},
 	    {"pause S1", NULL, NO_QUORUM, "nothing is held up"},
 	    {"partition S1", NULL, NO_QUORUM, "nothing is held up"},
-	    {"lock m &; kill S2 S3; wait 5", NULL, "r1 is running, " NO_QUORUM,
+	    {"lock m &; kill S2 S3; wait 3", NULL, "r1 is running, " NO_QUORUM,
 	     "nothing holds it up"},
 	    {"lock m &; kill S2", NULL, "r1 is running, and nothing holds it up.", NO_QUORUM},
 	    {"kill S2", NULL, "to explain, and nothing is held up.", NO_QUORUM},
@@ -819,19 +819,20 @@ static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **st
 #define LOCK_ON_S2 "lock m --ttl=9 --endpoints=S2 &; "
 #define LOCK_ON_P1 "grpc-proxy start --endpoints=S2; lock m --ttl=30 --endpoints=P1 &; "
 #define REPLICATING "net S1 --delay=200ms; put a 1 &; "
+#define UNRENEWED "r1 cannot renew lease 1. "
 #define R1_RUNS "r1 is running."
 #define R1_CLEAR "r1 is running, and nothing holds it up"
 
 static void there_is_no_all_clear_beside_a_blocked_call(void **state)
 {
-	static const char *const blocked[] = {
-	    LOCK_ON_S2 "cut client S2; wait 3.5",
-	    LOCK_ON_S2 "pause S2; wait 3.5",
-	    LOCK_ON_S2 "partition S2; wait 3.5",
-	    LOCK_ON_P1 "cut client S2; wait 11",
-	    LOCK_ON_P1 "kill P1; wait 11",
-	    REPLICATING "cut client S1",
-	    "elect m v &; wait 18; cut client S1; wait 2.5",
+	static const struct session blocked[] = {
+	    {LOCK_ON_S2 "cut client S2; wait 3.5", NULL, UNRENEWED, ALL_CLEAR},
+	    {LOCK_ON_S2 "pause S2; wait 3.5", NULL, UNRENEWED, ALL_CLEAR},
+	    {LOCK_ON_S2 "partition S2; wait 3.5", NULL, UNRENEWED, ALL_CLEAR},
+	    {LOCK_ON_P1 "cut client S2; wait 11", NULL, R1_RUNS, ALL_CLEAR},
+	    {LOCK_ON_P1 "kill P1; wait 11", NULL, UNRENEWED, ALL_CLEAR},
+	    {REPLICATING "cut client S1", NULL, R1_RUNS, ALL_CLEAR},
+	    {"elect m v &; wait 18; cut client S1; wait 2.5", NULL, UNRENEWED, ALL_CLEAR},
 	};
 	static const char *const healthy[] = {
 	    LOCK_ON_S2 "cut client S3; wait 3.5",
@@ -845,8 +846,7 @@ static void there_is_no_all_clear_beside_a_blocked_call(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof blocked / sizeof *blocked; i++)
-		expect_sessions(&(struct session){blocked[i], NULL, R1_RUNS, ALL_CLEAR}, 1);
+	expect_sessions(blocked, sizeof blocked / sizeof *blocked);
 	for (size_t i = 0; i < sizeof healthy / sizeof *healthy; i++) {
 		expect_sessions(&(struct session){healthy[i], NULL, ALL_CLEAR, NULL}, 1);
 		expect_sessions(&(struct session){healthy[i], NULL, R1_CLEAR, NULL}, 1);
@@ -1179,6 +1179,65 @@ static void a_learner_rejects_the_login_of_a_read(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+static void a_session_is_explained_after_the_revoke_of_its_instant(void **state)
+{
+	static const struct session sessions[] = {
+	    {"lock L --endpoints=S3 &; kill S3; wait 10", NULL,
+	     "Its session has ended. Lease 1 expired at 10 s", "remain until"},
+	    {"lock L --endpoints=S3 &; kill S3; wait 15", NULL,
+	     "Its session has ended. Lease 1 expired at 10 s", "remain until"},
+	    {"lock L &; kill S2 S3; wait 20", NULL, "The lease and its key remain until", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define RENEWED "lease grant 10; lease keep-alive 1 &; "
+
+static void advice_waits_for_a_leader_only_if_there_is_none(void **state)
+{
+	static const struct session sessions[] = {
+	    {RENEWED "pause S1; wait 10", NULL, "Keeping the lease needs a new", "Once there is"},
+	    {RENEWED "kill S1 S2; wait 10", NULL, "Once there is a leader, keeping the lease",
+	     NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void a_holders_unanswered_keep_alive_is_told(void **state)
+{
+	static const struct session sessions[] = {
+	    {"lock L &; pause S1; wait 7", UNRENEWED "S1 is paused.", UNRENEWED "S1 is paused.",
+	     NULL},
+	    {"elect E v --endpoints=S3 &; kill S3; wait 25", UNRENEWED "S3 is down.",
+	     UNRENEWED "S3 is down.", NULL},
+	    {"lock L &; lock L &; pause S1; wait 7", UNRENEWED, "r2 cannot renew lease 2", NULL},
+	    {"lock L &; pause S1; wait 2", NULL, NULL, "cannot renew"},
+	    {"lock L &; pause S3; wait 7", NULL, NULL, "cannot renew"},
+	    {"lock L &; pause S1; wait 4; resume S1; wait 1", NULL, NULL, "cannot renew"},
+	    {"grpc-proxy start; lock L --endpoints=P1 &; wait 7", NULL, NULL, "cannot renew"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void a_leader_appends_before_it_sends(void **state)
+{
+	static const struct session sessions[] = {
+	    {"disk S1 --delay=10ms; stepping on; put a 1; step", "appends the put", NULL, NULL},
+	    {"disk S1 --delay=10ms; stepping on; put a 1; step until append; step",
+	     "S1 sends S2 and S3 a copy of entry 2", NULL, NULL},
+	    {"disk S1 --delay=10ms; stepping on; put a 1; step 3", NULL, NULL, "appends the put"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1234,6 +1293,10 @@ int main(void)
 	    cmocka_unit_test(a_new_learner_only_needs_time),
 	    cmocka_unit_test(a_login_can_leave_a_learner_behind),
 	    cmocka_unit_test(a_learner_rejects_the_login_of_a_read),
+	    cmocka_unit_test(a_session_is_explained_after_the_revoke_of_its_instant),
+	    cmocka_unit_test(advice_waits_for_a_leader_only_if_there_is_none),
+	    cmocka_unit_test(a_holders_unanswered_keep_alive_is_told),
+	    cmocka_unit_test(a_leader_appends_before_it_sends),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -511,6 +511,8 @@ static void tell_blocked_client(struct narrator *n)
 			why_job_waits(n->out, n->sh, j);
 			return;
 		}
+		if (j->number && j->wait != WAIT_STORE && why_keep_alive_is_held(n->out, n->sh, j))
+			return; /* a lock's holder, not its waiters */
 	}
 }
 

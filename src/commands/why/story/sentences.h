@@ -106,7 +106,8 @@ void tell_resume(struct narrator *n);
 void tell_events(struct narrator *n);
 /* Tells of a watcher that the command's write did not reach. */
 void tell_missed_events(struct narrator *n);
-/* Tells of one watch of an API server, `lock` or `elect` from which a fault keeps an event. */
+/* API servers, `lock` and `elect` have watches that the user did not start.  If a fault is delaying
+ * an event for any of these, tells that for the first one. */
 void tell_held_watches(struct narrator *n);
 
 /* unchanged.c.  These tell something only after a `wait` or a fault. */
