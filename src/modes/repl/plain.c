@@ -307,8 +307,6 @@ static enum session_result interpret(struct conversation *c, struct bytes line)
 		return run_line(c, line);
 	if (t->prompts)
 		line = without_colon(line);
-	if (!line.n)
-		player_prepare_forward(t->p);
 	c->is_stuck = !line.n && player_is_at_end(t->p) && !player_is_held(t->p);
 	if (!line.n)
 		next_step(t);

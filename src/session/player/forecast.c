@@ -62,7 +62,7 @@ void put_wait_command(struct buf *out, int64_t ms)
 
 static bool is_at_present(const struct player *p)
 {
-	return !p->under_way && player_is_at_end(p) && !player_is_in_empty_branch(p) &&
+	return !p->under_way && player_is_at_end(p) &&
 	       (!p->b->script || player_continues_script(p)) &&
 	       attempt_lets_time_pass(&p->stage.attempt);
 }

@@ -37,7 +37,6 @@ static bool step_forward(struct player *p)
 
 bool app_play_step(struct app *a)
 {
-	player_prepare_forward(a->p);
 	player_skip_trailing_text(a->p);
 	if (ask_first(a))
 		return true;
@@ -178,7 +177,8 @@ static void next_event(struct app *a)
 
 static void do_next(struct app *a, const char *unit)
 {
-	player_prepare_forward(a->p);
+	if (unit[0]) /* SPACE never runs an undone command again */
+		player_prepare_forward(a->p);
 	if (strcmp(unit, "event") == 0)
 		next_event(a);
 	else if (strcmp(unit, "command") != 0)
@@ -321,7 +321,8 @@ const struct command_row cmd_next = {
     .summary = "Goes forward one step, event or command",
     .description =
 	"At the end of free play on the screen, `next` waits for the next election, catch-up, "
-	"expiry or reply within a simulated minute, and `next step` does not move the clock.",
+	"expiry or reply within a simulated minute, and `next step` does not move the clock. "
+	"Only with a unit does it run an undone command again.",
     .example = "next event",
     .arguments = "step|event|command",
     .on_screen = do_next,

@@ -180,7 +180,7 @@ class UndoAndSave(Case):
                          {'r.scope': ['put b 1'], 'r-1.scope': [*self.PUTS]})
 
     def test_an_abandoned_empty_branch_gets_no_file(self):
-        self.pipe('put a 1', 'undo', 'next', 'save --all all.scope')
+        self.pipe('put a 1', 'undo', 'goto end', 'save --all all.scope')
         self.assertEqual([path.name for path in self.home.glob('all*')], ['all.scope'])
 
     def test_the_work_file_lacks_it_too(self):
@@ -194,9 +194,9 @@ class UndoAndSave(Case):
         self.assertEqual(self.puts('repl', *self.PUTS, 'undo', 'back'), ['put a 1', 'put a 2'])
 
     def test_a_move_forward_returns_to_the_command(self):
-        for front_end, forward in [('plain', ''), ('screen', 'next event'), *itertools.product(FRONT_ENDS, ['next', 'goto end', 'goto 3'])]:
+        for front_end, forward in [('screen', 'next event'), *itertools.product(FRONT_ENDS, ['continue', 'goto end', 'goto 3'])]:
             self.assertEqual(self.puts(front_end, *self.PUTS, 'undo', 'undo', forward), [*self.PUTS], (front_end, forward))
-        self.assertEqual(self.pipe(*self.PUTS, 'undo', 'undo', 'next', 'get a').stdout.split()[-1], '2')
+        self.assertEqual(self.pipe(*self.PUTS, 'undo', 'undo', 'continue', 'get a').stdout.split()[-1], '2')
 
     def test_several_undos_and_a_command_make_one_branch(self):
         for start in [], ['demo 3', 'goto end']:

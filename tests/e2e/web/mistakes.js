@@ -82,7 +82,7 @@ async function undoSurvivesAReload() {
   await reload();
   await shows("(branch b)");
   await lacks("oops");
-  await click("Next");
+  await run("next step");
   await shows("> put a oops");
 }
 
