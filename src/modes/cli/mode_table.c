@@ -76,6 +76,26 @@ static bool check_repl(const struct arguments *a, struct buf *err)
 		invalid(err, "repl continues one script; to run several: etcdscope run FILE..."));
 }
 
+/* A script that --update has written must pass --verify without options. */
+static bool check_update(const struct run_options *o, struct buf *err)
+{
+	struct config usual;
+
+	config_init(&usual);
+	if (o->cfg.members != usual.members || o->cfg.seed != usual.seed)
+		return invalid(err, "--update does not record --members or --seed: begin the "
+				    "script with a line such as `new --members=5 --seed=2`");
+	if (o->cfg.check == CHECK_OFF)
+		return invalid(
+		    err, "--update does not record --check: begin the script with `set check off`");
+	if (o->trace > TRACE_STORY)
+		return invalid(err, "--update does not record the level of --trace: use --trace "
+				    "alone, and begin the script with `trace raft` or `trace all`");
+	return strcmp(o->format, "simple") == 0 ||
+	       invalid(err, "--update does not record -w: begin the script with a line such as "
+			    "`export ETCDCTL_WRITE_OUT=json`");
+}
+
 static bool check_run(const struct arguments *a, struct buf *err)
 {
 	const struct options *o = &a->common;
@@ -100,7 +120,7 @@ static bool check_run(const struct arguments *a, struct buf *err)
 		if (o->run.mode == RUN_UPDATE && strcmp(o->words[i], "-") == 0)
 			return invalid(err,
 				       "--update cannot write to standard input: name the file");
-	return true;
+	return o->run.mode != RUN_UPDATE || check_update(&o->run, err);
 }
 
 static bool check_open(const struct arguments *a, struct buf *err)

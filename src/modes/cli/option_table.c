@@ -272,10 +272,11 @@ const struct option_row option_table[] = {
      .details = "These lines begin with `~`."},
     {.name = "verify", .shortest = 4, .modes = RUN | REAL_RUN, .value = "all", .is_optional = true,
      CUSTOM(set_verify), .choices = "all", .expected = "--verify or --verify=all",
-     .help = "compare each script's output with its recorded output. Help and other explanatory "
+     .help = "compare scripts, or a directory of them, with their recorded output. Explanatory "
 	     "text is ignored if another version of etcdscope recorded the script; --verify=all "
 	     "compares that text too",
-     .details = "Differences are printed as a unified diff, followed by `N passed, N failed`."},
+     .details = "Differences are printed as a unified diff, followed by `N passed, N failed`. Here and "
+		"with --update, a directory stands for all *.scope files below it, except hidden ones."},
     {.name = "update", .shortest = 1, .modes = RUN | REAL_RUN, CUSTOM(set_update),
      .help = "write each script's output into the script file",
      .details = "Comments and empty lines are kept. The file must be writable, and is replaced "

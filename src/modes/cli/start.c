@@ -1,10 +1,14 @@
 /* Starts each mode with the parsed command line. */
+#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/os/message.h"
 #include "base/os/signals.h"
+#include "base/path.h"
 #include "modes/cli/cli.h"
 #include "modes/connect/connect.h"
 #include "modes/grade/grade.h"
@@ -177,6 +181,55 @@ static bool add_exercises(struct catalog *c, const char *directory, struct buf *
 	return !err->n;
 }
 
+typedef VEC(char *) owned_paths;
+
+/* Appends the scripts below a directory, in byte order.  Any other path is appended itself, so that
+ * running it reports why it cannot be read. */
+static void add_scripts(owned_paths *paths, const char *path)
+{
+	struct dirent **entries = NULL;
+	struct buf child = {0};
+	struct stat st;
+	int n = strcmp(path, "-") == 0 ? -1 : scandir(path, &entries, NULL, alphasort);
+
+	if (n < 0)
+		vec_push(paths, xstrdup(path));
+	for (int i = 0; i < n; i++) {
+		const char *name = entries[i]->d_name;
+
+		buf_clear(&child);
+		buf_printf(&child, "%s%s%s", path, *base_name(path) ? "/" : "", name);
+		if (name[0] != '.' && (lstat(child.p, &st) < 0 || S_ISDIR(st.st_mode) ||
+				       (scope_has_extension(name) &&
+					(stat(child.p, &st) < 0 || S_ISREG(st.st_mode)))))
+			add_scripts(paths, child.p);
+		free(entries[i]);
+	}
+	free(entries);
+	buf_free(&child);
+}
+
+/* --verify and --update also take directories. */
+static int run_operands(const struct options *o, struct buf *err)
+{
+	owned_paths paths = {0};
+
+	if (o->run.mode != RUN_VERIFY && o->run.mode != RUN_UPDATE)
+		return run_files(&o->run, o->words, o->nwords);
+	for (size_t i = 0, before = 0; i < o->nwords && !err->n; i++, before = paths.n) {
+		add_scripts(&paths, o->words[i]);
+		if (paths.n == before)
+			buf_printf(err, "%s has no scripts: expected files named *.scope",
+				   o->words[i]);
+	}
+	int status = err->n ? PROGRAM_USAGE : run_files(&o->run, paths.v, paths.n);
+
+	for (size_t i = 0; i < paths.n; i++)
+		free(paths.v[i]);
+	vec_free(&paths);
+	return status;
+}
+
 /* Grading does not depend on the files of whoever runs it. */
 int start_run(struct arguments *a, struct buf *err)
 {
@@ -191,7 +244,7 @@ int start_run(struct arguments *a, struct buf *err)
 	o->run.exercises = &exercises;
 	if (!o->exercises || add_exercises(&exercises, o->exercises, err))
 		status = o->grade ? grade_paths(&exercises, grading, o->words, o->nwords)
-				  : run_files(&o->run, o->words, o->nwords);
+				  : run_operands(o, err);
 	catalog_free(&exercises);
 	return status;
 }
