@@ -311,6 +311,15 @@ static void completion(void **state)
 	assert_string_equal(complete(&out, s, "save theme"), "themes/\n");
 	say(s, "lock m &");
 	assert_string_equal(complete(&out, s, "interrupt "), "r6\n");
+	say(s, "as holder lock n &");
+	say(s, "as hearer watch n");
+	say(s, "as half lock o &");
+	say(s, "as half lock o &");
+	assert_string_equal(complete(&out, s, "kill h"), "holder\n");
+	assert_string_equal(complete(&out, s, "interrupt h"), "holder\n");
+	assert_string_equal(complete(&out, s, "terminate h"), "holder\n");
+	assert_string_equal(complete(&out, s, "drop h"), "hearer\n");
+	assert_string_equal(complete(&out, s, "why h"), "hearer\nholder\n");
 	shell_free(s);
 	buf_free(&out);
 }
@@ -379,7 +388,7 @@ static void hints(void **state)
 	    {"zz", ""},
 	    {"", ""},
 	    {"lease grant ", "<ttl>"},
-	    {"kill ", "[--power | --term] [--at=POINT] <member>... | kill <rN>"},
+	    {"kill ", "[--power | --term] [--at=POINT] <member>... | kill <rN | client>"},
 	    {"kill S", " <member>..."},
 	    {"kill S1 S2", " <member>..."},
 	    {"cut S1", " <end> [--oneway]"},

@@ -191,7 +191,7 @@ const struct command_row cmd_kill = {
     .name = "kill",
     .is_basic_fault = true,
     .group = GROUP_FAULTS,
-    .usage = "kill [--power | --term] [--at=POINT] <member>... | kill <rN>",
+    .usage = "kill [--power | --term] [--at=POINT] <member>... | kill <rN | client>",
     .summary = "Kills a member's process with SIGKILL",
     .description = "The member's connections close and its pending requests fail. Its data "
 		   "directory is kept, so `restart` can start it again. `kill r1` kills the "

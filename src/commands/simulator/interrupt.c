@@ -4,6 +4,7 @@
 
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/simulator/show.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
 
@@ -52,12 +53,14 @@ const struct command_row cmd_jobs = {
     .name = "jobs",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "jobs",
+    .usage = "jobs [--keep]",
     .summary = "Lists the background commands and the watchers",
     .description = "A command that ends with & runs in the background. Every command that sends a "
 		   "request, except a watch, takes the next of the names r1, r2 and so on, so the "
 		   "first background command is not always r1.",
     .example = "jobs",
+    .flags = show_flags,
+    .nflags = 1,
     .run = jobs_run,
 };
 

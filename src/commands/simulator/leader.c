@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 #include "shell/interpreter/command.h"
 
 static void leader_run(struct shell *s, struct job *j, const struct parsed *p)
@@ -23,8 +24,10 @@ const struct command_row cmd_leader = {
     .shortest = NO_ABBREVIATION,
     .hidden = true,
     .group = GROUP_LOOKING,
-    .usage = "leader",
+    .usage = "leader [--keep]",
     .summary = "Names the leader of the highest term",
     .example = "leader",
+    .flags = show_flags,
+    .nflags = 1,
     .run = leader_run,
 };

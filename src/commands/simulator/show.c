@@ -18,9 +18,12 @@
 #include "shell/output/report.h"
 #include "commands/simulator/endpoints/describe.h"
 
-enum { SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };
+enum { SHOW_KEEP, SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };
 
-static const struct flag_row show_flags[SHOW_FLAGS] = {
+const struct flag_row show_flags[SHOW_FLAGS] = {
+    [SHOW_KEEP] = {.name = "keep",
+		   .type = FLAG_BOOL,
+		   .help = "make it a step, which `save` and `record` write"},
     [SHOW_WRITE_OUT] = {.name = "write-out",
 			.shorthand = 'w',
 			.type = FLAG_STRING,
@@ -397,6 +400,19 @@ bool show_view_pictures_session(struct bytes name)
 	return view_named(usual_name(name))->pictures_session;
 }
 
+bool line_has_keep(const struct command_line *l, const char *view)
+{
+	struct parsed p = {0};
+	struct buf ignored = {0};
+	bool has = l->row && l->row->flags == show_flags &&
+		   parse_flags(&p, l->row, l->args, l->nargs, &ignored) && !p.help &&
+		   flag_bool(&p, SHOW_KEEP) && (!view || (p.args.n && bytes_is(p.args.v[0], view)));
+
+	parsed_free(&p);
+	buf_free(&ignored);
+	return has;
+}
+
 void show_put_views(struct buf *out)
 {
 	for (const struct show_view *v = views; v < views + VIEWS; v++)
@@ -460,7 +476,12 @@ static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 	command_end(j);
 	if (!command_arguments(s, j, p, 0, 2))
 		return;
-	if (bytes_is(format, "simple"))
+	if (flag_bool(p, SHOW_KEEP) && view->explanatory)
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "`show %s` cannot be kept, because its text may change between "
+			     "releases: expected a view such as counters, locks, store or S1",
+			     view->name);
+	else if (bytes_is(format, "simple"))
 		view->print(&q);
 	else if (bytes_is(format, "json") && view->json)
 		view->json(&q);
@@ -505,7 +526,7 @@ const struct command_row cmd_show = {
     .name = "show",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "show [what] [COLUMNSxROWS]",
+    .usage = "show [what] [COLUMNSxROWS] [--keep]",
     .summary = "Prints the cluster's state, a pane or the screen as text",
     .description = "The default argument is `counters`. `help show` lists all arguments.",
     .example = "show counters",

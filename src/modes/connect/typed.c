@@ -9,6 +9,7 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/history/rows.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 #include "modes/connect/commands/confirm.h"
 #include "modes/connect/commands/target.h"
 #include "modes/connect/past.h"
@@ -499,6 +500,9 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 		return export(lv, l, out, err);
 	else if (l->row->layer != LAYER_SHELL)
 		return session_run_here(lv->session, l, out, err);
+	else if (line_has_keep(l, NULL))
+		buf_puts(err,
+			 "--keep is for recordings, which a real cluster does not have: omit it");
 	else if (l->row == &cmd_why)
 		explain(lv, l, out);
 	else if (l->row == &cmd_jobs)

@@ -1,5 +1,6 @@
 #include "session/player/insert.h"
 
+#include "commands/simulator/show.h"
 #include "session/script/escape.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
@@ -93,7 +94,7 @@ bool player_only_looks(const struct command_line *l)
 	for (size_t i = 0; i < l->nargs && !bytes_is(l->args[i], "--"); i++)
 		if (bytes_is(l->args[i], "--help"))
 			return true;
-	return (row->group == GROUP_LOOKING || row->looks) &&
+	return (row->group == GROUP_LOOKING || row->looks) && !line_has_keep(l, NULL) &&
 	       (!row->changes_from || l->nargs < row->changes_from);
 }
 
@@ -203,8 +204,10 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	copy_error(&p->line_error, p->stage.sh);
 	if (ends_set_up(p, l, source))
 		stage_question(&p->stage);
+	p->begins_script_line = line_has_keep(l, NULL);
 	enum stage_result result =
 	    source == FROM_PERSON ? stage_try(&p->stage, l, err) : stage_begin(&p->stage, l, err);
+	p->begins_script_line = false;
 	struct shell *sh = p->stage.sh;
 	p->line_status = sh->exit_status;
 	p->is_usage_error = sh->is_usage_error;

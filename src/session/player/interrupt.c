@@ -174,5 +174,5 @@ void player_write_interrupt(struct player *p)
 	else if (was.counted && (was.had_job || is_in_background(in)))
 		run_instead(p, was.input, BYTES("wait 0ms"));
 	p->interrupt = flag;
-	p->stage.sh->exit_status = STOPPED_STATUS;
+	p->rejected_status = p->stage.sh->exit_status = STOPPED_STATUS;
 }

@@ -13,6 +13,7 @@
  */
 #include "session/player/state.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 
 #include <stdlib.h>
 
@@ -241,7 +242,7 @@ static bool begin_command(struct player *p, struct input *in)
 {
 	struct buf err = {0};
 
-	p->begins_script_line = !in->typed;
+	p->begins_script_line = !in->typed || line_has_keep(&p->line, NULL);
 	enum stage_result result = stage_begin(&p->stage, &p->line, &err);
 	p->begins_script_line = false;
 	if (result == STAGE_MALFORMED)

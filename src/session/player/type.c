@@ -13,6 +13,7 @@
 #include "session/player/live.h"
 #include "session/player/whatif.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 
 /* --- stepping that the user did not ask for */
 
@@ -157,6 +158,11 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 	if (!new && !command_edits_program(l->row) &&
 	    !attempt_accepts(attempt, p->stage.sh, l, err))
 		return SHELL_MALFORMED;
+	if (p->rejected_status && line_has_keep(l, "exit")) {
+		buf_puts(err, "`show exit` cannot be kept here, because a script does not repeat a "
+			      "rejected or interrupted command");
+		return SHELL_MALFORMED;
+	}
 	bool inherits = inherits_stepping(p, l->row);
 	bool resets = inherits || ends_implied_stepping(p, l->row);
 	bool looks = player_only_looks(l) && !attempt_observes(attempt, l->row);

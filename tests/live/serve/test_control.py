@@ -26,6 +26,16 @@ class Control(Case):
     def json(self, *words):
         return json.loads(self.ctl(*words)[1])
 
+    def test_kept_commands_are_recorded(self):
+        for line in ("as A lock m &", "as B lock m &", "interrupt A", "leader", "leader --keep", "show locks --keep", "save kept.scope"):
+            self.assertEqual(self.ctl(line)[0], 0, line)
+        self.assertEqual(run(ETCDSCOPE, "run", "--update", "kept.scope", cwd=self.folder)[0], 0)
+        text = read(os.path.join(self.folder, "kept.scope"))
+        self.assertIn("leader --keep\n| S1 is the leader", text)
+        self.assertIn("holder  B", text)
+        self.assertEqual(text.count("is the leader"), 1)
+        self.assertEqual(run(ETCDSCOPE, "run", "--verify", "kept.scope", cwd=self.folder), (0, "1 passed, 0 failed\n"))
+
     def test_results_and_statuses(self):
         self.assertEqual(self.ctl("show", "endpoints"), (0, ",".join(self.server.urls) + "\n"))
         self.assertEqual(self.ctl("put", "a b", "$HOME; 'x'\n"), (0, "OK\n"))

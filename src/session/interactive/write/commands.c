@@ -540,6 +540,8 @@ const struct command_row cmd_record = {
     .unnoted = true,
     .usage = "record <file> [--force] | record off",
     .summary = "Writes the session to a script, and updates the file after each command",
+    .description = "`leader`, `jobs` and `show` are written only with --keep, as in `show locks "
+		   "--keep`. `etcdscope run --verify` checks the script.",
     .example = "record lesson.scope",
     .arguments = "@file",
     .flags = force,

@@ -126,6 +126,15 @@ static void offer_processes(struct asking *a)
 		offer_text(a, node.name);
 }
 
+/* `client` may be NULL. */
+static void offer_client(struct asking *a, const char *client)
+{
+	if (a->shell && client && is_plain(bytes_of(client)) &&
+	    !background_number(bytes_of(client), &(uint64_t){0}) &&
+	    background_named(a->shell, bytes_of(client)).count == 1)
+		offer_text(a, client);
+}
+
 static void offer_watchers(struct asking *a)
 {
 	for (size_t i = 0; i < a->w->watches.n; i++) {
@@ -136,6 +145,7 @@ static void offer_watchers(struct asking *a)
 		offer_text(a, name);
 		if (a->w->watches.v[i].name)
 			offer_text(a, a->w->watches.v[i].name);
+		offer_client(a, a->w->watches.v[i].client);
 	}
 }
 
@@ -149,6 +159,11 @@ static void offer_jobs(struct asking *a)
 		snprintf(name, sizeof name, "r%" PRIu64, j->number);
 		offer_text(a, name);
 	}
+	for (size_t i = 0; a->shell && i < a->shell->bg.n; i++)
+		if (a->shell->bg.v[i]->text.n)
+			offer_client(a, a->shell->bg.v[i]->client);
+	if (a->shell && a->shell->fg)
+		offer_client(a, a->shell->fg->client);
 }
 
 /* The flags of `new`. */
