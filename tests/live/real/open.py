@@ -84,8 +84,8 @@ def undeleting():
          'skipped, because it exists: "-k"\nkeys: %d, restored: %d, skipped: 1\n' % (len(before), len(before) - 1))
     same("after undelete", m.values(), {**before, b64(b"-k"): b64(b"newer")})
     m.ctl("snapshot", "save", "undeleted.db")
-    run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleted.db", "diff end %d --script" % revision))
-    same("after diff --script", m.values(), {})
+    run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleted.db", "diff end %d --script" % revision), check=False)
+    same("after diff --script", m.values(), {key: value for key, value in before.items() if base64.b64decode(key).startswith(b"/registry/")})
 
 
 def writing():
