@@ -22,6 +22,8 @@
 enum { GENERATIONS_MAX = 16 }; /* ends a cycle of owners */
 /* etcd's default limits are 128 operations and 1.5 MiB; the rest is for the request's framing. */
 enum { GROUP_COMPARES_MAX = 128, GROUP_BYTES_MAX = 1 << 20 };
+/* The API server may close a watch that is 10 events behind, and it resumes after their revision. */
+enum { POD_COMPARES_MAX = 10 };
 
 struct owners {
 	struct names uids; /* first those of the items, then those that exist */
@@ -244,10 +246,13 @@ static bool belongs_with(const struct restore_item *item, const struct restore_i
 bool restore_group_add(struct restore_group *group, const struct restore_item *item,
 		       size_t compares, size_t bytes)
 {
+	bool is_pod =
+	    !restore_is_plain(item) && bytes_is(key_path_of(item->last.key).resource, "pods");
+
 	if (!group->first)
 		group->first = item;
 	else if (!belongs_with(item, group->first) ||
-		 group->compares + compares > GROUP_COMPARES_MAX ||
+		 group->compares + compares > (is_pod ? POD_COMPARES_MAX : GROUP_COMPARES_MAX) ||
 		 group->bytes + bytes > GROUP_BYTES_MAX)
 		return false;
 	group->compares += compares;

@@ -231,11 +231,17 @@ class Owners(ScriptCase):
         self.assertEqual(states[0], namespace())
 
     def test_a_family_beyond_the_limits_of_a_transaction(self):
-        many = [("ReplicaSet", "rs", None), *(("Pod", "p%d" % n, "rs") for n in range(70))]
+        many = [("ReplicaSet", "rs", None), *(("Secret", "p%d" % n, "rs") for n in range(70))]
         for rows, padding in (many, 1), (many[:4], 300000):
             good = objects(*rows, data="g" * padding)
             self.write_rollback(good, objects(*rows, data="b" * padding))
             self.assertEqual(self.run_script()[-1], good)
+
+    def test_at_most_ten_pods_share_a_revision(self):
+        self.store({**stateful_set(), **objects(*(("Pod", "p%d" % n, "db") for n in range(25)), controller=True)})
+        self.store({})
+        self.write_script("undelete", "-n", "d")
+        self.assertEqual([len(state) for state in self.run_script()], [10, 20, 26])
 
     def test_the_scripts_of_connect_and_of_the_simulator(self):
         self.write_rollback(deployment(), {})
