@@ -2,44 +2,11 @@
 
 #include <inttypes.h>
 
-#include "base/go/number.h"
 #include "base/text.h"
-#include "kube/components/control.h"
 #include "shell/interpreter/command.h"
 #include "shell/output/name.h"
-#include "sim/cluster/client/endpoint.h"
 
 enum { NAMES_IN_ERROR = 4 };
-
-bool background_number(struct bytes name, uint64_t *number)
-{
-	return name.n > 1 && name.p[0] == 'r' &&
-	       go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, number, NULL);
-}
-
-const struct job *background_next(const struct shell *s, size_t *position)
-{
-	while (*position < s->bg.n) {
-		const struct job *j = s->bg.v[(*position)++];
-
-		if (j->number)
-			return j;
-	}
-	if (*position > s->bg.n)
-		return NULL;
-	++*position;
-	return s->fg && s->held && s->fg->number ? s->fg : NULL;
-}
-
-const struct job *background_find(const struct shell *s, uint64_t number)
-{
-	size_t position = 0;
-	const struct job *j = background_next(s, &position);
-
-	while (j && j->number != number)
-		j = background_next(s, &position);
-	return j;
-}
 
 /* The first line of the command, without its &. */
 static void put_command(struct buf *out, const struct job *j)
@@ -81,48 +48,6 @@ static const char *watcher_status(const struct watch_client *c)
 static bool is_listed(const struct watch_client *c)
 {
 	return !c->gone && !c->actor;
-}
-
-static bool hides_client(const struct world *w, struct bytes name)
-{
-	uint64_t number;
-
-	return (bytes_starts(name, BYTES("w")) &&
-		go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &number, NULL)) ||
-	       bytes_is(name, "leader") || bytes_is(name, "follower") || command_member(w, name) ||
-	       endpoint_named(w, name) || kube_target_named(w, name).index;
-}
-
-/* A helper has no text, and a watch that is still being created counts as its watcher. */
-static void match_job(struct named_command *found, const struct job *j, struct bytes name)
-{
-	if (j->text.n && j->wait != WAIT_WATCHER && j->client && bytes_is(name, j->client))
-		*found = (struct named_command){.job = j, .count = found->count + 1};
-}
-
-struct named_command background_named(const struct shell *s, struct bytes name)
-{
-	struct named_command found = {0};
-	uint64_t number;
-
-	if (background_number(name, &number)) {
-		found.job = background_find(s, number);
-		found.count = found.job != NULL;
-		return found;
-	}
-	if (hides_client(s->w, name))
-		return found;
-	for (size_t i = 0; i < s->bg.n; i++)
-		match_job(&found, s->bg.v[i], name);
-	if (s->fg && s->held)
-		match_job(&found, s->fg, name);
-	for (size_t i = 0; i < s->w->watches.n && !bytes_is(name, DEFAULT_CLIENT); i++) {
-		const struct watch_client *c = &s->w->watches.v[i];
-
-		if (is_listed(c) && c->state != WATCH_IS_CANCELED && bytes_is(name, c->client))
-			found = (struct named_command){.watcher = c, .count = found.count + 1};
-	}
-	return found.count == 1 ? found : (struct named_command){.count = found.count};
 }
 
 void background_list(const struct shell *s, struct buf *out)
