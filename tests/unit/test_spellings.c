@@ -108,6 +108,11 @@ static void a_quantity_matches_in_any_unit(void **state)
 	    {"net --delay=20-80ms", "net --delay=20ms-0.08s", true},
 	    {"net --delay=80ms", "net --delay=20-80ms", false},
 	    {"disk S1 --delay=1s", "disk S1 --delay=1000-1000", true},
+	    {"clock S1 --skew=+10%", "clock S1 --skew=10%", true},
+	    {"clock S1 --skew=10%", "clock S1 --skew=1.1x", true},
+	    {"clock * --skew=-*", "clock S1 --skew=0.5x", true},
+	    {"clock * --skew=+*", "clock S1 --skew=1x", false},
+	    {"clock S1 --skew=10%", "clock S1 --skew=-10%", false},
 	    {"net --duplicate=5 --loss=1% --reorder=2%", "net --loss=1 --duplicate=5% --reorder=02",
 	     true},
 	};
@@ -123,6 +128,8 @@ static void the_members_of_a_fault_match_in_any_order(void **state)
 	    {"kill S3 S2", "kill S2 S3", true},
 	    {"kill S2 S3", "kill S3,s2", true},
 	    {"kill S1 S2 S3 --power", "kill --power S2,leader S3", true},
+	    {"kill S2,S3", "kill S3 S2", true},
+	    {"restart S2,S3", "kill S2 S3\nrestart S2 S3", true},
 	    {"kill S2 S3", "kill S3 S1", false},
 	    {"resume-member S2 S3", "pause-member S2 S3\nresume S3 S2", true},
 	    {"cut S1 S2", "cut S2 S1", true},
@@ -131,7 +138,11 @@ static void the_members_of_a_fault_match_in_any_order(void **state)
 	    {"net S1 S2 *", "net S2 S1 --loss=5", true},
 	    {"net S1 S2 *", "net S2 S1 --loss=5 --oneway", false},
 	    {"partition S2 S3", "partition S3 S2", true},
+	    {"partition S1,S2 S3", "partition S3 leader,S2", true},
 	    {"partition S1,S2 S3", "partition S1 S2,S3", false},
+	    {"partition S1,S2", "partition S1 S2", false},
+	    {"partition S1 S2", "partition S2,S1", false},
+	    {"partition S1 S2 S3", "partition S3 S1,S2", false},
 	    {"partition * S1 S2 S3 *", "partition S1 | S2 S3", false},
 	    {"put a b", "put b a", false},
 	};
@@ -153,6 +164,8 @@ static void a_client_matches_by_name_and_by_number(void **state)
 	    {"drop w1", "as A watch /a\ndrop A", true},
 	    {"drop A", "as A watch /a\ndrop w1", true},
 	    {"drop mine", "watcher /a --name=mine\ndrop w1", true},
+	    {"kill S1", "watcher /a --name=leader\nkill leader", true},
+	    {"kill S2", "as S2 lease keep-alive 1 &\nkill r1", false},
 	};
 
 	(void)state;
@@ -187,6 +200,8 @@ static void allow_takes_any_spelling(void **state)
 	    {"as A *, kill A", HOLDER "kill r1", true},
 	    {"pause-member, resume-member", "pause-member S2\nresume S2", true},
 	    {"as output put", "as output put /a 2", true},
+	    {"as * put", "as 'a b' put /a 2", true},
+	    {"partition S1 S2", "partition S2,S1", false},
 	};
 	struct buf exercise = {0}, commands = {0};
 

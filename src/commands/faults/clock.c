@@ -10,15 +10,6 @@
 enum { CLOCK_SKEW, CLOCK_RESET, CLOCK_FLAGS };
 enum { SLOWEST = CLOCK_RIGHT / 10, FASTEST = CLOCK_RIGHT * 10 };
 
-static const struct flag_row flags[CLOCK_FLAGS] = {
-    [CLOCK_SKEW] =
-	{.name = "skew",
-	 .type = FLAG_STRING,
-	 .values = "+10%|-5%|2x|0",
-	 .help = "set the clock's speed, such as +10%, -5% or 2x; 0 restores the normal speed"},
-    [CLOCK_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --skew=0"},
-};
-
 enum { PLACES_MAX = 6 };
 
 /* Reads an unsigned number in millionths, and counts its decimal places.  A number above 1000,
@@ -57,6 +48,30 @@ static bool read_rate(struct bytes w, int64_t *rate_ppm, size_t *places)
 	*rate_ppm = unit == 'x' ? v : CLOCK_RIGHT + v / 100;
 	return true;
 }
+
+/* A percentage with its sign, or 0. */
+static bool normal_rate(struct buf *out, struct bytes value)
+{
+	int64_t rate_ppm;
+	size_t places;
+
+	if (!read_rate(value, &rate_ppm, &places))
+		return false;
+	double percent = (double)(rate_ppm - CLOCK_RIGHT) * 100 / CLOCK_RIGHT;
+
+	buf_printf(out, rate_ppm == CLOCK_RIGHT ? "%g" : "%+.15g%%", percent);
+	return true;
+}
+
+static const struct flag_row flags[CLOCK_FLAGS] = {
+    [CLOCK_SKEW] =
+	{.name = "skew",
+	 .type = FLAG_STRING,
+	 .values = "+10%|-5%|2x|0",
+	 .normalize = normal_rate,
+	 .help = "set the clock's speed, such as +10%, -5% or 2x; 0 restores the normal speed"},
+    [CLOCK_RESET] = {.name = "reset", .type = FLAG_BOOL, .help = "the same as --skew=0"},
+};
 
 static void clock_run(struct shell *s, struct job *j, const struct parsed *p)
 {

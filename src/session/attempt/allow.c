@@ -56,28 +56,29 @@ static bool is_never_allowed(const struct command_line *l)
 }
 
 /* `resume S1` is a fault too: its resolved spelling is `resume-member S1`. */
-static bool is_basic_fault(const struct command_line *l, struct bytes command)
+static bool is_basic_fault(const struct spelling *s, struct bytes command)
 {
-	return l->row->is_basic_fault || bytes_is(pattern_next_word(&command), "resume-member");
+	return s->row->is_basic_fault || bytes_is(pattern_next_word(&command), "resume-member");
 }
 
 /* The start of a spelling: `as NAME` if it has that, and the command's name. */
-static struct bytes head_of(const struct command_line *l, struct bytes command)
+static struct bytes head_of(const struct spelling *s, struct bytes command)
 {
-	struct bytes rest = command;
+	struct bytes rest = {command.p + s->name_at, command.n - s->name_at};
 
-	for (int words = (l->client.n ? 3 : 1) + (strchr(l->row->name, ' ') != NULL); words--;)
+	pattern_next_word(&rest);
+	if (strchr(s->row->name, ' '))
 		pattern_next_word(&rest);
 	return (struct bytes){command.p, command.n - rest.n};
 }
 
 /* A pattern that is only a command's name, after `as NAME` if it has that, allows any arguments. */
-static bool allows_by_name(struct bytes pattern, const struct command_line *l, struct bytes command)
+static bool allows_by_name(struct bytes pattern, const struct spelling *s, struct bytes command)
 {
 	if (bytes_is(pattern, "faults"))
-		return is_basic_fault(l, command) && !l->client.n &&
+		return is_basic_fault(s, command) && !s->name_at &&
 		       !pattern_matches(BYTES("* --force-new-cluster *"), command, command);
-	return pattern_matches(pattern, head_of(l, command), command);
+	return pattern_matches(pattern, head_of(s, command), command);
 }
 
 static bool matches_pattern(const struct exercise *e, const struct shell *sh,
@@ -87,7 +88,7 @@ static bool matches_pattern(const struct exercise *e, const struct shell *sh,
 
 	for (size_t i = 0; i < e->allowed.n; i++) {
 		for (size_t k = 0; k < s->nforms; k++)
-			if (allows_by_name(e->allowed.v[i], l, s->forms[k]))
+			if (allows_by_name(e->allowed.v[i], s, s->forms[k]))
 				return true;
 		if (pattern_matches_command(e->allowed.v[i], s, BYTES("")))
 			return true;

@@ -84,17 +84,27 @@ static bool takes_members(const struct command_row *row)
 	return row->group == GROUP_FAULTS || takes(row, "@member") || takes(row, "@process");
 }
 
-/* Returns false, and appends nothing, unless the word names a running command or a watcher. */
+/* In a list of processes a comma means the same as a space.  In a partition it joins a group. */
+static char normal_separator(const struct command_row *row)
+{
+	return takes(row, "@process") ? ' ' : ',';
+}
+
+/* Returns false, and appends nothing, unless the word names a running command or a watcher.  A
+ * member's name stays the member's, even if a client has it too. */
 static bool put_client(struct speller *s, const struct command_row *row, struct bytes word)
 {
-	if (!takes(row, "@job") && !takes(row, "@watcher"))
+	const struct world *w = s->sh->w;
+
+	if ((!takes(row, "@job") && !takes(row, "@watcher")) ||
+	    (takes_members(row) && command_member(w, word)))
 		return false;
 	const struct job *j = background_named(s->sh, word).job;
-	const struct watch_client *c = world_watch(s->sh->w, command_find_watcher(s->sh, word));
-	const char *client = c ? c->client : j ? j->client : NULL;
+	const struct watch_client *c = world_watch(w, command_find_watcher(s->sh, word));
+	const char *name = c ? (c->name ? c->name : c->client) : j ? j->client : NULL;
 
-	if (s->form == SPELLING_NAMED && client)
-		buf_puts(&s->text, c && c->name ? c->name : client);
+	if (s->form == SPELLING_NAMED && name && !command_member(w, bytes_of(name)))
+		buf_puts(&s->text, name);
 	else if (c || (j && j->number))
 		buf_printf(&s->text, "%c%" PRIu64, c ? 'w' : 'r', c ? c->number : j->number);
 	else
@@ -112,7 +122,7 @@ static void put_argument(struct speller *s, const struct command_row *row, struc
 	if (s->form != SPELLING_TYPED && put_client(s, row, word))
 		return;
 	if (s->form != SPELLING_TYPED && takes_members(row)) {
-		put_members(s, word, ' ');
+		put_members(s, word, s->form < SPELLING_NORMAL ? ' ' : normal_separator(row));
 		return;
 	}
 	buf_put_bytes(&s->text, word);
@@ -228,7 +238,7 @@ void spelling_put_normal(struct buf *out, const struct command_row *row, struct 
 	if (s.text.n == out->n) {
 		buf_putc(&s.text, ' ');
 		if (takes_members(row))
-			put_members(&s, word, ',');
+			put_members(&s, word, normal_separator(row));
 		else
 			put_value(&s, row->normalize, word);
 	}
@@ -245,18 +255,12 @@ static const char *name_of(const struct speller *s, const struct command_line *l
 	return names_member && l->row->for_member ? l->row->for_member : l->row->name;
 }
 
-/* p is NULL if the flags are invalid; all words then count as arguments. */
+/* Appends the command.  p is NULL if the flags are invalid; all words then count as arguments. */
 static void spell(struct speller *s, const struct command_line *l, const struct parsed *p)
 {
 	const struct bytes *args = p ? p->args.v : l->args;
 	size_t nargs = l->row->has_clauses ? 0 : p ? p->args.n : l->nargs;
 
-	buf_clear(&s->text);
-	if (l->client.n) {
-		buf_puts(&s->text, "as ");
-		text_word(&s->text, l->client);
-		buf_putc(&s->text, ' ');
-	}
 	buf_puts(&s->text, name_of(s, l));
 	size_t from = s->text.n;
 
@@ -285,8 +289,15 @@ const struct spelling *spelling_of(const struct shell *sh, const struct command_
 	bool parsed = parse_flags(&p, l->row, l->args, l->nargs, &s.text);
 	struct spelling *spelling = heap_alloc(w->heap, sizeof *spelling);
 
-	*spelling = (struct spelling){.row = l->row};
+	buf_clear(&s.text);
+	if (l->client.n) {
+		buf_puts(&s.text, "as ");
+		text_word(&s.text, l->client);
+		buf_putc(&s.text, ' ');
+	}
+	*spelling = (struct spelling){.row = l->row, .name_at = s.text.n};
 	for (s.form = SPELLING_TYPED; s.form < SPELLING_FORMS; s.form++) {
+		s.text.n = spelling->name_at;
 		spell(&s, l, parsed ? &p : NULL);
 		add_form(spelling, w->heap, buf_bytes(&s.text));
 	}

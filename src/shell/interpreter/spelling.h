@@ -30,6 +30,7 @@ struct spelling {
 	 * out, so the first is SPELLING_TYPED. */
 	struct bytes forms[SPELLING_FORMS];
 	size_t nforms;
+	size_t name_at; /* where each form has the command's name: 0, or after `as NAME` */
 };
 
 /* Returns the spelling of a line, in the world's heap.  The line must name a known command: l->row
