@@ -284,6 +284,7 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"probe get /a --endpoints=S3 --consistency=serializable -> *", "unknown consistency"},
 	    {"probe put /b 1; get -> *", "needs one argument"},
 	    {"probe lease timetolive one -> *", "bad lease ID"},
+	    {"probe show countrs -> *", "unknown view \"countrs\""},
 	    {"probe wait soon; get /a -> *", "wait needs a duration"},
 	};
 
@@ -365,6 +366,10 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	    "probe put /a 1 --lease=5 -> OK",
 	    "probe get /a --rev=99 -> /a 1",
 	    "probe show S4 -> *",
+	    "probe show P1 -> *",
+	    "probe show leader -> *",
+	    "probe show watchers -> *",
+	    "probe show kube -> *",
 	    "trace * lease revoke *",
 	    "trace * \\lease revision *",
 	    "trace * fault reply * lost",

@@ -390,6 +390,14 @@ static const struct show_view *view_named(struct bytes name)
 	return v;
 }
 
+bool show_view_is_unknown(struct bytes name)
+{
+	bool has_number = name.n && isdigit((unsigned char)name.p[name.n - 1]);
+
+	return view_named(usual_name(name))->print == member_or_endpoint && !has_number &&
+	       choice_index("leader|follower", name) < 0;
+}
+
 bool show_view_is_explanatory(struct bytes name)
 {
 	return view_named(usual_name(name))->explanatory;

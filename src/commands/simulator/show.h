@@ -13,6 +13,8 @@ bool line_has_keep(const struct command_line *l, const char *view);
 void show_put_views(struct buf *out);
 /* Appends the names for completion, one a line. */
 void show_put_view_names(struct buf *out);
+/* Returns true if the word names no view, and cannot name a member or an endpoint of any cluster. */
+bool show_view_is_unknown(struct bytes name);
 /* Returns true if the view's text may change between releases.  The other views print state in a
  * stable format. */
 bool show_view_is_explanatory(struct bytes name);

@@ -3,6 +3,7 @@
 #include "base/split.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
+#include "commands/simulator/show.h"
 #include "session/exercise/catalog.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/help/usage.h"
@@ -60,6 +61,8 @@ static bool has_fixed_arguments(const struct world *w, const struct command_line
 		    (bytes_is(bytes_take(&value, '='), "--endpoints") && !command_member(w, value)))
 			return false;
 	}
+	if (l->row == &cmd_show) /* it cannot draw a view here, and members come and go */
+		return l->nargs == 1 && show_view_is_unknown(l->args[0]);
 	return !l->block.p && (l->row == &cmd_put || l->row == &cmd_get || l->row == &cmd_del ||
 			       l->row == &cmd_txn || l->row == &cmd_compact ||
 			       l->row == &cmd_lease_grant || l->row == &cmd_lease_revoke ||
