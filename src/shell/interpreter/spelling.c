@@ -84,6 +84,11 @@ static bool takes_members(const struct command_row *row)
 	return row->group == GROUP_FAULTS || takes(row, "@member") || takes(row, "@process");
 }
 
+static bool takes_clients(const struct command_row *row)
+{
+	return takes(row, "@job") || takes(row, "@watcher");
+}
+
 /* In a list of processes a comma means the same as a space.  In a partition it joins a group. */
 static char normal_separator(const struct command_row *row)
 {
@@ -96,8 +101,7 @@ static bool put_client(struct speller *s, const struct command_row *row, struct 
 {
 	const struct world *w = s->sh->w;
 
-	if ((!takes(row, "@job") && !takes(row, "@watcher")) ||
-	    (takes_members(row) && command_member(w, word)))
+	if (!takes_clients(row) || (takes_members(row) && command_member(w, word)))
 		return false;
 	const struct job *j = background_named(s->sh, word).job;
 	const struct watch_client *c = world_watch(w, command_find_watcher(s->sh, word));
@@ -166,8 +170,7 @@ static void normalize_arguments(struct speller *s, const struct parsed *p, size_
 
 	if (p->row->normalize)
 		p->row->normalize(&normal, arguments);
-	else if (s->form >= SPELLING_ASCENDING &&
-		 (p->row->group == GROUP_FAULTS || p->row->for_member))
+	else if (s->form >= SPELLING_ASCENDING)
 		put_sorted(&normal, s->form, p, arguments);
 	if (normal.n) {
 		s->text.n = from;
@@ -272,6 +275,13 @@ static void spell(struct speller *s, const struct command_line *l, const struct 
 		put_flags(s, p);
 }
 
+static bool has_form(const struct command_row *row, enum spelling_form form)
+{
+	if (form == SPELLING_NAMED)
+		return takes_clients(row);
+	return form < SPELLING_ASCENDING || row->group == GROUP_FAULTS || row->for_member;
+}
+
 static void add_form(struct spelling *spelling, struct heap *heap, struct bytes text)
 {
 	for (size_t i = 0; i < spelling->nforms; i++)
@@ -297,6 +307,8 @@ const struct spelling *spelling_of(const struct shell *sh, const struct command_
 	}
 	*spelling = (struct spelling){.row = l->row, .name_at = s.text.n};
 	for (s.form = SPELLING_TYPED; s.form < SPELLING_FORMS; s.form++) {
+		if (!has_form(l->row, s.form))
+			continue;
 		s.text.n = spelling->name_at;
 		spell(&s, l, parsed ? &p : NULL);
 		add_form(spelling, w->heap, buf_bytes(&s.text));
