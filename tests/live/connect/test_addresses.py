@@ -44,8 +44,11 @@ class Addresses(SeriesCase):
     def test_wildcards_and_a_final_dot(self):
         """The file name of a Unix socket stands for a host name, and needs no DNS."""
         hosts = {"etcd-0.etcd": True, "ETCD-1.Etcd": True, "etcd_0.db.local": True, "a.my_db.local": True, "exact.name.": True,
-                 "etcd-2.etcd.": True, "a.b.etcd": False, "etcd": False, "a.etcd2": False, "part1.db.test": False, "a.b.middle.test": False}
-        names = "*.etcd", "*.db.local", "*.my_db.local", "exact.name", "part*.db.test", "a.*.middle.test"
+                 "etcd-2.etcd.": True, "a.b.etcd": False, "etcd": False, "a.etcd2": False, "part1.db.test": False, "a.b.middle.test": False,
+                 "rooted.name.": True, "rooted.name": False, "a+b.etcd": False, "-a.etcd": False, ".etcd": False, ".name": False}
+        names = ["*.etcd", "*.db.local", "*.my_db.local", "exact.name", "part*.db.test", "a.*.middle.test", "rooted.name."]
+        if self.series != "3.4":  # older releases of Go let it match any single label
+            names.append("*")
         certificate(self.home, "ca")
         certificate(self.home, "server", "ca", *extensions("subjectAltName=" + ",".join("DNS:" + name for name in names)))
         self.member("--listen-client-urls=" + ",".join("unixs://%s:0" % host for host in hosts),

@@ -1,5 +1,6 @@
 #include "modes/connect/client/dial.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <netdb.h>
 #include <stdio.h>
@@ -97,8 +98,20 @@ bool dialer_start(struct dialer *d)
 	return try_next_address(d, 0);
 }
 
-/* Go ignores a final dot, and matches only the alternative names.  Its wildcard is any whole first label,
- * whereas OpenSSL's accepts no underscore and needs two more labels. */
+/* As in Go: each label has letters, digits, _ and -, and does not begin with -. */
+static bool is_host_name(const char *name)
+{
+	for (const char *p = name;; p++) {
+		bool begins_label = p == name || p[-1] == '.';
+		if (!isalnum((unsigned char)*p) && *p != '_' && (begins_label || !strchr(".-", *p)))
+			return false;
+		if (!*p)
+			return true;
+	}
+}
+
+/* Go matches only the alternative names.  A valid host name also matches without its final dot, and with
+ * * as the first of several labels.  OpenSSL's wildcard accepts no underscore and needs two more labels. */
 static void set_host_name(SSL *tls, const char *host)
 {
 	char name[URL_MAX], wildcard[URL_MAX + 1];
@@ -108,7 +121,11 @@ static void set_host_name(SSL *tls, const char *host)
 	snprintf(wildcard, sizeof wildcard, "*%s", name + strcspn(name, "."));
 	openssl.SSL_set_hostflags(tls, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT |
 					   X509_CHECK_FLAG_NO_WILDCARDS);
-	check_that(openssl.SSL_set1_host(tls, name) && openssl.SSL_add1_host(tls, wildcard));
+	/* To OpenSSL, an empty name means any host, and a leading dot any subdomain. */
+	check_that(openssl.SSL_set1_host(tls, n && *host != '.' ? host : "."));
+	if (is_host_name(name))
+		check_that(openssl.SSL_add1_host(tls, name) &&
+			   (!strchr(name, '.') || openssl.SSL_add1_host(tls, wildcard)));
 	openssl.SSL_set_tlsext_host_name(tls, name);
 }
 
