@@ -213,7 +213,7 @@ static void fetch_for_picture(struct live *lv, const struct command_line *l)
 	live_show(lv);
 }
 
-static void put_loading_error(const struct observation *o, struct buf *err)
+static void put_loading_error(const struct live *lv, const struct observation *o, struct buf *err)
 {
 	if (o->store_problem)
 		buf_puts(err, o->store_problem);
@@ -223,8 +223,9 @@ static void put_loading_error(const struct observation *o, struct buf *err)
 	else
 		buf_printf(err,
 			   "the past is still arriving (revision %" PRId64 " of %" PRId64
-			   "): wait and try again, or connect with a later --rev",
-			   o->store.current_rev, o->replay_end);
+			   "): wait and try again, or connect with a later --rev.%s",
+			   o->store.current_rev, o->replay_end,
+			   mirror_replay_needs(&lv->observer.mirror));
 }
 
 /* A single pane is printed without its title, so it could not say that the past is still loading. */
@@ -240,8 +241,9 @@ static void show(struct live *lv, const struct command_line *l, struct buf *out,
 	}
 	fetch_for_picture(lv, l);
 	const struct observation *o = live_show(lv);
-	if (o->replay_end && (pane == PANE_STORE || pane == PANE_WATCH))
-		put_loading_error(o, err);
+	bool lacks_past = o->replay_end || (lv->remote.options->revision && o->store_problem);
+	if (lacks_past && (pane == PANE_STORE || pane == PANE_WATCH))
+		put_loading_error(lv, o, err);
 	else
 		run_offline(lv, l, out);
 }
@@ -269,7 +271,7 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 {
 	catch_up(lv);
 	if (live_show(lv)->store_problem || live_show(lv)->replay_end) {
-		put_loading_error(live_show(lv), err);
+		put_loading_error(lv, live_show(lv), err);
 		return false;
 	}
 	struct past past = past_for_command(lv, l);
@@ -347,7 +349,7 @@ static bool wait_for_mirror(struct live *lv, const struct command_line *l, struc
 		catch_up(lv);
 	if (l->row == &cmd_compact && lv->observer.story.now.replay_end) {
 		buf_puts(err, "not sent: ");
-		put_loading_error(&lv->observer.story.now, err);
+		put_loading_error(lv, &lv->observer.story.now, err);
 		return false;
 	}
 	return !live_is_interrupted(lv);

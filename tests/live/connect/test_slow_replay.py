@@ -96,10 +96,10 @@ class WholePast(SeriesCase):
     def test_a_slow_member_with_a_key_that_came_and_went(self):
         self.assertRegex(self.slow_past("put /app/k marker", "del /app/k"), "(?s)4  del /app/k.*observed revisions 2 to 5,")
 
-    def grpc_proxy(self, member):
+    def grpc_proxy(self, member, *flags):
         address = "127.0.0.1:%d" % free_ports(1)[0]
-        self.addCleanup(end_process, start_etcd(["grpc-proxy", "start", endpoints([member]), "--listen-addr=" + address], self.programs,
-                                                cwd=self.directory, env=ENVIRONMENT))
+        self.addCleanup(end_process, start_etcd(["grpc-proxy", "start", endpoints([member]), "--listen-addr=" + address, *flags],
+                                                self.programs, cwd=self.directory, env=ENVIRONMENT))
         until(lambda: run(self.programs + "/etcdctl", "--endpoints=" + address, "get", "ready", env=ENVIRONMENT)[0] == 0)
         return types.SimpleNamespace(url="http://" + address)
 
@@ -126,6 +126,21 @@ class WholePast(SeriesCase):
         self.connect([proxy], "--plain").expect("Watching")
         for options in [], ["--prefix=/app/"]:
             self.assertIn("%d  del /app/config" % (CHANGES // 2 + 3), self.pipe(proxy, "deleted\n", "--rev=2", *options))
+
+    def test_a_proxy_whose_namespace_hides_a_revision(self):
+        member = self.member()
+        proxy = self.grpc_proxy(member, "--namespace=ns")
+        for key in "ns/app/a", "ns/app/b", "elsewhere":
+            member.ctl("put", key, "v")
+        session = self.connect([proxy], "--rev=2", "--prefix=/app/", terminal=True)
+        session.expect("Loaded")
+        session.send(":deleted\r")
+        session.expect("(?s)arriving.*--namespace")
+        member.ctl("put", "ns/app/c", "v")
+        for line in "deleted", "show watch", "show store":
+            status, text = self.etcdscope("connect", endpoints([proxy]), "--rev=2", "--prefix=/app/", lines=line + "\n")
+            self.assertEqual(status, 2, line)
+            self.assertRegex(text, "^Cannot load the changes after revision 3: .*without --namespace")
 
     def test_other_keys_cross_the_connection_only_for_the_past(self):
         member = self.member()

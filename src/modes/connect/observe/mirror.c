@@ -271,15 +271,22 @@ static bool watches_all_keys(const struct mirror *m)
 	return !*m->story->now.prefix || m->is_widened;
 }
 
+const char *mirror_replay_needs(const struct mirror *m)
+{
+	if (m->remote->has_proxy)
+		return " Here --rev needs a watch of all keys, and a gRPC proxy without "
+		       "--namespace.";
+	return m->is_widened ? " Here --rev needs a watch of all keys, despite --prefix." : "";
+}
+
 /* A part of the past would give wrong results, so none of it is kept. */
 static void abandon_replay(struct mirror *m, const char *reason)
 {
-	m->story->now.store_problem = story_add(
-	    m->story,
-	    "Cannot load the changes after revision %" PRId64
-	    ": %s; omit --rev, or give a later one.%s",
-	    m->story->now.store.current_rev, reason,
-	    m->is_widened ? " Here --rev needs a watch of all keys, despite --prefix." : "");
+	m->story->now.store_problem =
+	    story_add(m->story,
+		      "Cannot load the changes after revision %" PRId64
+		      ": %s; omit --rev, or give a later one.%s",
+		      m->story->now.store.current_rev, reason, mirror_replay_needs(m));
 	remote_watch_close(&m->watch);
 	clear_store(m, 1, 0);
 	m->phase = MIRROR_STOPPED;

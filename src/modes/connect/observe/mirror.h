@@ -41,6 +41,8 @@ int64_t mirror_page_keys(const struct mirror *m);
 bool range_fits_request(const struct range_response *page, const struct range_request *request);
 /* Is the first count pending, whose response sets the revision at which the store begins? */
 bool mirror_awaits_first_revision(const struct mirror *m);
+/* Returns a static sentence, after a space, on what --rev needs from this server; "" if nothing. */
+const char *mirror_replay_needs(const struct mirror *m);
 /* Call after remote_turn. */
 void mirror_turn(struct mirror *m);
 
