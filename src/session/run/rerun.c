@@ -384,9 +384,8 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 {
 	struct run_options o = *x->o;
 
-	for (size_t i = 0; o.cfg.check == CHECK_END && i < x->scope.items.n; i++)
-		if (scope_item_injects_bug(&x->scope.items.v[i]))
-			o.cfg.check = CHECK_STEP;
+	if (o.cfg.check == CHECK_END && bytes_find(x->scope.text, BYTES(SCOPE_BUG_LINE)))
+		o.cfg.check = CHECK_STEP;
 	x->left = x->scope.text;
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
 	runner_init(&x->runner, &o, x->scope.name, !x->scope.has_questions, x->want_trace);

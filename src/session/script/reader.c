@@ -204,22 +204,7 @@ int reader_find_question(struct reader *r, struct buf *err)
 
 bool reader_find_bug(const struct reader *r)
 {
-	if (!is_regular_file(r->fd) || !has_mark(r, BYTES("bug")))
-		return false;
-	off_t offset = lseek(r->fd, 0, SEEK_CUR);
-	struct reader ahead;
-	struct scope_item it;
-	struct buf ignored = {0};
-	bool found = false;
-
-	lseek(r->fd, 0, SEEK_SET);
-	reader_init(&ahead, r->name, r->fd);
-	while (!found && reader_next(&ahead, &it, &ignored) > 0)
-		found = scope_item_injects_bug(&it);
-	lseek(r->fd, offset, SEEK_SET);
-	reader_free(&ahead);
-	buf_free(&ignored);
-	return found;
+	return is_regular_file(r->fd) && has_mark(r, BYTES(SCOPE_BUG_LINE));
 }
 
 /* Reads on until it is known whether a manifest follows the line, so that the answer does not depend on

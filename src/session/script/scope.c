@@ -11,13 +11,11 @@
 #include <strings.h>
 
 #include "base/text.h"
-#include "commands/simulator/rows.h"
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
 #include "session/script/unclosed.h"
 #include "session/script/release.h"
 #include "shell/interpreter/syntax/command_line.h"
-#include "shell/paste/paste.h"
 #include "base/split.h"
 
 const char scope_cr[] = "unexpected carriage return: save the file with LF line endings";
@@ -32,24 +30,6 @@ bool scope_item_is_say(const struct scope_item *it)
 	const struct command_row *row = it->kind == ITEM_COMMAND ? command_row_of(it->text) : NULL;
 
 	return row && row->annotates && strcmp(row->annotates, "#") == 0;
-}
-
-bool scope_item_injects_bug(const struct scope_item *it)
-{
-	struct pasted_commands commands = {0};
-	struct command_line l = {0};
-	struct buf ignored = {0};
-	bool is_read = it->kind == ITEM_COMMAND && bytes_find(it->text, BYTES("bug")) &&
-		       pasted_read(NULL, it->text, &commands, &ignored);
-	bool injects = false;
-
-	for (size_t i = 0; is_read && !injects && i < commands.v.n; i++)
-		injects = command_line_peek(&l, pasted_command(&commands, i)) &&
-			  l.row == &cmd_bug && l.nargs;
-	pasted_commands_free(&commands);
-	command_line_free(&l);
-	buf_free(&ignored);
-	return injects;
 }
 
 struct bytes scope_shown(struct bytes text)

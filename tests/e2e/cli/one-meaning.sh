@@ -51,7 +51,8 @@ expect pipe 2 'set check step'
 script 'set check step' 'put a 0' 'bug commit-half' 'put a 1'
 expect pipe 1 'is broken'
 script 'put a 0; bug commit-half' 'put a 1' new
-expect 'run source repl demo' 1 'is broken'
+expect 'source repl demo' 1 'is broken'
+expect 'run update' 2 'set check step'
 script 'put a 0' bug 'bug --off' 'put a 1'
 expect 'run pipe' 0
 script 'put debug bug' 'set check'

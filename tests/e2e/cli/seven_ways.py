@@ -24,7 +24,7 @@ FEATURES = {
     "questions": ["#? Why {n}?", "#?"],
     "variables": ["A=a{n}", "B=/b{n}", "unset A", "export A={n}"],
     "exports": ["export ETCDCTL_ENDPOINTS=S2", "export ETCDCTL_ENDPOINTS=S3", "unset ETCDCTL_ENDPOINTS"],
-    "bugs": ["bug commit-half", "put e {n}; bug commit-half", "bug watch-from-last-seen", "bug --off"],
+    "bugs": ["bug commit-half", "bug commit-half; put e {n}", "bug watch-from-last-seen", "bug --off"],
     "rejected lines": ["partition S9", "partition S9 || true", "wait x", "kill S8 || put handled {n}", "partition S9\n| Error: recorded"],
     "clusters": ["new", "new --members=5"],
 }
