@@ -17,7 +17,7 @@ without := src/tools/% src/modes/cli/% src/modes/grade/% src/modes/open/% src/da
 	$(addprefix src/etcd/grpc/,message.c method.c status.c streams.c json_%) \
 	$(filter-out %/paste.c,$(wildcard src/tui/editor/*.c)) src/base/text_file.c \
 	src/tui/terminal/curses% src/tui/app/ui.c src/modes/repl/% src/modes/sim/% src/base/os/replace.c src/session/interactive/ready_page.c src/datadir/member/database.c \
-	$(addprefix src/session/interactive/,builtin.c solutions.c replaced.c journal/keep.c) src/explain/why_main.c src/explain/log_file.c
+	$(addprefix src/session/interactive/,builtin.c host_files.c solutions.c replaced.c journal/keep.c) src/explain/why_main.c src/explain/log_file.c
 src     := $(filter-out $(without) src/modes/web/unpack/%,$(sort $(wildcard src/*/*.c src/*/*/*.c src/*/*/*/*.c)))
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
 demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope demos/exercises/*.scope))

@@ -4,6 +4,7 @@
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
 #include "modes/web/web.h"
+#include "session/attempt/pattern.h"
 #include "session/interactive/course.h"
 #include "session/player/whatif.h"
 #include "tui/screen/keys.h"
@@ -200,6 +201,14 @@ static void close_all(struct app *a)
 		app_key(a, K_ESC);
 }
 
+/* Whether the text asks for a hint or undoes an answer.  Other commands' names are valid answers. */
+static bool is_help_with_answer(struct bytes typed)
+{
+	struct bytes word = pattern_next_word(&typed);
+
+	return bytes_is(word, "hint") || bytes_is(word, "=") || bytes_is(word, "undo");
+}
+
 /* It first enters the text in the prompt: as a line of the program, or as the answer. */
 static void submit(struct app *a)
 {
@@ -214,7 +223,9 @@ static void submit(struct app *a)
 	bool has_submit = command_row_of(bytes_of(typed)) == command_row_of(BYTES("submit"));
 
 	if (is_prediction)
-		buf_printf(&text, "%s%s\n", has_submit ? "" : "submit ", typed);
+		buf_printf(&text, "%s%s\n",
+			   has_submit || is_help_with_answer(bytes_of(typed)) ? "" : "submit ",
+			   typed);
 	else
 		buf_printf(&text, "%s\n%s", typed, has_submit ? "" : "submit\n");
 	line_set(a->loop.line, "");

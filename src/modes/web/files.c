@@ -13,6 +13,7 @@
 #include "modes/web/state.h"
 #include "modes/web/web.h"
 #include "session/interactive/builtin.h"
+#include "session/interactive/files.h"
 #include "session/interactive/ready_page.h"
 #include "session/interactive/replaced.h"
 #include "session/interactive/solutions.h"
@@ -71,6 +72,13 @@ static const char *file_key(const char *path)
 void web_add_file(void)
 {
 	put(&files, page.room.p[0] ? page.room.p : SETTINGS_PATH, text_in_room());
+}
+
+const char files_advice_if_missing[] = ": press Open to choose a file";
+
+bool files_is_file(const char *path)
+{
+	return find(&files, file_key(path)) != NULL;
 }
 
 int text_read_path(struct buf *file, const char *path)

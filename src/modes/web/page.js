@@ -105,7 +105,8 @@ async function main() {
   readSharedFiles();
   calls.web_begin();
   calls.web_motion(!matchMedia("(prefers-reduced-motion: reduce)").matches);
-  for (const line of textsIn(stored(HISTORY))) callWith(line, calls.web_add_history);
+  // A page without answers shares its history with the page in which its author typed them.
+  for (const line of textsIn(stored(HISTORY))) if ($("demos").firstChild || !/^(#|say )/.test(line)) callWith(line, calls.web_add_history);
   showLegend();
   preventFocusZoom();
   fitScreen();

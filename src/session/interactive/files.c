@@ -77,13 +77,6 @@ void files_absolute(struct buf *out, const char *path)
 	free(whole);
 }
 
-bool files_is_file(const char *path)
-{
-	struct stat st;
-
-	return stat(path, &st) == 0 && !S_ISDIR(st.st_mode);
-}
-
 struct timespec files_written(const struct stat *st)
 {
 #ifdef __APPLE__

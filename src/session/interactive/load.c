@@ -235,7 +235,9 @@ bool session_load_file(struct session *s, const char *path, struct buf *err)
 		int error = errno;
 
 		script_put_read_error(err, path, error, buf_bytes(&text));
-		buf_puts(err, error == ENOENT ? ": see `etcdscope --help`" : "");
+		if (error == ENOENT)
+			buf_puts(err, *files_advice_if_missing ? files_advice_if_missing
+							       : ": see `etcdscope --help`");
 	}
 	ok = ok && session_load_text(s, path, buf_bytes(&text), err);
 	if (ok)

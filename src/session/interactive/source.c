@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "etcd/api/version.h"
+#include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/player/live.h"
@@ -310,7 +311,10 @@ static bool read_script(struct sourced *script, struct buf *err)
 	if (script_read_file(&script->text, script->path) == 0)
 		return scope_parse(&script->scope, script->path, buf_bytes(&script->text), err) &&
 		       check_syntax(script, err);
-	script_put_read_error(err, script->path, errno, buf_bytes(&script->text));
+	int error = errno;
+
+	script_put_read_error(err, script->path, error, buf_bytes(&script->text));
+	buf_puts(err, error == ENOENT ? files_advice_if_missing : "");
 	return false;
 }
 

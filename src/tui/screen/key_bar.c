@@ -1,6 +1,7 @@
 /* The main view has three bars: for stepping, for a selection and for the prompt. */
 #include "tui/screen/key_bar.h"
 
+#include "session/interactive/builtin.h"
 #include "session/player/forecast.h"
 #include "tui/model/observation.h"
 #include "tui/panes/pane.h"
@@ -115,7 +116,7 @@ static void add_stage_keys(struct key_bar *bar, const struct scene *s)
 	add(bar, ":", "type", ':');
 	add(bar, "TAB", is_observed ? "pane" : "select", K_TAB);
 	add(bar, "a", has_clock(s) && !s->v->playing ? "play" : NULL, 'a');
-	add(bar, "d", s->v->clients ? NULL : "demos", 'd');
+	add(bar, "d", s->v->clients || !builtin_demo(0) ? NULL : "demos", 'd');
 	add_pair(bar, "↑ ↓", is_observed ? NULL : "event", K_UP, K_DOWN);
 	add(bar, "z", "zoom", 'z');
 	add(bar, "t", is_observed ? NULL : "trace", 't');
