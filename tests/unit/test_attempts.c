@@ -400,39 +400,6 @@ static void a_command_is_judged_where_it_ends_or_is_cut_short(void **state)
 	}
 }
 
-static struct session *open_exported(struct session *teacher, enum lesson_content content)
-{
-	struct session *s = begin(false);
-	struct buf lesson = {0}, err = {0};
-
-	lesson_write(teacher->player, content, &lesson);
-	assert_true(lesson_open(s, buf_bytes(&lesson), &err));
-	buf_free(&lesson);
-	buf_free(&err);
-	return s;
-}
-
-static void a_page_without_answers_does_not_open_at_the_end(void **state)
-{
-	static const struct {
-		const char *commands;
-		size_t step;
-	} cases[] = {{"demo 2; goto end", 0}, {"demo 2; goto 2", 2}, {"demo 7; goto end", 0}};
-
-	(void)state;
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct session *teacher = begin(false);
-
-		exec(teacher, bytes_of(cases[i].commands));
-		assert_true(player_step_number(teacher->player) > 0);
-		struct session *s = open_exported(teacher, LESSON_WITHOUT_ANSWERS);
-
-		assert_int_equal(player_step_number(s->player), cases[i].step);
-		session_free(s);
-		session_free(teacher);
-	}
-}
-
 /* Appends the lesson of the page that `export` writes. */
 static void put_exported(struct buf *out, struct session *s)
 {
@@ -489,7 +456,6 @@ int main(void)
 	    cmocka_unit_test(a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution),
 	    cmocka_unit_test(slow_stepping_changes_no_verdict),
 	    cmocka_unit_test(a_command_is_judged_where_it_ends_or_is_cut_short),
-	    cmocka_unit_test(a_page_without_answers_does_not_open_at_the_end),
 	    cmocka_unit_test(a_reload_does_not_change_an_exported_page),
 	};
 

@@ -62,25 +62,21 @@ static void a_branch_keeps_a_command_that_its_parent_has_lost(void **state)
 
 static void the_empty_branch_of_undo_is_kept(void **state)
 {
-	static const enum lesson_content contents[] = {LESSON_ALL_BRANCHES, LESSON_CURRENT};
+	struct session *typed = begin_at_terminal(), *opened = begin_at_terminal();
+	struct buf stored = {0}, err = {0};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof contents / sizeof *contents; i++) {
-		struct session *typed = begin_at_terminal(), *opened = begin_at_terminal();
-		struct buf stored = {0}, err = {0};
-
-		type(typed, "put a 1; put a 2; put a 3; undo; undo");
-		lesson_write(session_player(typed), contents[i], &stored);
-		assert_true(lesson_open(opened, buf_bytes(&stored), &err));
-		assert_string_equal(player_branch_name(session_player(opened)), "b");
-		assert_branch(opened, "b", "set etcd 3.6\nput a 1\n");
-		type(opened, "next");
-		assert_string_equal(player_command_text(session_player(opened)), "put a 2");
-		session_free(typed);
-		session_free(opened);
-		buf_free(&stored);
-		buf_free(&err);
-	}
+	type(typed, "put a 1; put a 2; put a 3; undo; undo");
+	lesson_write(session_player(typed), LESSON_ALL_BRANCHES, &stored);
+	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
+	assert_string_equal(player_branch_name(session_player(opened)), "b");
+	assert_branch(opened, "b", "set etcd 3.6\nput a 1\n");
+	type(opened, "next");
+	assert_string_equal(player_command_text(session_player(opened)), "put a 2");
+	session_free(typed);
+	session_free(opened);
+	buf_free(&stored);
+	buf_free(&err);
 }
 
 static void put_commands_so_far(struct buf *out, const struct player *p)
@@ -107,7 +103,6 @@ static void assert_reopens_in_place(struct session *typed, enum lesson_content c
 	buf_free(&after);
 }
 
-/* A run of whatif is stored with its questions, and restored without them. */
 static void places_in_a_run_of_whatif_are_kept(void **state)
 {
 	static const char *const lines[] = {"whatif --open=1,1 put k v",
@@ -134,8 +129,6 @@ static void places_in_a_run_of_whatif_are_kept(void **state)
 		type(s, lines[i]);
 		assert_reopens_in_place(s, LESSON_ALL_BRANCHES);
 		assert_reopens_in_place(s, LESSON_CURRENT);
-		if (player_step_number(s->player) < player_steps(s->player)) /* else at the start */
-			assert_reopens_in_place(s, LESSON_WITHOUT_ANSWERS);
 	}
 	session_free(s);
 }

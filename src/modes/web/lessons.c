@@ -11,9 +11,10 @@
 #include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
-#include "session/interactive/write/passwords.h"
+#include "session/player/excerpt.h"
 #include "session/player/exercises.h"
 #include "session/player/lessons.h"
+#include "session/script/password_words.h"
 
 static bool has_work(const struct session *s)
 {
@@ -246,12 +247,16 @@ int web_has_typed(void)
 
 int web_has_attempt(void)
 {
-	return player_has_attempt(page.app.p, true);
+	struct player *excerpt = player_excerpt(page.app.p);
+	bool has_attempt = player_has_attempt(excerpt, true);
+
+	player_free_excerpt(excerpt);
+	return has_attempt;
 }
 
 int web_has_password(void)
 {
-	return any_branch_has_password(page.app.p);
+	return player_excerpt_has(page.app.p, command_has_password);
 }
 
 int web_has_unsaved_recording(void)

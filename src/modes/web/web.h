@@ -50,7 +50,7 @@ void web_return_to_exercise(void);
 /* Stores the attempt that has just been opened, if it is solved (see session_keep_opened_solution),
  * and adds the result to the message on the screen. */
 void web_keep_solution(int replaces_failing);
-/* The open lesson with all branches, or with only those that lead to the present one.  The first may
+/* The open lesson with all branches, or its excerpt (session/player/excerpt.h).  The first may
  * be asked for while the program is busy, and lacks the unfinished command. */
 const char *web_lesson(int all_branches);
 /* A text that is the same whenever this lesson has just been opened.  For a built-in exercise it is
@@ -66,6 +66,13 @@ int web_has_password(void);
 int web_has_unsaved_recording(void);
 int web_follows_course(void);
 void web_follow_course(int on);
+
+/* ---- variables.c */
+
+/* The prompt's variables, and those that it will inherit from the open script, as ASCII text. */
+const char *web_variables(void);
+/* Sets those of such a text in the room.  What is damaged is ignored. */
+void web_restore_variables(void);
 
 /* ---- input.c.  Input waits in a queue while the program is busy. */
 

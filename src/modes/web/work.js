@@ -5,7 +5,7 @@
 // Any other tab, and whatever starts the lesson again, makes a new record.
 const WORK = "etcdscope work ", IMPORTED = "etcdscope imported";
 const LAST = "etcdscope last " + location.pathname; // the record that this page reopens
-const TAB = "etcdscope tab " + location.pathname; // in sessionStorage: the record that a reload restores
+const TAB = "etcdscope tab " + location.pathname; // in sessionStorage: the record that a reload restores, and the shell variables
 const LAST_CHARACTERS_MAX = 100000; // a larger lesson without work is not reopened, to leave room for work
 const ownLesson = $("lesson").textContent === "null" ? null : $("lesson").textContent;
 const ownId = ownLesson && "page " + hash(ownLesson.replace(/^\{"format": \d+, ("typed": \d+, )?/, "{")); // the same after a new export
@@ -64,7 +64,7 @@ function keepWork() {
   const place = current.id === "free" && !current.key ? {} : current; // without work, the start page returns
   storeLast(place);
   try {
-    sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash, page: ownId }));
+    sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash, page: ownId, variables: engine.get(calls.web_variables()) }));
   } catch { /* only the position is lost */ }
 }
 
@@ -137,7 +137,7 @@ function restore(record) {
   else if (hasForeignExercise()) notice("This attempt has the rules of another or an older page. " + whereToSolve());
   else if (precedesCorrection(record)) notice("The exercise has been corrected since this attempt. " + howToLeave(record.work));
   // An attempt that was begun in this very page replaces nothing: a solution that fails here may be for a newer version.
-  if (!error && record.key && isOwnAttempt(record)) calls.web_keep_solution(record.id !== ownId);
+  if (!error && record.key) calls.web_keep_solution(isOwnAttempt(record) && record.id !== ownId);
   return !error;
 }
 
@@ -191,8 +191,10 @@ function resumeTab() {
   try { tab = JSON.parse(sessionStorage.getItem(TAB)); } catch { /* the storage is blocked */ }
   if (!tab || tab.hash !== location.hash || performance.getEntriesByType("navigation")[0]?.type === "navigate") return false;
   if (pageOf(tab) !== ownId) return false;
-  if (isRecord(tab)) restore(tab);
+  const { variables, ...record } = tab; // a record also goes to localStorage
+  if (isRecord(record)) restore(record);
   else if (ownLesson) restore({ id: ownId, work: JSON.parse(ownLesson) });
+  if (isText(variables)) callWith(variables, calls.web_restore_variables);
   return true;
 }
 

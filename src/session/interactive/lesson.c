@@ -8,14 +8,17 @@
 #include "base/text.h"
 #include "base/go/quote.h"
 #include "etcd/api/version.h"
+#include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
-#include "session/interactive/stored_positions.h"
 #include "session/script/from.h"
 #include "session/script/migrate.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
+#include "session/player/excerpt.h"
 #include "session/player/exercises.h"
 #include "session/player/lessons.h"
+#include "session/player/whatif.h"
+#include "session/script/rows.h"
 
 /* ---- as text ---- */
 
@@ -60,43 +63,24 @@ static size_t current_branch(const struct player *p)
 	return outside_counterexample(p, k);
 }
 
-static bool is_written(const struct player *p, size_t i, enum lesson_content content)
+static bool is_written(const struct player *p, size_t i)
 {
-	size_t k = current_branch(p);
-
-	if (content == LESSON_ALL_BRANCHES)
-		return !player_is_in_counterexample(p, i) || player_has_typed_in(p, i);
-	while (k != SIZE_MAX && k != i)
-		k = player_branch_line(p, k).parent;
-	return k == i;
+	return !player_is_in_counterexample(p, i) || player_has_typed_in(p, i);
 }
 
 /* The number of branch i among those that are written. */
-static size_t written_number(const struct player *p, size_t i, enum lesson_content content)
+static size_t written_number(const struct player *p, size_t i)
 {
 	size_t number = 0;
 
 	while (i-- > 0)
-		number += is_written(p, i, content);
+		number += is_written(p, i);
 	return number;
 }
 
 bool lesson_needs_file(const struct player *p)
 {
-	struct buf script = {0}, ignored = {0};
-	struct scope scope;
-	bool found = false;
-
-	for (size_t i = 0; i < player_branches(p); i++)
-		if (is_written(p, i, LESSON_CURRENT))
-			player_write_own(p, i, &script);
-	scope_parse(&scope, "lesson", buf_bytes(&script), &ignored);
-	for (size_t i = 0; !found && i < scope.items.n; i++)
-		found = scope.items.v[i].kind == ITEM_COMMAND && from_is_in(scope.items.v[i].text);
-	scope_free(&scope);
-	buf_free(&ignored);
-	buf_free(&script);
-	return found;
+	return player_excerpt_has(p, from_is_in);
 }
 
 /* Removes the answers, and the narration of steps with a question, which gives them away.  Each
@@ -152,9 +136,7 @@ static void put_branch(struct buf *out, const struct player *p, size_t i,
 		       enum lesson_content content)
 {
 	size_t parent =
-	    i ? written_number(p, outside_counterexample(p, player_branch_line(p, i).parent),
-			       content)
-	      : 0;
+	    i ? written_number(p, outside_counterexample(p, player_branch_line(p, i).parent)) : 0;
 	struct buf script = {0};
 	size_t left = player_write_own(p, i, &script);
 
@@ -185,50 +167,60 @@ static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_
 }
 
 /* An exercise that is handed out starts again: what was typed may be its solution. */
-static void put_without_attempt(struct buf *out, const struct player *p, bool keeps_loaded)
+static void put_without_attempt(struct buf *out, const struct player *p, const struct exercise *e,
+				bool keeps_loaded)
 {
 	struct buf script = {0};
 	size_t left = keeps_loaded ? player_write_loaded(p, &script) : 0;
 
 	if (!left)
-		buf_printf(&script, "exercise %s\n", player_first_exercise(p)->name);
+		buf_printf(&script, "exercise %s\n", e->name);
 	buf_puts(out, ", \"branches\": [{\"parent\": 0, \"left\": 0, \"script\": \"");
 	go_put_base64(out, buf_bytes(&script));
-	buf_printf(out, "\"}], \"here\": 0, \"left\": %zu, \"event\": 0}", left);
+	buf_printf(out, "\"}], \"here\": 0, \"left\": %zu, \"event\": 0", left);
 	buf_free(&script);
 }
 
 /* Places are counted from the end: in front a script may have got a line with the settings. */
-void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
+static void put_branches(struct buf *out, const struct player *p, enum lesson_content content,
+			 bool is_submitted)
 {
 	struct branch_line here = player_branch_line(p, current_branch(p));
-	size_t typed = player_inputs_after_loaded(p);
-	bool is_worked =
-	    player_first_exercise(p) && typed != SIZE_MAX && content != LESSON_WITHOUT_ANSWERS;
+
+	if (content == LESSON_WITHOUT_ANSWERS)
+		here = (struct branch_line){.inputs_ahead = player_inputs_after_set_up(p)};
+	buf_puts(out, ", \"branches\": [");
+	for (size_t i = 0; i < player_branches(p); i++)
+		if (is_written(p, i))
+			put_branch(out, p, i, content);
+	buf_puts(out, is_submitted ? "], \"submitted\": true" : "]");
+	buf_printf(out, ", \"here\": %zu, \"left\": %zu, \"event\": %llu",
+		   written_number(p, current_branch(p)), here.inputs_ahead,
+		   (unsigned long long)here.event);
+}
+
+void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
+{
+	struct player *written = content == LESSON_ALL_BRANCHES ? p : player_excerpt(p);
+	const struct exercise *e = player_first_exercise(p);
+	size_t typed = player_inputs_after_loaded(written);
+	bool is_worked = e && typed != SIZE_MAX && content != LESSON_WITHOUT_ANSWERS;
 
 	buf_puts(out, "{\"format\": 2, ");
 	if (is_worked)
 		buf_printf(out, "\"typed\": %zu, ", content == LESSON_LOADED_SCRIPT ? 0 : typed);
 	buf_puts(out, "\"title\": ");
 	put_string(out, player_lesson_title(p));
-	if (player_first_exercise(p))
-		put_exercise(out, player_first_exercise(p), content);
-	if (player_first_exercise(p) && content > LESSON_CURRENT) {
-		put_without_attempt(out, p, is_worked);
-		return;
-	}
-	if (content == LESSON_WITHOUT_ANSWERS && player_step_number(p) == player_steps(p))
-		here = (struct branch_line){.inputs_ahead = player_end(p).input};
-	buf_puts(out, ", \"branches\": [");
-	for (size_t i = 0; i < player_branches(p); i++)
-		if (is_written(p, i, content))
-			put_branch(out, p, i, content);
-	buf_putc(out, ']');
-	if (player_submission(p).result && player_has_solved(p))
-		buf_puts(out, ", \"submitted\": true");
-	buf_printf(out, ", \"here\": %zu, \"left\": %zu, \"event\": %llu}",
-		   written_number(p, current_branch(p), content), here.inputs_ahead,
-		   (unsigned long long)here.event);
+	if (e)
+		put_exercise(out, e, content);
+	if (e && content > LESSON_CURRENT)
+		put_without_attempt(out, written, e, is_worked);
+	else
+		put_branches(out, written, content,
+			     player_submission(p).result && player_has_solved(p));
+	buf_putc(out, '}');
+	if (written != p)
+		player_free_excerpt(written);
 }
 
 /* ---- reading ---- */
@@ -259,11 +251,9 @@ static bool commands_of(const cJSON *lesson, const cJSON *branch, struct buf *ou
 }
 
 /* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
-static void go_to(struct player *p, const struct stored_positions *positions, const cJSON *object,
-		  const char *which)
+static void go_to(struct player *p, const cJSON *object, const char *which)
 {
-	size_t branch = number_of(object, which);
-	size_t left = stored_positions_convert(positions, branch, number_of(object, "left"));
+	size_t branch = number_of(object, which), left = number_of(object, "left");
 
 	if (branch < player_branches(p))
 		player_switch(p, player_branch_at(p, branch));
@@ -278,19 +268,15 @@ static const cJSON *first_annotation(const cJSON *branch)
 }
 
 /* The branch must be the current one, and the newest. */
-static bool restore_annotations(struct session *s, const struct stored_positions *positions,
-				const cJSON *branch, struct buf *err)
+static bool restore_annotations(struct session *s, const cJSON *branch, struct buf *err)
 {
 	struct buf lines = {0};
 	bool ok = true;
 
 	for (const cJSON *a = first_annotation(branch); ok && a; a = a->next) {
-		size_t left = stored_positions_convert(positions, positions->branches.n,
-						       number_of(a, "left"));
-
 		buf_clear(&lines);
 		ok = script_of(a, &lines) &&
-		     player_restore_annotations(s->player, left, buf_bytes(&lines));
+		     player_restore_annotations(s->player, number_of(a, "left"), buf_bytes(&lines));
 		s->has_annotations |= ok;
 	}
 	if (!ok)
@@ -311,9 +297,19 @@ static size_t last_before_settings(const struct scope *scope)
 	return SIZE_MAX;
 }
 
+/* The index of the question with which a run of whatif begins; the number of items if none does.  Only
+ * a counterexample has questions too, and it follows a `new`. */
+static size_t start_of_run(const struct scope *scope)
+{
+	size_t i = command_row_of(scope_first_command(scope)) == &cmd_new ? scope->items.n : 0;
+
+	while (i < scope->items.n && scope->items.v[i].kind != ITEM_QUESTION)
+		i++;
+	return i;
+}
+
 /* Types a branch's commands again where it left its parent. */
-static bool type_branch(struct player *p, struct stored_positions *positions, const cJSON *lesson,
-			const cJSON *branch, struct buf *err)
+static bool type_branch(struct player *p, const cJSON *lesson, const cJSON *branch, struct buf *err)
 {
 	struct buf text = {0};
 	size_t commands = 0;
@@ -321,12 +317,11 @@ static bool type_branch(struct player *p, struct stored_positions *positions, co
 	struct scope scope = {0};
 	bool ok = commands_of(lesson, branch, &text) &&
 		  scope_parse(&scope, "branch", buf_bytes(&text), err);
-	size_t last = last_before_settings(&scope);
+	size_t last = last_before_settings(&scope), run = start_of_run(&scope);
 
-	go_to(p, positions, branch, "parent");
-	stored_positions_add(positions, number_of(branch, "parent"), number_of(branch, "left"),
-			     &scope);
-	for (size_t i = 0; ok && i < scope.items.n; i++)
+	go_to(p, branch, "parent");
+	player_keep_branch(p);
+	for (size_t i = 0; ok && i < run; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND) {
 			/* A final `stepping` was typed, so it must leave the lesson.  An earlier
 			 * one may have been inserted by the player. */
@@ -335,7 +330,9 @@ static bool type_branch(struct player *p, struct stored_positions *positions, co
 			     player_replay_in_branch(p, &line, commands == 0, err);
 			commands++;
 		}
-	if (ok && !commands && !player_at(p).event)
+	if (ok && run < scope.items.n)
+		ok = player_restore_whatif_run(p, &scope, run, err);
+	else if (ok && !commands && !player_at(p).event)
 		player_begin_empty_branch(p);
 	command_line_free(&line);
 	scope_free(&scope);
@@ -382,33 +379,33 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	const char *title = cJSON_GetStringValue(cJSON_GetObjectItem(root, "title"));
 	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
 	struct buf script = {0};
-	struct stored_positions positions = {0};
 	bool ok = title && commands_of(root, branch, &script);
 
 	if (!ok)
 		buf_puts(err,
 			 "invalid session data: expected a title and branches, each with a script");
 	add_exercise(s, root);
-	if (!script.n && first_annotation(branch)) /* an empty script cannot be loaded */
+	if (ok && !script.n &&
+	    (first_annotation(branch) || branch->next)) /* an empty script cannot be loaded */
 		buf_printf(&script, "set etcd %s\n", etcd_release(ETCD_OLDEST)->name);
 	if (ok && script.n) /* else it is free play in which nothing was done */
 		ok = load_first_branch(s, title, buf_bytes(&script), err);
 	if (ok)
 		player_mark_restored(s->player, typed_inputs(root));
-	ok = ok && restore_annotations(s, &positions, branch, err);
+	ok = ok && restore_annotations(s, branch, err);
 	while (ok && branch->next) {
 		branch = branch->next;
-		ok = type_branch(s->player, &positions, root, branch, err) &&
-		     restore_annotations(s, &positions, branch, err);
+		ok = type_branch(s->player, root, branch, err) &&
+		     restore_annotations(s, branch, err);
 	}
 	player_reset_stepping(s->player, s->resets_stepping);
 	if (ok) {
-		go_to(s->player, &positions, root, "here");
+		go_to(s->player, root, "here");
 		player_pass_set_up(s->player);
 		submit_again(s->player, root);
+		session_note_solved(s);
 	}
 	buf_free(&script);
-	stored_positions_free(&positions);
 	cJSON_Delete(root);
 	return ok;
 }

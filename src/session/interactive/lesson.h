@@ -15,16 +15,16 @@
 
 enum lesson_content {
 	LESSON_ALL_BRANCHES,
-	LESSON_CURRENT,	      /* the branches that lead to the current one */
+	LESSON_CURRENT,	      /* the excerpt (session/player/excerpt.h) */
 	LESSON_LOADED_SCRIPT, /* of an exercise, at its start and without what was typed */
-	/* Like LESSON_CURRENT without answers and annotations, and never in its last step.  An
-	 * exercise is bare, and a page also loses its demos. */
+	/* Like LESSON_CURRENT without answers and annotations, at the end of the set-up.  The current
+	 * branch must be the lesson's.  An exercise is bare, and a page also loses its demos. */
 	LESSON_WITHOUT_ANSWERS
 };
 
 /* Appends the player's lesson in that format. */
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out);
-/* Returns true if a branch that leads to the current one has `new --from`, which a page cannot run. */
+/* Returns true if the excerpt has `new --from`, which a page cannot run. */
 bool lesson_needs_file(const struct player *p);
 /* Loads the output of lesson_write into the session.  On failure returns false with a message in
  * `err`, and the session keeps what was loaded until then. */

@@ -55,12 +55,22 @@ static void shorten_branch(struct player *p, struct player_position at)
 void player_fork(struct player *p, struct player_position at)
 {
 	p->forks++;
-	if (player_is_in_empty_branch(p)) {
+	if (player_is_in_empty_branch(p) && !p->b->is_kept) {
 		shorten_branch(p, at);
 		return;
 	}
 	p->b->left_at = p->at;
 	p->b = add_branch(p, at);
+}
+
+void player_keep_branch(struct player *p)
+{
+	p->b->is_kept |= !p->reuses_empty_branches;
+}
+
+void player_reuse_empty_branches(struct player *p, bool on)
+{
+	p->reuses_empty_branches = on;
 }
 
 struct branch *player_parent_of(const struct player *p, const struct branch *b)

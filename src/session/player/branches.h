@@ -5,7 +5,7 @@
 #include "session/player/state.h"
 
 /* Creates a branch with the current one's inputs up to `at`, which must be between two inputs, and
- * makes it current.  An empty branch is reused, so it never has children. */
+ * makes it current.  An empty branch is reused, unless it is kept (player_keep_branch). */
 void player_fork(struct player *p, struct player_position at);
 /* Moves the undone additions to a new branch.  The current branch keeps its position and the script's
  * unplayed inputs.  Requires player_has_undone_additions, and a position between two inputs. */

@@ -67,6 +67,7 @@ static void begin_counterexample(struct player *p, struct submission *s, const s
 {
 	struct config session_cfg = p->cfg;
 
+	player_keep_branch(p);
 	player_fork(p, (struct player_position){0, 0});
 	checkpoint_drop(p->b->points.v[--p->b->points.n]);
 	p->b->script = true;

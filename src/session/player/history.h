@@ -82,6 +82,7 @@ struct branch {
 	bool script;	    /* its steps are those of the script that was loaded; else free play */
 	bool is_whatif_run; /* with `script`: its last steps replay a cell of whatif */
 	bool began_empty;   /* by player_begin_empty_branch */
+	bool is_kept;	    /* see player_keep_branch */
 	char parent[24];    /* "" for main */
 	size_t from_step;   /* where it left its parent */
 	size_t from_input;

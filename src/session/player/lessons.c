@@ -38,8 +38,10 @@ bool player_replay_in_branch(struct player *p, const struct command_line *l, boo
 {
 	struct buf out = {0};
 	enum shell_result result;
+	/* Such a branch shares no input, apart from the line of settings that storing may add. */
+	bool leaves_script = first && l->row == &cmd_new && p->b->script && p->at.input <= 1;
 
-	if (!stage_runs(l) || (first && l->row == &cmd_new && p->b->script)) {
+	if (!stage_runs(l) || leaves_script) {
 		result = player_line(p, l, &out, err);
 	} else {
 		if (first)
@@ -132,6 +134,11 @@ void player_pass_set_up(struct player *p)
 {
 	if (!p->b->script)
 		player_run_to(p, player_floor(p));
+}
+
+size_t player_inputs_after_set_up(const struct player *p)
+{
+	return p->b->inputs.n - branch_step_end(p->b, 0).input;
 }
 
 const char *player_lesson_title(const struct player *p)

@@ -24,6 +24,12 @@ void player_keep_unplayed(struct player *p, bool on);
 /* Returns that setting. */
 bool player_keeps_unplayed(const struct player *p);
 
+/* Call it before beginning a branch that must be a new one.  An empty current branch is then never
+ * reused, so a return to it does not bring back what was undone. */
+void player_keep_branch(struct player *p);
+/* While this is on, that call has no effect, as in the journals of 1.0.21, which name the branches. */
+void player_reuse_empty_branches(struct player *p, bool on);
+
 /* Runs a command of a stored branch.  The first one begins the branch at the current position; no
  * other begins one.  A command that an exercise rejects is kept, and does not run.  Returns false,
  * with a message in err, for any other malformed command. */
@@ -43,6 +49,8 @@ void player_without_resting(struct player *p, void (*read)(struct player *p));
 void player_resume_free_play(struct player *p);
 /* In free play, runs the set-up if the position is before its end. */
 void player_pass_set_up(struct player *p);
+/* Returns the number of inputs from the start of step 1 to the end of the current branch. */
+size_t player_inputs_after_set_up(const struct player *p);
 /* Returns the title of the loaded script, even in a branch that has left it; else player_title. */
 const char *player_lesson_title(const struct player *p);
 
@@ -53,6 +61,9 @@ void player_return_to_exercise(struct player *p);
 
 /* annotate.c.  A place in a branch is given by `left`, the number of its inputs that follow. */
 
+/* Returns true if a typed `#=` line would follow neither the question that is shown as the next, nor a
+ * typed one. */
+bool player_answers_past_question(const struct player *p);
 /* Returns the number of inputs that a branch does not share with its parent. */
 size_t player_own_inputs(const struct player *p, size_t branch);
 /* Returns the lines of player_annotate that the branch owns at a place; the player keeps them.

@@ -88,8 +88,9 @@ struct player {
 	volatile sig_atomic_t *interrupt;
 	uint64_t interrupts;
 	bool keeps_lessons, keeps_unplayed, resets_stepping;
-	bool left_inside;    /* the branch for the next command has been begun already */
-	uint64_t stop_typed; /* what is typed next is interrupted after so many events */
+	bool reuses_empty_branches; /* see player_reuse_empty_branches */
+	bool left_inside;	    /* the branch for the next command has been begun already */
+	uint64_t stop_typed;	    /* what is typed next is interrupted after so many events */
 	struct player_position stop_set_up; /* {0, 0}: none */
 	struct buf opening; /* annotations made before the first command of free play */
 	uint64_t rewrites;  /* see player_rewrites */

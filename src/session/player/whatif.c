@@ -171,6 +171,7 @@ static void fork_for_run(struct player *p)
 
 	if (p->leave)
 		p->leave(p->leave_arg);
+	player_keep_branch(p);
 	if (p->under_way && p->whatif.from_input == SIZE_MAX) {
 		player_leave_inside(p);
 		input = p->at.input;
@@ -227,6 +228,34 @@ static bool open_run(struct player *p, const struct whatif_run *run, struct buf 
 	buf_free(&text);
 	p->whatif.news = opens ? WHATIF_OPENED_RUN : WHATIF_NO_NEWS;
 	return opens;
+}
+
+bool player_restore_whatif_run(struct player *p, const struct scope *stored, size_t first,
+			       struct buf *err)
+{
+	struct scope run = *stored;
+	struct command_line l = {0};
+	bool ok = true;
+
+	run.items.v += first;
+	run.items.n -= first;
+	for (size_t i = 0; ok && i < run.items.n; i++)
+		ok = run.items.v[i].kind != ITEM_COMMAND ||
+		     (command_line_peek(&l, run.items.v[i].text) && stage_runs(&l));
+	command_line_free(&l);
+	if (!ok || p->at.event) {
+		buf_puts(
+		    err,
+		    "invalid session data: expected a run of commands that act on the cluster");
+		return false;
+	}
+	if (!first)
+		player_fork(p, p->at);
+	for (size_t i = p->b->from_input; i < p->b->inputs.n; i++)
+		p->b->inputs.v[i]->typed = false; /* player_leave_inside had inserted it */
+	p->b->script = p->b->is_whatif_run = true;
+	branch_add_script(p->b, &run);
+	return true;
 }
 
 void player_print_whatif_steps(struct player *p)

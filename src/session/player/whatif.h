@@ -48,6 +48,10 @@ void player_list_whatif(struct player *p);
 void player_put_listed_output(const struct player *p, struct buf *out);
 /* Makes `continue` print the steps of an opened run, for a mode that shows them in no other way. */
 void player_print_whatif_steps(struct player *p);
+/* Adds a stored run, whose steps are the items from `first` on, without running it.  If `first` is 0 it
+ * begins a branch; else the earlier items have.  Returns false, with a message in err, if it is invalid. */
+bool player_restore_whatif_run(struct player *p, const struct scope *stored, size_t first,
+			       struct buf *err);
 /* Returns true if the branch replays an opened run. */
 bool player_replays_whatif_run(const struct player *p);
 /* Appends the inputs from `first` up to the present position, if they are such steps. */

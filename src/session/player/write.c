@@ -132,6 +132,14 @@ bool player_has_asked(const struct player *p)
 	return last_question(p->b, player_inputs_begun(p)) || has_question(&p->opening);
 }
 
+bool player_answers_past_question(const struct player *p)
+{
+	const struct input *in = last_question(p->b, player_inputs_begun(p));
+
+	return player_next_question(p)[0] &&
+	       !(in ? has_question(in->annotations) : has_question(&p->opening));
+}
+
 /* A script that is being written. */
 struct writer {
 	const struct player *p;
@@ -343,7 +351,11 @@ size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 	else if (!parent)
 		write_settings(p, b, out);
 	for (size_t k = shared; k < b->inputs.n; k++)
-		write_input(p, b->inputs.v[k], out, false);
+		if (input_quits(b->inputs.v[k]) && k + 1 < b->inputs.n)
+			buf_putc(out,
+				 '\n'); /* it would end the script; the line keeps the positions */
+		else
+			write_input(p, b->inputs.v[k], out, false);
 	return parent ? parent->inputs.n - shared : 0;
 }
 

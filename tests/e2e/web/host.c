@@ -14,7 +14,6 @@
 #include "modes/web/state.h"
 #include "modes/web/web.h"
 #include "session/player/state.h"
-#include "session/script/scope.h"
 #include "tui/canvas/canvas.h"
 
 enum { TURNS_BEFORE_STOP = 20 };
@@ -134,39 +133,12 @@ static void put_script(struct buf *out, const cJSON *branch)
 				  NULL));
 }
 
-/* Apart from main, only a run of `whatif` has questions in its script.  A reload makes it free play,
- * without these and its narration. */
-static void strip_text_of_run(struct buf *script)
-{
-	struct buf commands = {0}, err = {0};
-	struct scope scope;
-	bool is_run = false;
-
-	check_that(scope_parse(&scope, "branch", buf_bytes(script), &err));
-	for (size_t i = 0; i < scope.items.n; i++) {
-		const struct scope_item *it = &scope.items.v[i];
-
-		is_run |= it->kind == ITEM_QUESTION;
-		if (it->kind == ITEM_COMMAND)
-			buf_printf(&commands, "%.*s\n", (int)it->text.n, it->text.p);
-	}
-	scope_free(&scope);
-	if (is_run) {
-		buf_clear(script);
-		buf_put_bytes(script, buf_bytes(&commands));
-	}
-	buf_free(&commands);
-	buf_free(&err);
-}
-
-static bool has_same_script(const cJSON *stored, const cJSON *reopened, bool is_main)
+static bool has_same_script(const cJSON *stored, const cJSON *reopened)
 {
 	struct buf expected = {0}, actual = {0};
 
 	put_script(&expected, stored);
 	put_script(&actual, reopened);
-	if (!is_main)
-		strip_text_of_run(&expected);
 	bool is_same = bytes_eq(buf_bytes(&expected), buf_bytes(&actual));
 
 	buf_free(&expected);
@@ -177,10 +149,10 @@ static bool has_same_script(const cJSON *stored, const cJSON *reopened, bool is_
 static bool has_same_scripts(const char *stored, const char *reopened)
 {
 	cJSON *a = cJSON_Parse(stored), *b = cJSON_Parse(reopened);
-	const cJSON *main_branch = cJSON_GetObjectItem(a, "branches")->child, *x = main_branch;
+	const cJSON *x = cJSON_GetObjectItem(a, "branches")->child;
 	const cJSON *y = cJSON_GetObjectItem(b, "branches")->child;
 
-	while (x && y && has_same_script(x, y, x == main_branch)) {
+	while (x && y && has_same_script(x, y)) {
 		x = x->next;
 		y = y->next;
 	}

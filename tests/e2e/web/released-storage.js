@@ -1,12 +1,13 @@
 // node released-storage.js PAGE: see released-storage.sh.
 //
 // A release's page wrote each golden session in Chromium, at /page.html and with `lesson` as its own.  `restored` and `linked` are
-// the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.
+// the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.  A reload in 05fb6727
+// lost the questions of a run of whatif, so its sessions have the work that it stored and linked to instead.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, key, click, check } = require("./chromium.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
+const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b", "05fb6727"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
@@ -83,4 +84,13 @@ async function rejectedLines() {
   }
 }
 
-server.listen(0, "127.0.0.1", () => check(storage, links, rejectedLines, workOnAChangedDemo, detoursInChangedDemos));
+// The exercise has a word that is now a redirection, and a tip that cannot match.
+async function exerciseWithSlips() {
+  const session = { lesson: "null", ...JSON.parse(fs.readFileSync("tests/golden/released/744d4d2b/slips/page-storage.json", "utf8")) };
+  for (const begin of [() => reloadWith(session), reload, () => open(address() + session.link)]) {
+    await begin();
+    for (const text of ["> put /mine 1", "/limit >=10", "GOALS 0 of 1"]) await shows(text);
+  }
+}
+
+server.listen(0, "127.0.0.1", () => check(storage, links, rejectedLines, exerciseWithSlips, workOnAChangedDemo, detoursInChangedDemos));

@@ -8,4 +8,10 @@ restore 744d4d2b/demo-8 'wait 15' 'branch main' 'goto end' 'show screen'
 has "$work/out" 'restored 4 commands'
 has "$work/out" 'w1: PUT /registry/pods/mine 1'
 has "$work/out" 'step 11 of 11'
+
+# An attempt at an exercise whose tip cannot match.  Its file would be rejected.
+restore 744d4d2b/slips/attempt 'get /limit' 'get /mine' 'put /done 1'
+has "$work/out" 'restored 2 commands'
+has "$work/out" '>=10'
+has "$work/out" 'olved'
 finish

@@ -16,6 +16,7 @@
 #include "session/run/progress.h"
 #include "session/script/escape.h"
 #include "session/script/migrate.h"
+#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/script/script_file.h"
 #include "session/interactive/write/passwords.h"
@@ -448,6 +449,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	progress_follow(&progress, s->player);
 	player_batch_progress(s->player, true);
 	s->restoring = true;
+	player_reuse_empty_branches(s->player, !release_is_after(l->writer, BYTES("1.0.21")));
 	for (size_t i = 0; i < l->records.n; i++) {
 		const struct record *r = &l->records.v[i];
 
@@ -459,6 +461,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 			restore_record(&g, r);
 	}
 	session_report_failures(s);
+	player_reuse_empty_branches(s->player, false);
 	s->restoring = false;
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);

@@ -1,6 +1,7 @@
 #include "session/interactive/write/passwords.h"
 
 #include "session/script/password_words.h"
+#include "session/player/excerpt.h"
 #include "session/player/live.h"
 #include "session/interactive/session_state.h"
 
@@ -14,15 +15,7 @@ bool branch_has_password(const struct player *p, size_t first)
 
 bool any_branch_has_password(const struct player *p)
 {
-	struct buf script = {0};
-	bool found = false;
-
-	for (size_t i = 0; i < player_branches(p); i++)
-		player_write_own(p, i, &script);
-	for (struct bytes rest = buf_bytes(&script), line; !found && scope_next_line(&rest, &line);)
-		found = command_has_password(line);
-	buf_free(&script);
-	return found;
+	return player_excerpt_has(p, command_has_password);
 }
 
 void session_warn_of_password(struct session *s, const char *what, const char *verb)

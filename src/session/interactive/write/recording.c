@@ -382,6 +382,13 @@ void session_annotate(struct session *s, struct bytes line)
 	s->has_annotations = true;
 	s->undo_obstacle = NULL;
 	session_record_annotation(s, line);
+	if (scope_line_kind(line) == LINE_ANSWER && session_is_typed_at_terminal(s) &&
+	    player_answers_past_question(s->player))
+		buf_printf(
+		    session_warning(s),
+		    "This line joins step %zu, and not the next question: `undo` deletes it. "
+		    "To correct an answer, edit the demo's file.",
+		    player_step_number(s->player));
 }
 
 bool session_remove_annotation(struct session *s, struct buf *out)

@@ -1,0 +1,59 @@
+/* The shell variables that a tab keeps across a reload (work.js).
+ *
+ * They are in base64, since a value may have any byte but NUL.  Each is a mark, NAME=VALUE and a NUL.
+ */
+#include "base/go/quote.h"
+#include "base/split.h"
+#include "modes/web/state.h"
+#include "modes/web/web.h"
+#include "session/interactive/session_state.h"
+
+/* The marks of a variable that is not exported, and of one that is. */
+static const char of_prompt[] = "pP", of_script[] = "sS";
+
+static void put_variables(struct buf *out, const struct variables *all, const char *marks)
+{
+	for (size_t i = 0; i < all->by_name.n; i++) {
+		const struct shell_variable *v = &all->by_name.v[i];
+		struct bytes name = names_at(&all->names, (uint32_t)i);
+
+		if (v->value)
+			buf_printf(out, "%c%.*s=%s%c", marks[v->exported], (int)name.n, name.p,
+				   v->value, 0);
+	}
+}
+
+static void take_variables(struct variables *all, struct bytes text, const char *marks)
+{
+	for (struct bytes v; bytes_split(&text, 0, &v);)
+		if (bytes_find(v, BYTES("=")) && strchr(marks, v.p[0]))
+			variables_assign(all, (struct bytes){v.p + 1, v.n - 1},
+					 v.p[0] == marks[true]);
+	variables_commit(all);
+}
+
+const char *web_variables(void)
+{
+	const struct session *s = page.app.session;
+	struct buf text = {0};
+
+	put_variables(&text, &s->reader.pasted.variables, of_prompt);
+	put_variables(&text, &s->script_variables, of_script);
+	buf_clear(&page.answer);
+	go_put_base64(&page.answer, buf_bytes(&text));
+	buf_free(&text);
+	return buf_str(&page.answer);
+}
+
+void web_restore_variables(void)
+{
+	struct session *s = page.app.session;
+	struct buf text = {0};
+
+	if (go_read_base64(&text, buf_bytes(&page.room), NULL)) {
+		take_variables(&s->reader.pasted.variables, buf_bytes(&text), of_prompt);
+		take_variables(&s->script_variables, buf_bytes(&text), of_script);
+		session_journal_variables(s); /* or the next line would count as an assignment */
+	}
+	buf_free(&text);
+}
