@@ -159,8 +159,8 @@ static void update_command(struct shell *s)
 /* A client may give up its session in the same instant in which the leader revokes the lease. */
 static bool awaits_lease_end(const struct shell *s)
 {
-	return s->error_is_unexplained && s->last_error_cause.session_lease && shell_busy(s) &&
-	       sim_pending(s->w);
+	return s->error_is_unexplained && s->last_error_cause.session_lease &&
+	       (s->in_step || (s->fg && !s->held)) && sim_pending(s->w);
 }
 
 void accounting_update(struct shell *s)
