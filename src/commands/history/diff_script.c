@@ -232,7 +232,7 @@ static void add_object(struct diff_script *script, const struct change *old,
 	if (!live)
 		live = read_before_corruption(from, old);
 	const char *obstacle = find_obstacle(d, live, wanted);
-	if (generated || (obstacle && d->old.lease)) { /* an Event expires by itself */
+	if (generated || d->old.lease) { /* an Event keeps changing, and expires by itself */
 		script->generated++;
 	} else if (obstacle) {
 		buf_puts(out, "\nIFS= read -r key <<'END'\n");

@@ -179,14 +179,23 @@ class Owners(ScriptCase):
         kinds = "ReplicaSet", "Pod", "Job", "EndpointSlice", "ControllerRevision"
         good, bad = ({**objects(("Deployment", "web", None), image=image),
                       **objects(*((kind, name, "web") for kind in kinds for name in ("both", image)), controller=True, image=image)} for image in "ab")
-        target = self.store(good)
-        self.store(bad)
+
+        def put_events(*names, count):
+            events = objects(*(("Event", name, None) for name in names), count=count)
+            for key, value in events.items():
+                self.client.call("KV/Put", {1: key, 2: value, 3: 1})
+            return events
+
         self.client.call("Lease/LeaseGrant", {1: 3000, 2: 1})
-        event = objects(("Event", "scaled", None))
-        self.client.call("KV/Put", {1: key_of("Event", "scaled"), 2: event[key_of("Event", "scaled")], 3: 1})
+        self.store(good)
+        put_events("repeated", count=1)
+        target = revision(self.etcd)
+        self.store(bad)
+        put_events("repeated", "added", count=2)
         self.write_script("diff", "end", str(target), "--script")
-        self.assertEqual(self.run_script(), [{**bad, **event, **objects(("Deployment", "web", None), image="a")}])
-        self.assertEqual(self.out, "generated objects left to Kubernetes: 16\nwritten: 1, already applied: 0, skipped: 0\n")
+        events = put_events("repeated", "added", count=3)
+        self.assertEqual(self.run_script(), [{**bad, **events, **objects(("Deployment", "web", None), image="a")}])
+        self.assertEqual(self.out, "generated objects left to Kubernetes: 17\nwritten: 1, already applied: 0, skipped: 0\n")
 
     def test_claims_that_have_finished_terminating(self):
         self.write_rollback({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING))
