@@ -140,7 +140,7 @@ static void narration_keeps_its_place_in_a_run_of_whatif(void **state)
 
 	(void)state;
 	type(typed, "put a 1; whatif --open=1,1 put k v");
-	type(typed, "goto 2; say Sent.; goto 3; say Waited.");
+	type(typed, "goto 2; say 'Sent.'; goto 3; say Waited.");
 	lesson_write(session_player(typed), LESSON_ALL_BRANCHES, &stored);
 	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
 	player_write(session_player(opened), &script, false);

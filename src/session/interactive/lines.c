@@ -169,6 +169,17 @@ static bool is_misencoded(const struct session *s, const struct command_line *l,
 	return true;
 }
 
+/* With a fault in force, the member that etcdctl would reach in the container may respond differently. */
+static bool needs_endpoints(const struct session *s, struct buf *err)
+{
+	if (!s->reader.is_typed || !line_reader_ignores_host(&s->reader) ||
+	    !player_shell(s->player)->account.faults.n)
+		return false;
+	buf_puts(err, "a container or host does not choose a member, and a fault is in force: "
+		      "name the member, as in --endpoints=S3");
+	return true;
+}
+
 /* Runs the reader's current command.  Sets *names_variables if it needs the note on variables. */
 static enum session_result run_command(struct session *s, bool *names_variables, struct buf *out,
 				       struct buf *err)
@@ -180,7 +191,9 @@ static enum session_result run_command(struct session *s, bool *names_variables,
 	if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
 		s->is_reporting = true;
 	s->warned_bytes = err->n;
-	enum session_result result = is_misencoded(s, &r->command, err)
+	enum session_result result = is_misencoded(s, &r->command, err) ||
+					     needs_endpoints(s, err) ||
+					     !line_reader_check_exit(r, err)
 					 ? SESSION_ERROR
 					 : session_run_parsed(s, &r->command, out, err);
 
@@ -214,7 +227,6 @@ static void put_line_warnings(struct session *s, struct bytes line, bool names_v
 {
 	if (s->reader.is_typed)
 		pasted_lookalikes(line, err);
-	pasted_warn_of_host(line, &s->noted_host, err);
 	if (names_variables)
 		variables_put_note(err, &s->reader.pasted.variables);
 	if (bytes_is(line, "etcdctl"))

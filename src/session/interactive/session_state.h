@@ -32,7 +32,6 @@ struct session {
 	struct settings settings;
 	struct demo_list demos;
 	bool looked_for_demos;
-	bool noted_host;     /* see pasted_warn_of_host */
 	size_t warned_bytes; /* the length of a line's messages before its latest command */
 	struct catalog exercises;
 	struct demo_list menu; /* see session_menu; empty: it is to be made again */

@@ -145,7 +145,9 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 
 		if (!request_names_check(&script->names, &script->reader.command, err))
 			return SESSION_ERROR;
-		result = run_command(s, &script->reader.command, out, err);
+		result = line_reader_check_exit(&script->reader, err)
+			     ? run_command(s, &script->reader.command, out, err)
+			     : SESSION_ERROR;
 		result =
 		    sourced_note_status(s, &script->reader, result,
 					output_slice(session_output(s, out), printed, SIZE_MAX));

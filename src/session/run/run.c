@@ -138,7 +138,6 @@ static bool print_item(struct run *r, struct runner *x, const char *name,
 		runner_question(x);
 	} else if (ok) {
 		print_command(r, x);
-		pasted_warn_of_host(it->text, &x->noted_host, &what);
 		buf_put_on_new_line(&what, buf_bytes(&x->warnings));
 		print_warnings(r, name, it->line, buf_bytes(&what));
 	} else {

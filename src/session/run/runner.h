@@ -47,7 +47,6 @@ struct runner {
 	bool was_rejected;		 /* a command of the last line has rejected its arguments */
 	bool has_checked;		 /* the last line has run `check` */
 	bool violated;			 /* a rule was broken: the script ends here */
-	bool noted_host;		 /* see pasted_warn_of_host */
 };
 
 /* The runner must stay where it is: its shells point to it.  name: of the script; "-" is standard

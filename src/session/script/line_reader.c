@@ -173,7 +173,8 @@ static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes fo
 {
 	if (r->is_typed || command_mode() == IN_CONNECT || is_doubtful_change(r, line))
 		return false;
-	if (line_is_other_program(line) || (!r->count && line_may_be_for_host(line)))
+	if (line_is_other_program(line) || pasted_is_host_watch(line) ||
+	    (!r->count && line_may_be_for_host(line)))
 		return pasted_prompt(line) || has_prompts(r, following) || r->has_fronted ||
 		       r->has_shell_ahead;
 	if (!may_be_foreign(line) || unknown_after_prompt(r, line))
@@ -270,7 +271,7 @@ static bool may_follow_edit(const struct command_row *row, struct buf *err)
 
 bool line_splits_txn(const struct pasted_commands *c, size_t i)
 {
-	if (i + 1 >= c->v.n || c->v.v[i + 1].when != PASTED_ALWAYS)
+	if (i + 1 >= c->v.n || c->v.v[i + 1].when != PASTED_ALWAYS || c->v.v[i].precedes_or_true)
 		return false;
 	struct bytes txn = pasted_command(c, i);
 	const struct command_row *next = command_row_of(pasted_command(c, i + 1));
@@ -282,7 +283,8 @@ bool line_splits_txn(const struct pasted_commands *c, size_t i)
 static bool check_words(const struct line_reader *r, size_t i, struct buf *err)
 {
 	struct bytes command = pasted_command(&r->commands, i);
-	struct strays strays = stray_find(command, r->pasted.is_program);
+	struct strays strays = stray_find(command, r->pasted.is_program,
+					  r->pasted.is_strict ? STRAY_STRICT : STRAY_SCRIPT);
 	bool has_stray = strays.n > 0;
 
 	if (has_stray)
@@ -359,7 +361,12 @@ static void note_doubtful_password(struct line_reader *r, struct bytes line)
 static bool read_shell_syntax(struct line_reader *r, struct bytes line, bool is_program,
 			      struct buf *err)
 {
+	if (pasted_is_host_watch(line)) {
+		buf_puts(err, "cannot run the host program watch: type the etcdctl command alone");
+		return false;
+	}
 	r->pasted.is_program = is_program;
+	r->pasted.is_strict = r->is_typed || command_mode() == IN_CONNECT;
 	bool is_split = pasted_read(&r->pasted, line, &r->commands, err);
 
 	r->has_fronted = r->has_fronted || r->pasted.fronted;
@@ -527,6 +534,34 @@ static void note_exit(struct line_reader *r)
 	r->note.exit_line = r->has_fronted && is_exit ? r->line : 0;
 }
 
+/* `head -0` and cat also stand for >/dev/null and 2>/dev/null, which keep the command's status. */
+static bool has_filter(const struct words *cut)
+{
+	const struct pipe *last = &cut->pipes[cut->npipes ? cut->npipes - 1 : 0];
+
+	return cut->npipes && last->kind != PIPE_CAT && (last->kind != PIPE_HEAD || last->count);
+}
+
+bool line_reader_check_exit(struct line_reader *r, struct buf *err)
+{
+	if (!r->has_quit || !r->follows_filter || !script_status_uses_last(r))
+		return true;
+	r->has_quit = false;
+	buf_puts(err, "a filter such as grep sets no exit status: remove the filter, or record its "
+		      "output and use --verify");
+	return false;
+}
+
+bool line_reader_ignores_host(const struct line_reader *r)
+{
+	const struct command_row *row = r->command.row;
+	bool is_offline = !row || row->group != GROUP_ETCDCTL || row->removed ||
+			  row == &cmd_version || row == &cmd_etcdutl;
+
+	return !r->is_plain && r->commands.v.v[r->next - 1].has_host && !is_offline &&
+	       !command_line_has_argument(&r->command, "--endpoints");
+}
+
 bool line_reader_needs_status(const struct line_reader *r)
 {
 	return r->next && r->next < r->count && r->commands.v.v[r->next].when != PASTED_ALWAYS;
@@ -548,6 +583,10 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 	if (r->pasted.fronted && !r->is_typed)
 		echo_expect(&r->echo, &r->command, r->pasted.prompted);
 	r->has_quit = row && row->layer == LAYER_QUIT;
+	if (!r->is_typed && !r->note.ignored_hosts.lines && line_reader_ignores_host(r))
+		line_list_add(&r->note.ignored_hosts, r->line);
+	r->follows_filter = r->is_filtered;
+	r->is_filtered = has_filter(&r->command.cut);
 	if (r->has_quit)
 		note_exit(r);
 	if (!r->path || !row || row->layer != LAYER_STAGE)

@@ -35,6 +35,7 @@ struct line_reader {
 	bool is_plain;		     /* it is one command without shell syntax */
 	bool is_misread; /* it was rejected, and the lines after it must not run either */
 	bool has_quit;	 /* it has returned `quit`: the script ends */
+	bool is_filtered, follows_filter; /* that command has a filter; the one before it had one */
 	struct transcript_note note;
 	struct script_status status;
 
@@ -73,6 +74,12 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 /* Returns the next command whatever its condition, or NULL, for a caller that checks the commands
  * before any runs. */
 const struct command_line *line_reader_next_any(struct line_reader *r);
+/* Call it before running the command that line_reader_next returned.  Returns false, with a message in
+ * `err`, for an `exit` that would pass on the status of a filter.  Reading does not reject that, so that
+ * stored scripts still open. */
+bool line_reader_check_exit(struct line_reader *r, struct buf *err);
+/* Returns true if a container or host preceded that command, which names no endpoints. */
+bool line_reader_ignores_host(const struct line_reader *r);
 /* Records the output of a line's commands, which a transcript may repeat below the line. */
 void line_reader_printed(struct line_reader *r, struct bytes output);
 /* Skips the line and returns true if it is pasted output; otherwise it must be read.  This is for a

@@ -4,6 +4,7 @@
 
 #include "base/blanks.h"
 #include "base/minmax.h"
+#include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "session/script/line_reader.h"
 #include "session/script/release.h"
@@ -18,6 +19,7 @@ struct migration {
 	const char *line_end; /* of the command that is being migrated */
 	struct line_reader transcript;
 	bool is_program;
+	bool has_all_output; /* so far, every stored write has recorded output */
 };
 
 static void copy_to(struct migration *m, const char *end, size_t skipped)
@@ -123,7 +125,7 @@ static struct bytes as_written(const struct migration *m, struct bytes word)
 
 static void quote_words(struct migration *m, struct bytes command)
 {
-	struct strays strays = stray_find(command, m->is_program);
+	struct strays strays = stray_find(command, m->is_program, STRAY_MIGRATED);
 
 	for (size_t i = 0; i < strays.n; i++) {
 		struct bytes word = strays.v[i].word;
@@ -170,29 +172,59 @@ static void drop_filters(struct migration *m)
 {
 	if (!take_out(m, BYTES(" |")))
 		copy_to(m, find_bare(m, "|"), 0);
-	copy_to(m, m->rest.p, (size_t)(find_bare(m, ";&#\n") - m->rest.p));
-	buf_puts(&m->out, m->rest.p < m->line_end ? " " : "");
+	size_t n = (size_t)(find_bare(m, ";&#\n") - m->rest.p);
+	copy_to(m, m->rest.p, without_trailing_blanks((struct bytes){m->rest.p, n}).n);
 }
 
-/* grep used to take its pattern literally.  Returns false if these flags do not make the filters valid. */
-static bool add_grep_flags(struct migration *m, struct bytes filters, const char *flags)
+/* Appends a pattern as -E used to read it: \d was d, and [:alpha:] a set of characters. */
+static void put_old_expression(struct buf *out, struct bytes s)
 {
-	const struct bytes grep = BYTES("| grep");
-	const char *at = bytes_find(filters, grep);
-	struct command_line l = {0};
-	struct buf changed = {0};
+	for (size_t i = 0; i < s.n; i++) {
+		int next = i + 1 < s.n ? (unsigned char)s.p[i + 1] : ' ';
 
-	if (!at)
-		return false;
-	int n = (int)(at + grep.n - filters.p);
-	buf_printf(&changed, "get%.*s %s%.*s", n, filters.p, flags, (int)filters.n - n,
-		   filters.p + n);
-	bool is_added = command_line_peek(&l, buf_bytes(&changed)) && take_out(m, grep);
-	if (is_added)
-		buf_printf(&m->out, "| grep %s", flags);
-	command_line_free(&l);
-	buf_free(&changed);
-	return is_added;
+		if (s.p[i] != '\\' || !isalpha(next) || strchr("wWsS", next))
+			buf_putc(out, s.p[i]);
+		i += s.p[i] == '[' && next == ':' && i && s.p[i - 1] != '[';
+	}
+}
+
+/* Appends `| FILTER` as it used to be read: grep was literal.  Returns false if it has never been valid. */
+static bool put_old_filter(struct buf *command, struct bytes filter)
+{
+	static const char *const flags[] = {"", " -F", " -F --", NULL};
+	const char *grep = bytes_find(filter, BYTES("grep "));
+	size_t from = command->n, n = grep ? (size_t)(grep - filter.p) + strlen("grep") : filter.n;
+
+	for (size_t i = 0; i < sizeof flags / sizeof *flags; i++) {
+		command->n = from;
+		buf_printf(command, " %.*s%s", (int)n, filter.p, flags[i] ? flags[i] : "");
+		(flags[i] ? buf_put_bytes : put_old_expression)(
+		    command, (struct bytes){filter.p + n, filter.n - n});
+		if (command_row_of(buf_bytes(command)))
+			return true;
+	}
+	return false;
+}
+
+/* Drops the filters that the release ignored, and rewrites those that it applied. */
+static void migrate_filters(struct migration *m, struct bytes filters, bool were_applied)
+{
+	const char *at = memchr(filters.p, '|', filters.n), *end = filters.p + filters.n;
+	struct buf valid = {0};
+	bool was_valid = at != NULL;
+
+	buf_puts(&valid, "get");
+	for (const char *bar = at; was_valid && bar < end; bar = at) {
+		for (at++; at < end && *at != '|';)
+			at += words_raw_length((struct bytes){at, (size_t)(end - at)});
+		was_valid = put_old_filter(
+		    &valid, without_trailing_blanks((struct bytes){bar, (size_t)(at - bar)}));
+	}
+	if (was_valid && !take_out(m, filters))
+		drop_filters(m);
+	if (was_valid && were_applied)
+		buf_puts(&m->out, valid.p + strlen("get"));
+	buf_free(&valid);
 }
 
 static void join_numbers(struct migration *m, struct bytes first, struct bytes second)
@@ -222,12 +254,10 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 			quote_words(m, command);
 		if (l.row == &cmd_wait && l.nargs == 2)
 			join_numbers(m, l.args[0], l.args[1]);
-		bool is_mended = !l.row->stream && (add_grep_flags(m, filters, "-F") ||
-						    add_grep_flags(m, filters, "-F --"));
-		if (filters.n && !is_mended && !take_out(m, filters))
-			drop_filters(m);
+		migrate_filters(m, filters,
+				l.row->layer == LAYER_SHELL && (!l.row->stream || l.row->holds));
 		if (line_splits_txn(c, i) && (take_out(m, BYTES("; ")) || take_out(m, BYTES(";"))))
-			buf_puts(&m->out, " && ");
+			buf_puts(&m->out, " || true; ");
 	}
 	command_line_free(&l);
 }
@@ -253,7 +283,28 @@ static void quote_text(struct migration *m, struct bytes line)
 	words_put_quoted(&m->out, text);
 }
 
-static void migrate_line(struct migration *m, struct bytes line)
+/* Whether the commands print if they run.  After stepping, an exercise or quit, not even a write need do so. */
+static bool must_print(struct migration *m, const struct pasted_commands *c)
+{
+	struct command_line l = {0};
+	bool prints = false;
+
+	for (size_t i = 0; m->has_all_output && i < c->v.n; i++) {
+		if (!command_line_peek(&l, pasted_command(c, i)))
+			continue;
+		if (l.row->sets || l.row == &cmd_new)
+			m->has_all_output = !bytes_find(l.text, BYTES("step"));
+		else if (l.row == &cmd_stepping || l.row == &cmd_quit ||
+			 l.row->layer == LAYER_STAGE)
+			m->has_all_output = false;
+		prints |= (l.row == &cmd_put || l.row == &cmd_del || l.row == &cmd_txn) &&
+			  c->v.v[i].when == PASTED_ALWAYS && !l.cut.npipes && !l.cut.background;
+	}
+	command_line_free(&l);
+	return prints && m->has_all_output;
+}
+
+static void migrate_line(struct migration *m, struct bytes line, bool has_output)
 {
 	struct pasted_commands commands = {0};
 	struct buf ignored = {0};
@@ -273,7 +324,9 @@ static void migrate_line(struct migration *m, struct bytes line)
 			copy_to(m, separator.p, (size_t)(m->line_end - separator.p));
 		words_free(&cut);
 	} else if (pasted_read(NULL, line, &commands, &ignored)) {
-		for (size_t i = 0; i < commands.v.n; i++)
+		bool is_added = must_print(m, &commands) && !has_output;
+
+		for (size_t i = 0; i < commands.v.n && !is_added; i++)
 			migrate_command(m, &commands, i);
 	} else if (filters_discarded_output(line)) {
 		drop_filters(m);
@@ -315,7 +368,8 @@ static void mark_doubtful_word(struct migration *m, const struct scope *s,
 
 static void migrate_item(struct migration *m, const struct scope *s, const struct scope_item *it)
 {
-	migrate_line(m, it->text);
+	m->has_all_output &= s->has_output;
+	migrate_line(m, it->text, it->output.n > 0);
 	mark_doubtful_word(m, s, it);
 }
 
@@ -381,10 +435,11 @@ static void drop_timeouts(struct migration *m, const struct scope *s, const stru
 	}
 }
 
-static bool rewrite(struct buf *text, void (*change)(struct migration *, const struct scope *,
-						     const struct scope_item *))
+typedef void item_rewriter(struct migration *m, const struct scope *s, const struct scope_item *it);
+
+static bool rewrite(struct buf *text, bool is_recording, item_rewriter *change)
 {
-	struct migration m = {.rest = buf_bytes(text)};
+	struct migration m = {.rest = buf_bytes(text), .has_all_output = is_recording};
 	struct buf ignored = {0};
 	struct scope s;
 
@@ -403,15 +458,20 @@ static bool rewrite(struct buf *text, void (*change)(struct migration *, const s
 	return has_changed;
 }
 
-bool migrate_lines(struct buf *text)
+static bool migrate(struct buf *text, bool is_recording)
 {
 	if (!text->n || command_mode() == IN_CONNECT)
 		return false;
 	/* This pass comes first, since a rejected line opens no block. */
 	bool has_changed =
-	    bytes_find(buf_bytes(text), BYTES("timeout")) && rewrite(text, drop_timeouts);
+	    bytes_find(buf_bytes(text), BYTES("timeout")) && rewrite(text, false, drop_timeouts);
 
-	return rewrite(text, migrate_item) || has_changed;
+	return rewrite(text, is_recording, migrate_item) || has_changed;
+}
+
+bool migrate_lines(struct buf *text)
+{
+	return migrate(text, false);
 }
 
 bool migrate_file(struct buf *text)
@@ -420,7 +480,7 @@ bool migrate_file(struct buf *text)
 	bool is_stored = bytes_starts(all, BYTES(RECORDING_TITLE)) ||
 			 bytes_starts(all, BYTES(SOLUTIONS_HEADING));
 
-	return release_is_old(all, is_stored) && migrate_lines(text);
+	return release_is_old(all, is_stored) && migrate(text, !is_stored);
 }
 
 void migrate_solution(struct buf *text)

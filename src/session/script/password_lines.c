@@ -10,9 +10,15 @@ static struct bytes prompt_of(struct bytes line)
 	return without_outer_blanks((struct bytes){line.p, pasted_prompt(line)});
 }
 
+/* `save` writes neither a prompt nor etcdctl, so its passwords may be any text. */
+static bool is_from_shell(struct bytes text)
+{
+	return pasted_prompt(text) || pasted_calls_etcdctl(text);
+}
+
 bool password_ends_before(const struct extent *e, struct bytes text, struct bytes line)
 {
-	if (e->block < BLOCK_PASSWORD || !pasted_prompt(text))
+	if (e->block < BLOCK_PASSWORD || !is_from_shell(text))
 		return false;
 	size_t prompt = pasted_prompt(line);
 	struct bytes command = {line.p + prompt, line.n - prompt};
@@ -24,7 +30,7 @@ bool password_is_missing(struct bytes text)
 {
 	struct extent e = {0};
 
-	if (!pasted_prompt(text))
+	if (!is_from_shell(text))
 		return false;
 	bool wants_more = extent_wants_more(&e, text);
 

@@ -28,6 +28,11 @@ static bool passes_status_on(const struct line_reader *r)
 	return r->next > 1 && !r->command.nargs && bytes_is(r->command.cut.words.v[0], "exit");
 }
 
+bool script_status_uses_last(const struct line_reader *r)
+{
+	return passes_status_on(r) || command_line_has_argument(&r->command, "$?");
+}
+
 enum handler { HANDLER_NONE, HANDLER_COMMAND, HANDLER_TRUE };
 
 /* What `||` runs if the command that the reader returned last fails. */

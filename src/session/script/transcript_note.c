@@ -160,6 +160,8 @@ static void add_doubtful_lines(struct buf *out, const struct transcript_note *n)
 						 : ", which have no prompt");
 	if (n->has_shell_prompts)
 		add_clause(out, "ran ", &n->bare, ", where `>` may mark a quotation");
+	add_clause(out, "the container or host in ", &n->ignored_hosts,
+		   " is ignored: --endpoints chooses a member");
 	add_clause(out, "a password is missing below ", &n->without_password, "");
 	if (n->lost_commands == 1)
 		add_clause(out, "a command below ", &n->command_as_password,

@@ -39,6 +39,7 @@ struct transcript_note {
 	struct line_list without_password;    /* commands that lacked a line of their password */
 	struct line_list command_as_password; /* commands whose password looks like a command */
 	struct line_list prompts_as_password; /* commands whose password is etcdctl's prompts */
+	struct line_list ignored_hosts;	      /* only the first; see line_reader_ignores_host */
 	size_t lost_commands; /* the number of password lines that look like commands */
 	struct buf lookalike; /* the warning about the first line with one (pasted_lookalikes) */
 	struct line_list lookalikes;

@@ -41,14 +41,56 @@ static bool takes_prose(struct bytes name)
 	return row && row->takes_text && (row->layer == LAYER_SCREEN || bytes_is(name, "why"));
 }
 
+/* Returns the first word of a command, after any assignments and `as NAME`. */
+static struct bytes name_of(struct bytes s)
+{
+	struct bytes w = pasted_next_word(&s);
+
+	while (pasted_is_assignment(w))
+		w = pasted_next_word(&s);
+	return bytes_is(w, "as") && pasted_next_word(&s).n ? pasted_next_word(&s) : w;
+}
+
+/* Whether s runs etcdctl, or begins with put, del or txn, which may be abbreviated. */
+static bool may_write(struct bytes s)
+{
+	struct bytes w = name_of(s);
+
+	return pasted_is_shells(s) ||
+	       (w.n && (bytes_starts(BYTES("put"), w) || bytes_starts(BYTES("del"), w) ||
+			bytes_starts(BYTES("txn"), w)));
+}
+
+/* Whether a command follows a semicolon.  Other abbreviations do not count: `the` is one, of theme. */
+static bool names_command_in_full(struct bytes s)
+{
+	struct bytes w = name_of(s);
+	enum beginning how = pasted_beginning(s);
+
+	return !w.n || (how != OWN && how != COMPOUND) || may_write(s) || command_named(w) ||
+	       command_is_group(w) || bytes_is(w, "sleep") || bytes_starts(w, BYTES("--"));
+}
+
+/* Whether the text of say, ask or find ends at the start of s.  `ends_others`: other commands end there. */
+static bool ends_narration(struct bytes s, bool ends_others, bool may_be_background)
+{
+	struct bytes next = {s.p + 1, s.n - 1};
+
+	if (ends_others)
+		return *s.p != ';' || names_command_in_full(next);
+	return *s.p == '&' && may_be_background && may_write(next);
+}
+
 struct bytes pasted_prose(struct bytes s)
 {
 	struct bytes name = pasted_next_word(&s), text = without_leading_blanks(s);
-	bool has_quote = false;
+	struct bytes first_line = pasted_line_start(text);
+	bool has_quote = false, is_comment = false, is_why = bytes_is(name, "why");
+	bool is_unquoted = !pasted_has_any(first_line, "\"'");
 	size_t n = 0;
 
 	if (!text.n || text.p[0] == '"' || text.p[0] == '\'' ||
-	    !pasted_has_any(pasted_line_start(text), "\"'") || !takes_prose(name))
+	    !pasted_has_any(first_line, "\"';&|#") || !takes_prose(name))
 		return BYTES("");
 	while (n < text.n && text.p[n] != '\n') {
 		struct bytes rest = {text.p + n, text.n - n};
@@ -56,15 +98,21 @@ struct bytes pasted_prose(struct bytes s)
 		bool is_quote = *rest.p == '"' || *rest.p == '\'';
 		struct bytes line = is_quote && starts_word ? pasted_line_start(rest) : BYTES("");
 		const char *closing = line.n ? memchr(line.p + 1, *line.p, line.n - 1) : NULL;
+		bool ends = ((starts_word || *rest.p == ';') && ends_own(rest) &&
+			     ends_prose(rest, has_quote)) ||
+			    (*rest.p == ';' && !starts_word && command_follows(rest));
 
-		if (((starts_word || *rest.p == ';') && ends_own(rest) &&
-		     ends_prose(rest, has_quote)) ||
-		    (*rest.p == ';' && !starts_word && command_follows(rest)))
+		is_comment |= ends && *rest.p == '#'; /* nothing after it may run */
+		if (is_why ? ends
+			   : !is_comment && ends_narration(rest, ends, starts_word && is_unquoted))
 			break;
 		has_quote |= is_quote;
 		n += closing ? (size_t)(closing - rest.p) + 1 : 1;
 	}
-	return without_trailing_blanks((struct bytes){text.p, has_quote ? n : 0});
+	text = without_trailing_blanks((struct bytes){text.p, n});
+	if (!has_quote && (is_why || words_continue(text) || bytes_starts(text, BYTES("--help"))))
+		return BYTES("");
+	return text;
 }
 
 /* A variable that has been set; others are text, as in scripts. */
@@ -130,9 +178,8 @@ static bool put_quoted(struct reading *r, struct buf *out)
 }
 
 /* Copies a command up to the end of its prose, which becomes one quoted word.  `why` needs no quotes. */
-static void put_prose(struct reading *r, struct buf *out, struct bytes prose)
+static void put_prose(struct reading *r, struct buf *out, struct bytes prose, bool is_why)
 {
-	bool is_why = bytes_starts(r->s, BYTES("why "));
 	size_t n = (size_t)(prose.p - r->s.p) + (is_why ? prose.n : 0);
 
 	buf_add(out, r->s.p, n);
@@ -171,13 +218,36 @@ static bool expects_operator(struct bytes text)
 	return text.n && text.p[text.n - 1] == ')' && bytes_find(text, BYTES(" if "));
 }
 
+static bool is_strict(const struct reading *r)
+{
+	return r->p && r->p->is_strict;
+}
+
+/* Call it after the text of say, ask or find.  Only && and || are sure not to be part of a sentence. */
+static bool check_end_of_narration(struct reading *r)
+{
+	struct bytes s = without_leading_blanks(r->s);
+
+	if (s.n < 2 || !strchr(";&", s.p[0]) || s.p[1] == '&' ||
+	    !name_of((struct bytes){s.p + 1, s.n - 1}).n)
+		return true;
+	return pasted_refuse(
+	    r,
+	    "the words after `%c` may be text or a command: put the text in double "
+	    "quotes, or the command on a line of its own",
+	    s.p[0]);
+}
+
 static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shell)
 {
-	bool start = true, in_program = pasted_in_program(r);
 	struct bytes prose = pasted_prose(r->s);
+	bool is_why = bytes_starts(r->s, BYTES("why "));
+	bool start = !prose.n || is_why, in_program = pasted_in_program(r);
 
 	if (prose.n)
-		put_prose(r, out, prose);
+		put_prose(r, out, prose, is_why);
+	if (prose.n && !is_why && is_strict(r) && !check_end_of_narration(r))
+		return false;
 	while (r->s.n && r->s.p[0] != '\n') {
 		char c = r->s.p[0];
 		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';
@@ -241,6 +311,33 @@ static bool add_environment(struct reading *r, struct buf *out, size_t from)
 	return ok;
 }
 
+/* Returns false, after an error, if the shell's words in r->words differ from those that `command` would
+ * have without its redirections. */
+static bool check_quoting(struct reading *r, struct bytes command)
+{
+	struct buf copy = {0}, ignored = {0};
+	struct reading own = {.p = r->p, .s = command, .err = &ignored};
+	struct words cut = {.keeps_repeats = true};
+
+	for (bool is_redirected = false; copy_own(&own, &copy, 0, &is_redirected) && is_redirected;
+	     is_redirected = false) {
+		while (own.s.n && strchr("<>&", own.s.p[0]))
+			pasted_skip(&own, 1);
+		pasted_next_word(&own.s);
+	}
+	bool is_valid = words_cut(&cut, buf_bytes(&copy), &ignored);
+	bool differs = is_valid && cut.words.n != r->words.n;
+
+	for (size_t i = 0; is_valid && !differs && i < r->words.n; i++)
+		differs = !bytes_eq(cut.words.v[i], pasted_word(r, i));
+	words_free(&cut);
+	buf_free(&copy);
+	buf_free(&ignored);
+	return !differs ||
+	       pasted_refuse(r, "a redirection selects shell quoting, which changes this command's "
+				"words: remove it, or begin the command with `etcdctl`");
+}
+
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from)
 {
 	bool shell = false;
@@ -268,6 +365,7 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 	r->s = all;
 	out->text.n = from;
 	return pasted_cut_words(r) &&
+	       (!is_strict(r) || pasted_in_program(r) || check_quoting(r, all)) &&
 	       pasted_put_command(r, r->p, r->words.n && pasted_is_etcdctl(pasted_word(r, 0)),
 				  &out->text);
 }

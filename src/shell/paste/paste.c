@@ -266,7 +266,7 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 {
 	size_t from = out->text.n, n = out->v.n, expanded = r->expanded;
 
-	r->silent = r->filtered = false;
+	r->silent = r->filtered = r->has_host = false;
 	r->errors = ERRORS_SHOWN;
 	bool ok = read_by_beginning(r, out, when);
 	r->has_input = false;
@@ -283,6 +283,8 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 		return ok;
 	if (out->v.n == n) /* else sh -c has added its own */
 		vec_push(&out->v, (struct pasted_span){.when = when, .at = from});
+	for (size_t i = n; i < out->v.n; i++)
+		out->v.v[i].has_host |= r->has_host;
 	if (when != PASTED_ALWAYS && out->v.n > n + 1)
 		return pasted_refuse(r, "&& and || are not supported before several shell "
 					"commands: type them one by one");
@@ -312,7 +314,7 @@ static bool read_operator(struct reading *r, struct pasted_commands *out, enum p
 		*when = r->s.p[0] == '&' ? PASTED_IF_OK : PASTED_IF_FAILED;
 		pasted_skip(r, 2);
 		skip_to_command(r);
-		if (r->filtered && !bytes_is(r->s, "true"))
+		if (r->filtered && !bytes_is(pasted_raw_word(r->s), "true"))
 			return pasted_refuse(r, "a filter such as grep cannot be the condition of "
 						"&& or ||: use txn if ... then ...");
 		return r->s.n || pasted_refuse(r, "a command is missing at the end of the line");

@@ -27,6 +27,9 @@ struct pasted {
 	/* Set by the caller for the program of a safe exercise, which expands variables when it runs:
 	 * $ stays, an assignment is a command, and there are no conditions. */
 	bool is_program;
+	/* Set by the caller for a prompt or a real cluster.  Doubtful syntax, which stored scripts may
+	 * contain, is then rejected. */
+	bool is_strict;
 	struct buf answer; /* the last command's output that no pasted line has matched yet */
 };
 void pasted_free(struct pasted *p);
@@ -37,6 +40,7 @@ struct pasted_span {
 	enum pasted_when when;
 	size_t at, n;	       /* the command's offset and length in pasted_commands.text */
 	bool precedes_or_true; /* `|| true` follows, which is not among the commands */
+	bool has_host;	       /* a container or host preceded etcdctl, as in `docker exec NAME` */
 };
 struct pasted_commands {
 	VEC(struct pasted_span) v;
@@ -112,6 +116,8 @@ bool pasted_is_own(struct bytes text);
 bool pasted_is_shells(struct bytes line);
 /* Returns whether the line has the word etcdctl, followed by a command or a flag. */
 bool pasted_calls_etcdctl(struct bytes line);
+/* Returns true for the host's watch program after a prompt, as in `$ watch -n 1 etcdctl get a`. */
+bool pasted_is_host_watch(struct bytes line);
 /* Returns true if the command's arguments are free text, as those of `say` are. */
 bool pasted_takes_text(struct bytes command);
 /* Returns the length of the variable name with which `s` begins, or 0. */
@@ -127,8 +133,5 @@ bool pasted_has_bare_prompt(struct bytes line);
 /* Appends a warning about the first Unicode character that only looks like a dash, a quote or a
  * space, if there is one. */
 void pasted_lookalikes(struct bytes text, struct buf *out);
-/* For a line such as `docker exec NAME etcdctl ...`, appends a note that NAME does not choose a
- * member, and sets *is_said.  Does nothing if that is already set. */
-void pasted_warn_of_host(struct bytes text, bool *is_said, struct buf *out);
 
 #endif

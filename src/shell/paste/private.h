@@ -24,6 +24,7 @@ struct reading {
 	bool has_input, silent;	 /* silent: its output goes to /dev/null */
 	enum error_route errors; /* ERRORS_PIPED: to where its output went before any >/dev/null */
 	bool filtered;		 /* a pipe follows the command */
+	bool has_host;		 /* see struct pasted_span */
 	size_t expanded;	 /* bytes that variables have added; see pasted_value */
 	int depth;		 /* the nesting of sh -c */
 };
@@ -85,11 +86,6 @@ bool pasted_names_command(struct bytes w);
 bool pasted_is_full_name(struct bytes w);
 /* Returns true if the word is a program that starts another one, such as sudo or sh. */
 bool pasted_is_starter(struct bytes w);
-/* Returns true if the word is docker, ssh, kubectl or another program that runs commands
- * elsewhere. */
-bool pasted_runs_elsewhere(struct bytes w);
-/* Returns the N of a name such as etcd2 or etcd-2, or 0 unless N is 1 to 9. */
-unsigned pasted_member_number(struct bytes name);
 /* Sets *at to the index of the word etcdctl, or appends to `script` the text that another shell
  * would run.  Assignments before it are set in `p`.  Returns false after an error. */
 bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct buf *script);
@@ -121,8 +117,8 @@ size_t pasted_leading_flags(const struct bytes *words, size_t n);
 /* Appends the filters that follow, if any do. */
 bool pasted_put_filters(struct reading *r, struct buf *out);
 
-/* Returns the text of a command such as `say S1's log`, up to any operator, if it contains a quote but does
- * not begin with one.  Its quotes are ordinary characters.  For any other command the result is empty. */
+/* Returns the text of a command such as `say S1's log & more`, up to the next command, if it needs quotes
+ * and does not begin with one.  For any other command the result is empty. */
 struct bytes pasted_prose(struct bytes command);
 /* Reads a command by the rules of scripts, and appends it to out->text, where it begins at offset
  * `from` (own.c). */

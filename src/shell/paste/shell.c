@@ -232,7 +232,12 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 	return true;
 }
 
-/* A @repeat(...) that had quotes stays a text.  A false dash that had none stays for stray_find. */
+/* Appends a shell's word in the syntax of scripts.  The shell has removed its quotes, but in two cases it
+ * matters whether it had any:
+ *
+ * - A quoted @repeat(...) is literal text.  Empty quotes before it prevent its expansion.
+ * - An unquoted word that begins with a typographic dash is a mistyped flag.  Its beginning is written
+ *   without quotes, so that stray_find rejects it. */
 static void put_argument(struct buf *out, struct bytes word, const struct shell_word *typed)
 {
 	size_t bare = typed->has_false_dash ? pasted_plain_length(word) : 0;

@@ -27,7 +27,7 @@ bool pasted_is_starter(struct bytes w)
 	       pasted_is_one_of(w, pods) || pasted_is_one_of(w, remote);
 }
 
-bool pasted_runs_elsewhere(struct bytes w)
+static bool runs_elsewhere(struct bytes w)
 {
 	return pasted_is_one_of(without_path(w), remote) || pasted_is_one_of(without_path(w), pods);
 }
@@ -94,16 +94,6 @@ static bool is_own_kubectl(const struct reading *r, size_t i)
 	return true;
 }
 
-unsigned pasted_member_number(struct bytes name)
-{
-	bool ends_in_digit = name.n > 1 && strchr("123456789", name.p[name.n - 1]);
-
-	return ends_in_digit && !strchr("0123456789.", name.p[name.n - 2]) && !is_option(name) &&
-		       !pasted_is_assignment(name)
-		   ? (unsigned)(name.p[name.n - 1] - '0')
-		   : 0;
-}
-
 /* `docker stop etcd2`.  Returns false, without an error, if the line is no such command. */
 static bool suggest_fault(struct reading *r)
 {
@@ -145,7 +135,7 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 			program = w;
 			break;
 		}
-		if (command_mode() == IN_CONNECT && pasted_runs_elsewhere(w))
+		if (command_mode() == IN_CONNECT && runs_elsewhere(w))
 			return pasted_refuse(r,
 					     "%.*s may mean another cluster, so nothing was sent: "
 					     "type only the etcdctl command",
@@ -153,6 +143,7 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 		if (bytes_is(without_path(w), "timeout"))
 			return pasted_refuse(r, PASTED_TIMEOUT_ERROR);
 		take_variable(p, w);
+		r->has_host |= runs_elsewhere(w);
 		ssh = ssh || bytes_is(w, "ssh");
 		names = names || pasted_is_one_of(without_path(w), remote);
 		if (pasted_is_one_of(without_path(w), pods)) {

@@ -14,9 +14,10 @@ struct comments {
 
 /* What the rules depend on, besides the word itself. */
 struct context {
+	enum stray_rules rules;
 	bool is_program;
 	bool is_strictest; /* the command has not been parsed yet */
-	bool is_range;	   /* the command deletes a range, so no name after an operator is safe */
+	bool is_range;	   /* the word names keys, so no name after an operator is safe */
 	bool is_condition; /* of a txn, which explains its own mistakes with < and > */
 	struct comments *comments;
 };
@@ -161,9 +162,29 @@ static bool may_be_comment(struct bytes word, struct context in)
 	       (in.is_strictest || is_among(in.comments, word) || pasted_has_any(word, "'\""));
 }
 
+/* Follows the commands within a line, as in `txn then put a 1 del b`.  Call it with each word.  *is_key
+ * says that the word belongs to get, del or watch.  *is_name says that the next word cannot be a command's name. */
+static void follow_commands(struct bytes word, bool *is_name, bool *is_key)
+{
+	struct buf ignored = {0};
+	size_t used;
+	const struct command_row *row = *is_name ? NULL : command_find(&word, 1, &used, &ignored);
+
+	buf_free(&ignored);
+	*is_name = row && row->group == GROUP_ETCDCTL;
+	if (bytes_is(word, "as"))
+		*is_name = true;
+	else if (*is_name)
+		*is_key = row->deletes_range || row->decodes || row->subject == SUBJECT_WATCH;
+	else if (word.p[0] == '|')
+		*is_key = false;
+}
+
 static void search(struct strays *found, struct bytes command, const struct command_row *row,
 		   struct context in)
 {
+	bool is_name = false, is_key = false, is_range = in.is_range;
+
 	for (struct bytes rest = command; rest.n && rest.p[0] != '\n';) {
 		size_t joined = pasted_continuation(rest);
 		struct bytes word = {rest.p, joined ? joined : words_raw_length(rest)};
@@ -173,6 +194,12 @@ static void search(struct strays *found, struct bytes command, const struct comm
 			in.is_condition = bytes_is(word, "if");
 		if (joined || (!rest.n && bytes_is(word, "\\")))
 			continue;
+		if (bytes_is(word, "2>") && in.rules != STRAY_MIGRATED && !in.is_program &&
+		    words_error_route_length((struct bytes){word.p, word.n + rest.n}))
+			continue;
+		if (row && in.rules == STRAY_STRICT && !pasted_is_blank(word))
+			follow_commands(word, &is_name, &is_key);
+		in.is_range = is_range || (is_key && word.p[0] != '-');
 		const char *reason = may_be_comment(word, in)
 					 ? "may be a comment: put a space after its #"
 					 : judge_word(word, in);
@@ -184,12 +211,14 @@ static void search(struct strays *found, struct bytes command, const struct comm
 	}
 }
 
-struct strays stray_find(struct bytes command, bool is_program)
+struct strays stray_find(struct bytes command, bool is_program, enum stray_rules rules)
 {
 	struct strays found = {0};
 
-	search(&found, command, NULL,
-	       (struct context){.is_program = is_program, .is_strictest = true, .is_range = true});
+	search(
+	    &found, command, NULL,
+	    (struct context){
+		.rules = rules, .is_program = is_program, .is_strictest = true, .is_range = true});
 	if (!found.n) /* few commands fail the strictest rules, so few are parsed here */
 		return found;
 
@@ -202,7 +231,8 @@ struct strays stray_find(struct bytes command, bool is_program)
 		find_comments(&l, &comments);
 	if (!row || !row->takes_text)
 		search(&found, command, row,
-		       (struct context){.is_program = is_program,
+		       (struct context){.rules = rules,
+					.is_program = is_program,
 					.is_range = row && deletes_range(&l),
 					.comments = &comments});
 	vec_free(&comments.starts);

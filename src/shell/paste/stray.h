@@ -16,9 +16,15 @@ struct strays {
 	size_t n, cap;
 };
 
+enum stray_rules {
+	STRAY_SCRIPT,
+	STRAY_STRICT,  /* also any operator in the key of get, del or watch; see struct pasted */
+	STRAY_MIGRATED /* also the 2> of `2> /dev/null`, which was a word before 1.0.21 */
+};
+
 /* Returns all such words in their order; free the list with vec_free.  `command` is one that pasted_read
  * has produced; its block is not searched.  In a program, $((...)) is allowed. */
-struct strays stray_find(struct bytes command, bool is_program);
+struct strays stray_find(struct bytes command, bool is_program, enum stray_rules rules);
 /* Appends the error message for such a word.  It omits the word if that may be a password. */
 void stray_put_error(struct buf *err, struct stray stray, bool may_be_password);
 

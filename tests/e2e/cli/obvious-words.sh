@@ -44,10 +44,10 @@ cp one.scope help
 # A container is ignored as before, but never silently.
 echo 'docker exec etcd2 etcdctl put a 1' | "$ETCDSCOPE" run - >out 2>err
 [ "$(cat out)" = OK ] || fail 'the note on a container is in the output'
-grep -q 'ignored.*--endpoints=S2' err || fail 'run ignores a container silently'
-say 'ssh node3 etcdctl get a' | grep -q 'ignored.*--endpoints=S3' || fail 'the prompt ignores a host silently'
+grep -q 'ignored.*--endpoints' err || fail 'run ignores a container silently'
+say 'ssh node3 etcdctl get a' | grep -q 'ignored.*--endpoints' || fail 'the prompt ignores a host silently'
 say 'put ssh etcdctl' 'etcdctl put docker etcdctl' | grep ignored && fail 'a key is taken for a host program'
-say '[root@n ~]# sudo docker exec e3 etcdctl get a' | grep -q 'endpoints=S3' || fail 'a prompt hides the container'
+say '[root@n ~]# sudo docker exec e3 etcdctl get a' | grep -q 'ignored.*--endpoints' || fail 'a prompt hides the container'
 for line in 'docker stop etcd2' 'docker stop etcd2 etcd3' 'podman stop etcd02' 'docker stop 3fa4c8b9e7a7'; do
 	say "$line" | grep -qF 'name them as in `kill S2` or `kill S2 S3`' || fail "$line gets no example, or a guessed member"
 done

@@ -63,7 +63,8 @@ rejects 'nothing to filter' 'etcdctl get a >&2 | wc -l'
 prints '/registry/pods/a' 'put /registry/pods/a 1 >/dev/null' 'get / --prefix | grep registry.pods'
 prints '2\na\nb' 'put a b >/dev/null' 'get a | grep -c .' "get a | grep 'a\\|b'"
 prints 'é\né' 'put ab é >/dev/null' "get ab | grep -E '^.\$'" 'get ab | grep -i É'
-prints 'a1\n--x' 'put k -- "\xffa1\x00--x" >/dev/null' "get k | grep -o 'a[0-9]\\|--.'"
+prints 'OK\n"value":"/2ExAC0teA=="\na1\n--x' 'put k -- "\xffa1\x00--x"' "get k -w json | grep -o '\"value\":[^}]*'" \
+	"get k | grep -o 'a[0-9]\\|--.'"
 prints 0 'put a 1 >/dev/null' "get a | grep -vc ''"
 prints '1\n2' "put 'a)' b >/dev/null" "get 'a)' | grep -cE 'a.*)'" "get 'a)' | grep -cE 'a.*)|b'"
 prints '1\n3\n2\n4\n5' 'put k 12-345 >/dev/null' "get k | grep -oE '\\b[0-9]'" "get k | grep -oE '\\B[0-9]'"

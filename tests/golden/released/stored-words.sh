@@ -61,7 +61,7 @@ has_store 'the updated script' both 'S1 `x`'
 try run --update saved.scope updated.scope
 is 'the status of --update' $status 0
 has saved.scope "put job 'L&'"
-has updated.scope "then 'put a 1' && put b 2"
+has updated.scope "then 'put a 1' || true; put b 2"
 has updated.scope "etcdctl put quote '—anon'"
 try run --verify saved.scope updated.scope
 is 'the status of --verify after --update' $status 0

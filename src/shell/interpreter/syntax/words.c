@@ -18,6 +18,7 @@ struct cutter {
 	struct words *l;
 	struct bytes s; /* what is left of the line */
 	struct buf *err;
+	bool is_in_filter;
 };
 
 void words_free(struct words *l)
@@ -169,6 +170,10 @@ static bool cut_escape(struct cutter *c)
 	if (e == 'x' && c->s.n >= 3 && hex_digit(c->s.p[1]) >= 0 && hex_digit(c->s.p[2]) >= 0) {
 		buf_putc(&c->l->text, (char)(hex_digit(c->s.p[1]) * 16 + hex_digit(c->s.p[2])));
 		return skip(c, 3), true;
+	}
+	if (e && c->is_in_filter) { /* as in a shell, for patterns such as "a\|b" */
+		buf_putc(&c->l->text, '\\');
+		return true;
 	}
 	if (e == 'x')
 		buf_puts(c->err,
@@ -492,17 +497,25 @@ static bool separates_groups(const struct cutter *c)
 	       bytes_starts(rest, BYTES("follower"));
 }
 
-/* Skips the word 2>&1 or 2>/dev/null, and returns its route; ERRORS_SHOWN for any other word. */
+size_t words_error_route_length(struct bytes s)
+{
+	if (!bytes_starts(s, BYTES("2>")))
+		return 0;
+	struct bytes rest = without_leading_blanks((struct bytes){s.p + 2, s.n - 2});
+	struct bytes target = {rest.p, rest.n ? words_raw_length(rest) : 0};
+	bool is_route =
+	    bytes_is(target, "/dev/null") || (bytes_is(target, "&1") && rest.p == s.p + 2);
+
+	return is_route ? (size_t)(target.p - s.p) + target.n : 0;
+}
+
+/* Skips 2>&1 or 2>/dev/null, and returns its route; ERRORS_SHOWN before any other word. */
 static enum error_route take_error_route(struct cutter *c)
 {
-	struct bytes word = {c->s.p, c->s.p[0] == '2' ? plain_length(c->s) : 0};
-	bool is_piped = bytes_is(word, "2>&1");
+	size_t n = c->s.p[0] == '2' ? words_error_route_length(c->s) : 0;
 
-	if ((!is_piped && !bytes_is(word, "2>/dev/null")) ||
-	    (word.n < c->s.n && !is_blank(c->s.p[word.n])))
-		return ERRORS_SHOWN;
-	skip(c, word.n);
-	return is_piped ? ERRORS_PIPED : ERRORS_DROPPED;
+	skip(c, n);
+	return !n ? ERRORS_SHOWN : c->s.p[-1] == '1' ? ERRORS_PIPED : ERRORS_DROPPED;
 }
 
 bool words_cut(struct words *l, struct bytes text, struct buf *err)
@@ -537,6 +550,7 @@ bool words_cut(struct words *l, struct bytes text, struct buf *err)
 			if (nbars == 0)
 				from = l->words.n;
 			bars[nbars++] = l->words.n;
+			c.is_in_filter = true;
 			skip(&c, 1);
 			continue;
 		}

@@ -92,6 +92,8 @@ bool words_unquote(struct buf *out, struct bytes word);
 void words_put_quoted(struct buf *out, struct bytes word);
 /* Returns true if the text ends inside a quote. */
 bool words_have_open_quote(struct bytes s);
+/* Returns the length of the 2>&1, 2>/dev/null or `2> /dev/null` with which s begins, or 0. */
+size_t words_error_route_length(struct bytes s);
 /* Returns true for a program that people often pipe into, whether or not it is built in. */
 bool words_is_usual_filter(struct bytes name);
 /* Returns how much of the text after `why` is its argument: all of it, unless ; & or | follows
