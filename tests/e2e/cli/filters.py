@@ -14,7 +14,7 @@ LETTERS = ["a", "b", "A", "é", "É", "日", "1", "-", "/", " "]
 SPECIALS = list(".*+?|()[]{}^$")
 CLASSES = [".", "[ab]", "[^a]", "[a-c]", "[é日]", "[[:upper:]]", "[[:digit:]]", "\\.", "\\w", "\\W", "\\s"]
 END = "=== end of a case ==="
-REJECTED = "grep: invalid or unsupported pattern"
+REJECTED = "grep: "
 rng = random.Random(SEED)
 
 

@@ -70,8 +70,8 @@ prints '1\n2' "put 'a)' b >/dev/null" "get 'a)' | grep -cE 'a.*)'" "get 'a)' | g
 prints '1\n3\n2\n4\n5' 'put k 12-345 >/dev/null' "get k | grep -oE '\\b[0-9]'" "get k | grep -oE '\\B[0-9]'"
 # In quadratic time, each search of this line would take an hour.
 prints '0\n0\n1' 'put a @repeat(1000000,x) >/dev/null' "get a | grep -c 'x.*z'" "get a | grep -cE 'y|x.+z'" "get a | grep -c '^a.*'"
-for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{65}'" '"a\nb"'; do
-	rejects 'unsupported pattern' "get a | grep $pattern"
+for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{256}'" '"a\nb"'; do
+	rejects 'grep: ' "get a | grep $pattern"
 done
 # Release 1.0.20 took these patterns literally.
 printf '%s\n' "put a 'x[-y\\d'" "get a | grep '['" "etcdctl get a | grep -c '\\d' | head -1" 'get a | grep -y' \

@@ -369,7 +369,7 @@ async function grep() {
     await hears(new RegExp(`^${count}$`, "m"));
   }
   await run("get b | grep '\\b'");
-  await shows("unsupported pattern");
+  await shows("unsupported escape");
 }
 
 check(steps, events, grep, typing, pasting, longCommand, namedKeys, sizes, buttons, firstUnitByTouch, touch, failedPredictionOnAPhone, noticesOnAPhone, viewportOfPhones,

@@ -65,8 +65,8 @@ bool filter_words_read(struct words *l, const struct bytes *w, size_t n, struct 
 		p.kind = head ? PIPE_HEAD : PIPE_TAIL;
 		if (n > 1 && !read_line_count(&p, w + 1, n - 1, err))
 			return false;
-	} else if (bytes_is(w[0], "grep")) {
-		if (!grep_parse(&p.grep, &p.text, w + 1, n - 1, err))
+	} else if (bytes_is(w[0], "grep") || bytes_is(w[0], "egrep")) {
+		if (!grep_parse(&p.grep, &p.text, w, n, err))
 			return false;
 		p.kind = PIPE_GREP;
 	} else if (bytes_is(w[0], "hexdump") && n == 2 && bytes_is(w[1], "-C")) {

@@ -21,26 +21,20 @@
 /* In musl, both ends of a line are word boundaries. */
 #define ESCAPED_LETTERS (REG_STARTEND != 0 ? "wWsSbB" : "wWsS")
 #define BASIC_SPECIALS "\\.[*^$"
+#define TOO_LARGE "with its counts expanded, the pattern is above the limit of 1000 characters"
+#define USAGE "grep [-vicaoEF] [-A N] [-B N] [-C N] [-e | --] PATTERN"
 
 /* regcomp and regexec can take exponential time for back-references and nested repeats. */
-enum { REGEX_BYTES_MAX = 256, REPEATS_MAX = 8, INTERVAL_MAX = 64 };
+enum { REGEX_BYTES_MAX = 256, REPEATS_MAX = 8, COUNT_MAX = 255, EXPANDED_MAX = 1000 };
 
 struct matcher {
 	struct bytes literal; /* p NULL: the pattern is in `regex` */
 	regex_t regex;
 	regex_t continuation; /* ".(PATTERN)", for the later matches of -o without REG_STARTEND */
-	regex_t anchored;     /* "^.*(PATTERN)", for a pattern that needs_anchor */
+	regex_t anchored;     /* "^.*(PATTERN)", for a pattern with *, + or {N,M} */
 	bool has_continuation, has_anchored;
 	struct buf line; /* for regexec */
 };
-
-static bool is_small_interval(const char *bounds)
-{
-	char *end;
-
-	return strtoul(bounds, &end, 10) <= INTERVAL_MAX &&
-	       (*end != ',' || strtoul(end + 1, NULL, 10) <= INTERVAL_MAX);
-}
 
 /* Returns the length of the character, escape or bracket expression at the start of a string. */
 static size_t token_length(const char *text)
@@ -56,26 +50,80 @@ static size_t token_length(const char *text)
 	return n + (text[n] == ']');
 }
 
-/* C libraries disagree on escapes such as \d and \t.  GNU grep rejects [:alpha:] for [[:alpha:]]. */
-static bool is_supported(const char *pattern, bool extended)
-{
-	size_t repeats = 0;
-	bool follows_group = false; /* or a repeat */
+/* The part of a group that has been read. */
+struct group {
+	size_t size, last_size; /* with counts expanded; the last item is not in `size` yet */
+	/* Which can match nothing: an earlier alternative, this one before its last item, that item. */
+	bool earlier_is_empty, start_is_empty, last_is_empty;
+};
 
-	for (size_t n; *pattern; pattern += n) {
+static void add_item(struct group *g, size_t size, bool is_empty)
+{
+	*g = (struct group){g->size + g->last_size, size, g->earlier_is_empty,
+			    g->start_is_empty && g->last_is_empty, is_empty};
+}
+
+static bool may_be_empty(const struct group *g)
+{
+	return g->earlier_is_empty || (g->start_is_empty && g->last_is_empty);
+}
+
+/* Applies the count "N,M}" to the last item.  Returns why it is rejected, or NULL. */
+static const char *add_count(struct group *g, const char *bounds)
+{
+	char *end;
+	size_t least = strtoul(bounds, &end, 10),
+	       most = *end == ',' ? strtoul(end + 1, NULL, 10) : 0;
+
+	if (least > COUNT_MAX || most > COUNT_MAX)
+		return "a count is above the limit of 255";
+	if (g->last_is_empty)
+		return "a count must follow something that cannot be empty";
+	g->last_size *= most ? most : least ? least : 1;
+	g->last_is_empty = least == 0;
+	return g->last_size > EXPANDED_MAX ? TOO_LARGE : NULL;
+}
+
+/* Returns why the pattern is rejected, or NULL.  C libraries disagree on escapes such as \d and \t. */
+static const char *find_obstacle(const char *pattern, bool extended, bool *varies)
+{
+	const struct group fresh = {.start_is_empty = true, .last_is_empty = true};
+	struct group groups[REGEX_BYTES_MAX + 1] = {fresh}, *g = groups;
+	const char *obstacle = NULL;
+	size_t repeats = 0;
+
+	for (size_t n; *pattern && !obstacle; pattern += n) {
 		n = token_length(pattern);
 		bool escaped = *pattern == '\\' && n == 2;
 		const char *c = pattern + escaped;
-		bool is_operator = *c == '*' ? !escaped : escaped != extended;
+		int sign = (*c == '*' ? !escaped : escaped != extended) ? *c : 'x';
 
-		if ((escaped && isalnum((unsigned char)*c) && !strchr(ESCAPED_LETTERS, *c)) ||
-		    (n > 4 && c[1] == ':' && c[n - 2] == ':') ||
-		    (is_operator && *c == '{' && (follows_group || !is_small_interval(c + 1))))
-			return false;
-		repeats += is_operator && strchr("*+?{", *c);
-		follows_group = is_operator && strchr("*+?})", *c);
+		repeats += strchr("*+?{", sign) != NULL;
+		*varies |= strchr("*+", sign) || (sign == '{' && c[strcspn(c, ",}")] == ',');
+		if (escaped && isalnum((unsigned char)*c) && !strchr(ESCAPED_LETTERS, *c))
+			return "unsupported escape: write [0-9] for \\d, and \\< or \\> for \\b; "
+			       "\\1 is not available";
+		if (n > 4 && c[1] == ':' && c[n - 2] == ':')
+			return "a class needs two pairs of brackets, as in [[:alpha:]]";
+		if (sign == '{') {
+			obstacle = add_count(g, c + 1);
+			n += strcspn(c + 1, "}") + (strchr(c, '}') != NULL);
+		} else if (strchr("*+?", sign)) {
+			g->last_is_empty |= sign != '+';
+		} else if (sign == '(') {
+			*++g = fresh;
+		} else if (sign == ')' && g > groups) {
+			add_item(g - 1, g->size + g->last_size, may_be_empty(g));
+			g--;
+		} else if (sign == '|') {
+			*g = (struct group){g->size, g->last_size, may_be_empty(g), true, true};
+		} else {
+			add_item(g, 1, g > groups && strchr(escaped ? "<>bB`'" : "^$", *c));
+		}
 	}
-	return repeats <= REPEATS_MAX;
+	if (repeats > REPEATS_MAX)
+		return "the pattern is above the limit of 8 repeats";
+	return !obstacle && g->size + g->last_size > EXPANDED_MAX ? TOO_LARGE : obstacle;
 }
 
 /* Writes {,N} as {0,N}, which every C library reads as GNU grep does. */
@@ -117,16 +165,14 @@ static bool is_literal(const struct grep *g, struct bytes pattern)
 	return !g->ignore_case || !pattern.n;
 }
 
-/* glibc searches from each position of a line in turn, which takes quadratic time for `a.*b`.
- * An unmatched ) would close the group that compile_after adds. */
-static bool needs_anchor(const char *pattern)
+/* An unmatched ) would close the group that compile_after adds. */
+static bool can_be_grouped(const char *pattern)
 {
 	int depth = 0;
 
 	for (const char *c = pattern; *c && depth >= 0; c += token_length(c))
 		depth += (*c == '(') - (*c == ')');
-	return depth >= 0 &&
-	       (strstr(pattern, ".*") || strstr(pattern, ".+") || strstr(pattern, ".\\+"));
+	return depth >= 0;
 }
 
 /* Compiles "PREFIX(EXPRESSION)". */
@@ -140,7 +186,7 @@ static bool compile_after(regex_t *regex, const char *prefix, const char *expres
 	return is_compiled;
 }
 
-static bool compile(struct matcher *m, const struct grep *g, const char *expression)
+static bool compile(struct matcher *m, const struct grep *g, const char *expression, bool varies)
 {
 	int flags = (g->extended ? REG_EXTENDED : 0) | (g->only_matching ? 0 : REG_NOSUB) |
 		    (g->ignore_case ? REG_ICASE : 0) | REG_ENHANCED;
@@ -154,37 +200,43 @@ static bool compile(struct matcher *m, const struct grep *g, const char *express
 			return false;
 		}
 	}
-	m->has_anchored = needs_anchor(expression) &&
+	/* glibc searches from each position of a line in turn, which takes quadratic time for `a.*b`.
+	 * For an exact count, as in `a.{64}b`, the anchored form would be the slower one. */
+	m->has_anchored = varies && (!g->extended || can_be_grouped(expression)) &&
 			  compile_after(&m->anchored, "^.*", expression, flags | REG_NOSUB);
 	return true;
 }
 
-/* If it returns true, free *m with matcher_free. */
-static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes pattern)
+/* Returns why the pattern is rejected, or NULL; then free *m with matcher_free. */
+static const char *matcher_init(struct matcher *m, const struct grep *g, struct bytes pattern)
 {
 	struct buf expression = {0}, portable = {0};
+	bool varies = false;
 
 	*m = (struct matcher){.literal = pattern.n ? pattern : BYTES("")};
 	if (memchr(m->literal.p, '\n', pattern.n))
-		return false;
+		return "the pattern has a newline: expected one line";
 	if (is_literal(g, m->literal))
-		return true;
+		return NULL;
+	if (pattern.n > REGEX_BYTES_MAX)
+		return "the pattern is above the limit of 256 bytes";
+	if (!utf8_valid(pattern) || memchr(pattern.p, 0, pattern.n))
+		return "the pattern has a NUL byte or invalid UTF-8";
 	m->literal.p = NULL;
 	for (size_t i = 0; i < pattern.n; i++) {
 		if (g->fixed && strchr(BASIC_SPECIALS, pattern.p[i]))
 			buf_putc(&expression, '\\');
 		buf_putc(&expression, pattern.p[i]);
 	}
-	bool valid = pattern.n <= REGEX_BYTES_MAX && utf8_valid(pattern) &&
-		     strlen(buf_str(&expression)) == expression.n &&
-		     is_supported(expression.p, g->extended);
+	const char *obstacle = find_obstacle(expression.p, g->extended, &varies);
 
-	if (valid)
-		put_portable(&portable, expression.p, g->extended);
-	valid = valid && compile(m, g, buf_str(&portable));
+	put_portable(&portable, expression.p, g->extended);
+	if (!obstacle && !compile(m, g, portable.p, varies))
+		obstacle =
+		    "invalid pattern: close each [ ( and {, and put a character before each repeat";
 	buf_free(&expression);
 	buf_free(&portable);
-	return valid;
+	return obstacle;
 }
 
 static void matcher_free(struct matcher *m)
@@ -208,15 +260,25 @@ static bool parse_context(struct grep *g, char flag, struct bytes number)
 	return true;
 }
 
-/* Returns the number of words that the flags in words[0] take, or 0 if they are invalid. */
-static size_t parse_flag_word(struct grep *g, const struct bytes *words, size_t n)
+/* Returns the number of words that the flags in words[0] take, or 0 if they are invalid.  An unsupported
+ * flag is named in err.  The pattern after -e counts as a second word. */
+static size_t parse_flag_word(struct grep *g, const struct bytes *words, size_t n, struct buf *err)
 {
 	for (size_t i = 1; i < words->n; i++) {
 		char flag = words->p[i];
 		struct bytes rest = {words->p + i + 1, words->n - i - 1};
 
-		if (!flag || !strchr("vicaoEFABC", flag))
+		if (flag == 'e')
+			return !rest.n && n > 1 ? 2 : 0;
+		if (!flag || !strchr("vicaoEFABC", flag)) {
+			struct bytes name = isalpha((unsigned char)flag)
+						? (struct bytes){&flag, 1}
+						: (struct bytes){words->p + 1, words->n - 1};
+
+			buf_printf(err, "grep: -%.*s is not supported: expected " USAGE,
+				   (int)name.n, name.p);
 			return 0;
+		}
 		if (strchr("ABC", flag) && rest.n)
 			return parse_context(g, flag, rest) ? 1 : 0;
 		if (strchr("ABC", flag))
@@ -232,7 +294,8 @@ static size_t parse_flag_word(struct grep *g, const struct bytes *words, size_t 
 }
 
 /* A last word such as --rev is the pattern, if there is no other. */
-static bool parse_words(struct grep *g, struct bytes *pattern, const struct bytes *words, size_t n)
+static bool parse_words(struct grep *g, struct bytes *pattern, const struct bytes *words, size_t n,
+			struct buf *err)
 {
 	size_t patterns = 0;
 	bool takes_flags = true;
@@ -246,10 +309,15 @@ static bool parse_words(struct grep *g, struct bytes *pattern, const struct byte
 			patterns++;
 		} else if (bytes_is(words[i], "--")) {
 			takes_flags = false;
-		} else if ((used = parse_flag_word(g, words + i, n - i)) == 0) {
+		} else if ((used = parse_flag_word(g, words + i, n - i, err)) == 0) {
 			return false;
+		} else if (bytes_ends(words[i], BYTES("e"))) {
+			*pattern = words[i + 1];
+			patterns++;
 		}
 	}
+	if (patterns > 1)
+		buf_puts(err, "grep takes one pattern and no file: write two patterns as -E 'a|b'");
 	return patterns == 1;
 }
 
@@ -257,25 +325,24 @@ bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words
 		struct buf *err)
 {
 	struct matcher m;
+	size_t before = err->n;
 
-	*g = (struct grep){.before = -1, .after = -1, .context = -1};
-	if (!parse_words(g, pattern, words, n)) {
-		buf_puts(err, "usage of the built-in grep: grep [-vicaoEF] [-A N] [-B N] [-C N] "
-			      "[--] PATTERN, where N is 0 to 2147483647");
+	*g = (struct grep){
+	    .before = -1, .after = -1, .context = -1, .extended = bytes_is(words[0], "egrep")};
+	if (!parse_words(g, pattern, words + 1, n - 1, err)) {
+		if (err->n == before)
+			buf_puts(err, "usage of the built-in grep: " USAGE
+				      ", where N is 0 to 2147483647");
 		return false;
 	}
 	if (g->extended && g->fixed) {
 		buf_puts(err, "grep: -E and -F conflict: expected only one of them");
 		return false;
 	}
-	if (!matcher_init(&m, g, *pattern)) {
-		buf_printf(err,
-			   "grep: invalid or unsupported pattern: close each [ ( and {, or use -F "
-			   "for literal text. "
-			   "The limits are one line, %d bytes, %d repeats, and no \\1, %s\\d or {} "
-			   "after a group",
-			   REGEX_BYTES_MAX, REPEATS_MAX,
-			   strchr(ESCAPED_LETTERS, 'B') ? "" : "\\b (use \\< and \\>), \\B, ");
+	const char *obstacle = matcher_init(&m, g, *pattern);
+
+	if (obstacle) {
+		buf_printf(err, "grep: %s%s", obstacle, g->fixed ? "" : "; -F takes literal text");
 		return false;
 	}
 	matcher_free(&m);
@@ -387,7 +454,7 @@ size_t grep_run(struct buf *out, struct grep *g, struct bytes pattern, struct by
 	while (!ends && text.n && text.p[text.n - 1] != '\n')
 		text.n--;
 	if (text.n) {
-		check_that(matcher_init(&m, g, pattern));
+		check_that(!matcher_init(&m, g, pattern));
 		text.n -= select_lines(out, g, &m, text).n;
 		matcher_free(&m);
 	}

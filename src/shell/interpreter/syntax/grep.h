@@ -14,7 +14,7 @@ struct grep {
 	uint64_t selected;
 };
 
-/* Initializes *g from the n words after "grep"; *pattern is one of them.  On failure, returns false and
+/* Initializes *g from n words, the first of which is grep or egrep; *pattern is one of them.  On failure, returns false and
  * appends a message to `err`. */
 bool grep_parse(struct grep *g, struct bytes *pattern, const struct bytes *words, size_t n,
 		struct buf *err);

@@ -441,8 +441,8 @@ bool words_have_open_quote(struct bytes s)
 
 bool words_is_usual_filter(struct bytes name)
 {
-	return choice_index("auger|awk|base64|cat|cut|grep|head|hexdump|jq|less|more|sed|sort|tail|"
-			    "tee|tr|uniq|wc|xargs|xxd|yq",
+	return choice_index("auger|awk|base64|cat|cut|egrep|grep|head|hexdump|jq|less|more|sed|sort|"
+			    "tail|tee|tr|uniq|wc|xargs|xxd|yq",
 			    name) >= 0;
 }
 
