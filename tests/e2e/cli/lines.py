@@ -15,7 +15,7 @@ class Lines(Case):
         """Types the lines at a terminal.  Returns what it shows, the saved commands and narration, and the store."""
         keys = ''.join(line + '\n' for line in [*lines, 'save --force typed.scope', 'quit'])
         done = subprocess.run([sys.executable, ON_TERMINAL, PROGRAM, 'repl'], input=keys, cwd=self.work, capture_output=True,
-                              env=dict(self.env, TERM='dumb'), encoding='utf-8')
+                              env=dict(self.env, TERM='dumb'), encoding='utf-8', timeout=60)
         saved = (self.work / 'typed.scope').read_text().splitlines()
         return done.stdout, [line for line in saved if not line.startswith(('|', '# recorded', 'set '))], self.store(*saved)
 

@@ -12,6 +12,7 @@ has "$work/err" 'retype its dash'
 demo=$work/stale.scope
 sed 's/^| OK$/| KO/' demos/03-compaction.scope >"$demo"
 has "$demo" '| KO'
+# shellcheck disable=SC2016
 ${MAKE:-make} -n update B="$work/build" SERVE=no demos="$demo" incidents= own_scripts= |
 	grep -F "$demo" | sed 's/.* run --update /"$ETCDSCOPE" run --update /' >"$work/recipe"
 sh -e "$work/recipe" || complain "the recipe failed: $(cat "$work/recipe")"
