@@ -100,22 +100,6 @@ bool pasted_calls_etcdctl(struct bytes s)
 	return false;
 }
 
-bool pasted_is_host_watch(struct bytes line)
-{
-	size_t prompt = pasted_prompt(line);
-	struct bytes rest = {line.p + prompt, line.n - prompt}, w;
-
-	if (!prompt || !bytes_is(pasted_next_word(&rest), "watch"))
-		return false;
-	do /* its options, with their numbers */
-		w = pasted_next_word(&rest);
-	while (w.n && strchr("-0123456789", w.p[0]) && !bytes_is(w, "--"));
-	size_t quote = w.n && strchr("'\"", w.p[0]);
-
-	rest = (struct bytes){w.p + quote, w.n - quote + rest.n};
-	return pasted_is_etcdctl(pasted_raw_word(rest)) && pasted_calls_etcdctl(rest);
-}
-
 bool pasted_is_shells(struct bytes line)
 {
 	struct bytes rest = line, first = pasted_next_word(&rest);
@@ -179,7 +163,10 @@ bool pasted_is_plain(struct bytes text)
 	    pasted_is_one_of(first, compounds))
 		return false;
 	n = skip_plain(text, n);
-	if (n < text.n && text.p[n] == '|' && pasted_prose(text).n)
+	const struct command_row *row =
+	    n < text.n && text.p[n] == '|' ? command_row_of(first) : NULL;
+
+	if (row && row->takes_text && row->layer == LAYER_SCREEN) /* the bar is part of its text */
 		return false;
 	while (n < text.n && text.p[n] == '|' && text.p[n - 1] == ' ')
 		n = skip_plain(text, n + 1);

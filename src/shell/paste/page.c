@@ -284,3 +284,19 @@ void pasted_lookalikes(struct bytes text, struct buf *out)
 		i += n > 0 ? (size_t)n : 1;
 	}
 }
+
+bool pasted_is_host_watch(struct bytes line)
+{
+	size_t prompt = pasted_prompt(line);
+	struct bytes rest = {line.p + prompt, line.n - prompt}, w;
+
+	if (!prompt || !bytes_is(pasted_next_word(&rest), "watch"))
+		return false;
+	do /* its options, with their numbers */
+		w = pasted_next_word(&rest);
+	while (w.n && strchr("-0123456789", w.p[0]) && !bytes_is(w, "--"));
+	size_t quote = w.n && strchr("'\"", w.p[0]);
+
+	rest = (struct bytes){w.p + quote, w.n - quote + rest.n};
+	return pasted_is_etcdctl(pasted_raw_word(rest)) && pasted_calls_etcdctl(rest);
+}
