@@ -10,7 +10,6 @@
 #include "etcd/api/version.h"
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
-#include "session/script/from.h"
 #include "session/script/migrate.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
@@ -76,11 +75,6 @@ static size_t written_number(const struct player *p, size_t i)
 	while (i-- > 0)
 		number += is_written(p, i);
 	return number;
-}
-
-bool lesson_needs_file(const struct player *p)
-{
-	return player_excerpt_has(p, from_is_in);
 }
 
 /* Removes the answers, and the narration of steps with a question, which gives them away.  Each

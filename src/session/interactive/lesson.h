@@ -24,8 +24,6 @@ enum lesson_content {
 
 /* Appends the player's lesson in that format. */
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out);
-/* Returns true if the excerpt has `new --from`, which a page cannot run. */
-bool lesson_needs_file(const struct player *p);
 /* Loads the output of lesson_write into the session.  On failure returns false with a message in
  * `err`, and the session keeps what was loaded until then. */
 bool lesson_open(struct session *s, struct bytes text, struct buf *err);

@@ -253,6 +253,10 @@ bool player_restore_whatif_run(struct player *p, const struct scope *stored, siz
 		player_fork(p, p->at);
 	for (size_t i = p->b->from_input; i < p->b->inputs.n; i++)
 		p->b->inputs.v[i]->typed = false; /* player_leave_inside had inserted it */
+	struct branch *parent = player_parent_of(p, p->b);
+
+	if (!parent->script) /* a return must not step back over the command that the run repeats */
+		parent->left_at = (struct player_position){parent->inputs.n, 0};
 	p->b->script = p->b->is_whatif_run = true;
 	branch_add_script(p->b, &run);
 	return true;

@@ -11,7 +11,10 @@
 #include "session/interactive/ready_page.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
+#include "session/player/excerpt.h"
 #include "session/player/exercises.h"
+#include "session/player/whatif.h"
+#include "session/script/from.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/passwords.h"
@@ -362,12 +365,15 @@ static bool can_hand_out(const struct player *p, const struct to_write *w, const
 		buf_printf(err, "%s writes HTML: expected a file name that ends in .html", flag);
 	else if (w->handout == HANDOUT_PAGE && player_first_exercise(p))
 		return true;
-	else if (player_left_script(p))
+	else if (player_left_script(p) ||
+		 (w->handout == HANDOUT_PAGE && player_replays_whatif_run(p)))
 		buf_printf(err,
 			   "%s needs a demo, and this branch has left it. To include your "
 			   "commands, type `save FILE`, then `demo FILE` (in a browser, press "
 			   "Open). To omit them, type `branch main`",
 			   flag);
+	else if (!player_is_lesson(p) && player_exercise(p))
+		buf_printf(err, "%s is not for exercises: hand one out with --no-answers", flag);
 	else if (!player_is_lesson(p))
 		buf_printf(
 		    err,
@@ -420,7 +426,7 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 {
 	struct buf page = {0}, text = {0};
 
-	if (lesson_needs_file(s->player)) {
+	if (player_excerpt_has(s->player, from_is_in)) {
 		buf_puts(err, "a page cannot read the file of `new --from`: use `save FILE`, or "
 			      "export a picture or a worksheet");
 		return false;
@@ -432,7 +438,7 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 	ok = ok && session_replace_file(s, path, buf_bytes(&text), err);
 	if (ok) {
 		session_wrote_file(s, path);
-		if (any_branch_has_password(s->player))
+		if (player_excerpt_has(s->player, command_has_password))
 			session_warn_of_password(s, path, "contains");
 		tell_of_attempt(s, path, content);
 		buf_printf(&s->notice,

@@ -1,7 +1,6 @@
 #include "session/interactive/write/passwords.h"
 
 #include "session/script/password_words.h"
-#include "session/player/excerpt.h"
 #include "session/player/live.h"
 #include "session/interactive/session_state.h"
 
@@ -11,11 +10,6 @@ bool branch_has_password(const struct player *p, size_t first)
 		if (command_has_password(player_input_text(p, i)))
 			return true;
 	return false;
-}
-
-bool any_branch_has_password(const struct player *p)
-{
-	return player_excerpt_has(p, command_has_password);
 }
 
 void session_warn_of_password(struct session *s, const char *what, const char *verb)

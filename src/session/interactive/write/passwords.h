@@ -8,7 +8,6 @@
 /* Returns true if an input of the current branch, from index `first` on, sets or uses a
  * password. */
 bool branch_has_password(const struct player *p, size_t first);
-bool any_branch_has_password(const struct player *p);
 /* Adds the warning "WHAT VERB a password in plain text", unless the session has a host. */
 void session_warn_of_password(struct session *s, const char *what, const char *verb);
 

@@ -1,0 +1,206 @@
+// node sharing.js PAGE: see sharing.sh.
+"use strict";
+const fs = require("fs"), path = require("path"), zlib = require("zlib"), assert = require("assert"), { spawnSync } = require("child_process");
+const { ask, value, screen, shows, idle, lacks, download, newTab, open, reload, key, type, run, find, click, drop, check } = require("./chromium.js");
+const { solution, write, handIn } = require("./support.js");
+const page = process.argv[2], handout = path.join(process.env.TMPDIR, "handout.html");
+
+const LESSON = "# Colours\nput /color red\n#? First question?\n#= SECRET\nput /color green # SECRET\n# SECRET\n" +
+  "#? Second question?\n#= SECRET\nget /color\nput /size 1\n#? Third question?\n#= SECRET\ndel /color\n";
+
+const scriptsOf = (work) => work.branches.map(({ script }) => Buffer.from(script, "base64").toString()).join("");
+const lessonIn = (file) => JSON.parse(fs.readFileSync(file, "utf8").match(/ id="lesson">([^<]*)/)[1]);
+const repl = (args, ...lines) => spawnSync(process.env.ETCDSCOPE, args, { input: lines.join("\n") + "\n", encoding: "utf8" });
+
+async function copiedLink() {
+  await click("Copy link");
+  await shows("The link is copied");
+  return value("navigator.clipboard.readText()");
+}
+const workIn = (link) => JSON.parse(zlib.gunzipSync(Buffer.from(link.split("#session=")[1], "base64url")));
+
+async function openLesson() {
+  await open(page);
+  await drop(write("colours.scope", LESSON));
+  await shows("First question?");
+}
+
+// ---- what others get
+
+async function everyStudentStartsAtTheFirstQuestion() {
+  const places = [[], ["goto 1", "say Hint: SECRET", "ask SECRET?"], ["goto 2"], ["goto 2.3"], ["goto 3"], ["goto 2", "put x SECRET", "undo"], ["goto 3", "undo"]];
+  const screens = [];
+  for (const lines of places) {
+    await newTab();
+    await openLesson();
+    await run(...lines, "export handout.html --no-answers");
+    fs.copyFileSync(await download("handout.html"), handout);
+    assert.doesNotMatch(JSON.stringify(lessonIn(handout)) + scriptsOf(lessonIn(handout)), /SECRET|annotations/);
+    await newTab();
+    await open(handout);
+    screens.push(await screen());
+  }
+  assert.match(screens[0], /step 0 of 3[^]*\/color +red[^]*First question\?/);
+  const undone = screens.pop();
+  for (const each of screens) assert.strictEqual(each, screens[0]);
+  assert.match(undone, /step 0 of 2/);
+  assert.deepStrictEqual(undone.split("\n").slice(1), screens[0].split("\n").slice(1));
+}
+
+async function studentHasNoDemosAndNoTypedAnswers() {
+  await openLesson();
+  await shows("d demos");
+  await run("goto 1", "get /mine", "say SECRET", "#= SECRET", "branch main", "export handout.html --no-answers");
+  fs.copyFileSync(await download("handout.html"), handout);
+  await open(handout);
+  await lacks("d demos");
+  await key(":");
+  for (let i = 0; i < 3; i++) await key("ArrowUp");
+  assert.strictEqual(await value("$('line').value"), "get /mine");
+}
+
+async function onlyALessonIsHandedOut() {
+  const lesson = write("colours.scope", LESSON), command = `export ${handout} --force `;
+  for (const leave of ["put x 1", "whatif --open=1,1"]) {
+    await newTab();
+    await openLesson();
+    await run("goto 1", leave, "export handout.html --no-answers");
+    await shows("needs a demo, and this branch has left it");
+  }
+  assert.strictEqual(repl(["repl", lesson], command + "--worksheet").status, 0);
+  for (const flag of ["--worksheet", "--answer-key"]) assert.match(repl(["repl"], "demo e1", command + flag).stderr, new RegExp(flag + " is not for exercises"));
+}
+
+async function undoneCommandsAreNotHandedOut() {
+  await open(page);
+  await run("put a 1", "user add root:SECRET", "undo", "new --from=missing.db", "put b 2");
+  const link = await copiedLink();
+  await lacks("password");
+  await run("export all.html");
+  await lacks("password");
+  for (const work of [workIn(link), lessonIn(await download("all.html"))]) assert.strictEqual(scriptsOf(work), "set etcd 3.6\nput a 1\nput b 2\n");
+  await reload();
+  assert.match(scriptsOf(await value("openWork()")), /SECRET/);
+  await newTab();
+  await open(page);
+  await run("demo e14", "kill S3", "undo");
+  await copiedLink();
+  await lacks("your attempt");
+}
+
+// ---- the user's own work
+
+async function variablesSurviveAReload() {
+  await open(page);
+  await run("export ETCDCTL_ENDPOINTS=S3", "X=SECRET");
+  await reload();
+  await run("put a 1");
+  await shows("--endpoints=S3");
+  await reload();
+  const stored = await value("JSON.stringify([{ ...localStorage, [HISTORY]: '' }, openWork(), current])");
+  assert.doesNotMatch(stored + JSON.stringify(workIn(await copiedLink())), /variables/);
+  await run("put b $X");
+  await shows("> put --endpoints=S3 b SECRET");
+}
+
+async function variablesOfAScriptSurviveAReload() {
+  await open(page);
+  await drop(write("vars.scope", "K=/from-script\nput $K 1\nput $K 2\n"));
+  await shows("vars.scope");
+  await reload();
+  await run("goto end", "put $K 3");
+  await shows("> put /from-script 3");
+}
+
+async function aRunSurvivesAReload() {
+  await open(page);
+  await run("put a 1", "whatif --open=1,1", "goto 1");
+  await reload();
+  await shows("What happens?");
+  await click("To table");
+  await lacks("What happens?");
+  await shows("> put a 1");
+}
+
+async function typedAnswerSaysWhereItWent() {
+  await openLesson();
+  await run("goto 1", "#= It is 2.");
+  await shows("joins step 1");
+  await run("undo");
+  await shows("Deleted: #= It is 2.");
+  await run("#? Mine?", "#= Yes.");
+  await lacks("joins step");
+}
+
+async function submitRunsHintAndUndo() {
+  await open(page + "#demo=e5");
+  const submit = async (text) => (await key("Escape"), await type(":" + text), await click("Submit"));
+  const answers = async () => scriptsOf(await value("openWork(false)")).match(/^submit .*/gm) ?? [];
+  for (const word of ["hint", "undo"]) await submit(word);
+  assert.deepStrictEqual(await answers(), []);
+  await submit("new");
+  assert.deepStrictEqual(await answers(), ["submit new"]);
+  await submit("undo");
+  assert.deepStrictEqual(await answers(), []);
+}
+
+async function doubleClick(label) {
+  const point = await find(label);
+  for (const clickCount of [1, 2])
+    for (const type of ["mousePressed", "mouseReleased"]) await ask("Input.dispatchMouseEvent", { type, ...point, button: "left", clickCount });
+  await idle();
+}
+
+async function doubleClickRevealsNoAnswer() {
+  const screens = [];
+  for (const press of [click, doubleClick]) {
+    await newTab();
+    await open(page + "#demo=2");
+    await key("End");
+    await press("Next lesson");
+    await shows("Demo 3");
+    screens.push(await screen());
+  }
+  assert.strictEqual(screens[1], screens[0]);
+}
+
+async function doubleClickKeepsTheLastAnswer() {
+  await open(page + "#demo=e1");
+  const questions = fs.readFileSync("demos/exercises/01-revisions.scope", "utf8").match(/^#! goal/gm).length;
+  await run(...Array(questions - 1).fill("submit 99"));
+  await type(((await value("$('line').hidden")) ? ":" : "") + "98");
+  await doubleClick("Submit");
+  await find("Start again");
+  await shows("98");
+}
+
+async function solvedProgramIsHandedInAfterAReload() {
+  const [, ...program] = solution("04-counter");
+  await open(page);
+  await ask("Page.addScriptToEvaluateOnNewDocument", { source: "{ const set = Storage.prototype.setItem; Storage.prototype.setItem = function (key, text) { if (this === localStorage) throw new Error('full'); set.call(this, key, text); }; }" });
+  await reload();
+  await run("demo e4", ...program, "submit");
+  await shows("solved");
+  const link = await copiedLink();
+  await reload();
+  assert.deepStrictEqual(await handIn(), ["counter"]);
+  await newTab();
+  await open(link);
+  await shows("solved, not kept"); // it is someone else's
+}
+
+async function savedFileIsADemo() {
+  await open(page);
+  await run("put a 1", "save quiz");
+  await download("quiz.txt"); // the browser adds that
+  await run("demo quiz");
+  await shows("step 0 of 1");
+  for (const command of ["demo missing.scope", "source missing.scope"]) {
+    await run("get a", command);
+    await shows("press Open");
+  }
+}
+
+check(everyStudentStartsAtTheFirstQuestion, studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
+  variablesSurviveAReload, variablesOfAScriptSurviveAReload, aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
+  doubleClickRevealsNoAnswer, doubleClickKeepsTheLastAnswer, solvedProgramIsHandedInAfterAReload, savedFileIsADemo);
