@@ -38,14 +38,12 @@ prints "grep -cE 'x+)|p+'" 1
 
 rejects "grep -E 'a{256}'" 'a count is above the limit of 255'
 rejects "grep -E 'a{1,99999999999999999999}'" 'a count is above the limit of 255'
-rejects "grep -E '(.{250}){4}x'" 'above the limit of 1000 characters'
-rejects "grep -E '((a{200}){200}){200}'" 'above the limit of 1000 characters'
+rejects "grep -E '(.{250}){6}'" 'above the limit of 1300 characters'
+rejects "grep -E '((a{200}){200}){200}'" 'above the limit of 1300 characters'
 rejects "grep -E 'a?b?c?d?e?f?g?h?i?'" 'above the limit of 8 repeats'
 rejects "grep '.$(printf '%0256d' 0)'" 'above the limit of 256 bytes'
-for empty in '(a*)' '(a|)' '(|a)' '(a?b*)' '(^)' 'a{0,2}'; do
-	rejects "grep -E '$empty{9}'" 'something that cannot be empty'
-done
-rejects "grep -E '\d+'" 'write [0-9] for \d'
+prints "grep -cE '(a*){9}'" 1
+rejects "grep -E '\d+'" 'for \d, write [0-9]'
 rejects "grep '[:alpha:]'" 'as in [[:alpha:]]'
 rejects "grep -E '(a'" '-F takes literal text'
 rejects 'grep -n peer' '-n is not supported'

@@ -70,7 +70,7 @@ prints '1\n2' "put 'a)' b >/dev/null" "get 'a)' | grep -cE 'a.*)'" "get 'a)' | g
 prints '1\n3\n2\n4\n5' 'put k 12-345 >/dev/null' "get k | grep -oE '\\b[0-9]'" "get k | grep -oE '\\B[0-9]'"
 # In quadratic time, each search of this line would take an hour.
 prints '0\n0\n1' 'put a @repeat(1000000,x) >/dev/null' "get a | grep -c 'x.*z'" "get a | grep -cE 'y|x.+z'" "get a | grep -c '^a.*'"
-for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E '(a*){9}'" "-E 'a{256}'" '"a\nb"'; do
+for pattern in "'['" "'[:alpha:]'" "'\\d'" "'\\(a\\)\\1'" "-E 'a{256}'" '"a\nb"'; do
 	rejects 'grep: ' "get a | grep $pattern"
 done
 # Release 1.0.20 took these patterns literally.
@@ -183,7 +183,7 @@ rejects 'cannot pipe' 'why request timed out | less'
 printf '%s\n' 'why request timed out | less' '# recorded by etcdscope 1.0.20' >old.scope
 try run old.scope
 is 'a bar in the text of why in 1.0.20' $status 0
-rejects 'close each [' "get a | grep '['"
+rejects 'unclosed [' "get a | grep '['"
 narrate 'demo 1 >/dev/null' 'next >/dev/null'
 is '--plain with >/dev/null' "$? $(cat out)" '0 '
 finish

@@ -360,7 +360,7 @@ async function withoutAnswers() {
   for (const text of ["Keep the put away", "answered by one member alone"]) assert.ok(!(await inMemory(text)), "the exercise contains: " + text);
 }
 
-// The page has another regex library.  The counts are those of GNU grep 3.8.
+// The page has another C library.  The counts are those of GNU grep 3.8.
 async function grep() {
   await open(plain);
   await run("put /a/ -", "put b aab");
@@ -368,7 +368,7 @@ async function grep() {
     await run(`get / z | grep -c ${filter}`);
     await hears(new RegExp(`^${count}$`, "m"));
   }
-  await run("get b | grep '\\b'");
+  await run("get b | grep '\\d'");
   await shows("unsupported escape");
 }
 

@@ -1,0 +1,432 @@
+/* A pattern becomes tokens, and these become a nondeterministic automaton (Thompson's construction).
+ * The automaton reads a line from right to left, and starts a new thread at each position.  Where
+ * threads meet, the oldest one continues, so one pass finds the longest match from every position.
+ */
+#include "base/regexp.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <wctype.h>
+
+#include "base/split.h"
+#include "base/text.h"
+#include "base/vec.h"
+
+/* EXPANDED_MAX bounds the work for each character of a line. */
+enum { BYTES_MAX = 256, REPEATS_MAX = 8, COUNT_MAX = 255, EXPANDED_MAX = 1300 };
+enum { UNBOUNDED = -1, CACHE_SLOTS = 128, LINE_EDGE = 0 };
+
+enum kind { LITERAL, SET, ANCHOR, OPEN, CLOSE, CHOICE, REPEAT, ACCEPT };
+
+struct token {
+	enum kind kind;
+	uint32_t code;	  /* of a LITERAL; of an ANCHOR, one of ^ $ < > b B */
+	struct bytes set; /* a bracket expression, after its [ */
+	int least, most;  /* REPEAT */
+	size_t last;	  /* the index of an OPEN's CLOSE; else the token's own */
+	struct verdict {
+		uint32_t code;
+		bool matches;
+	} cache[CACHE_SLOTS];
+};
+
+struct state {
+	enum kind kind;
+	int next, other; /* other: a CHOICE's second state, or else the index of the token */
+	size_t visited;	 /* in this step of a search */
+};
+
+struct thread {
+	int state;
+	size_t end; /* of its match */
+};
+
+struct regexp {
+	VEC(struct token) tokens;
+	VEC(struct state) states;
+	int start, expanded;
+	bool ignores_case;
+	/* The search's position. */
+	size_t step, longest_end; /* SIZE_MAX: no match begins here */
+	uint32_t left, right;	  /* the characters around it */
+	struct thread threads[2][EXPANDED_MAX];
+	size_t nthreads; /* that have read `left`, in threads[step % 2] */
+};
+
+/* --- tokens */
+
+static bool skip(struct bytes *rest, const char *text)
+{
+	size_t n = bytes_starts(*rest, bytes_of(text)) ? strlen(text) : 0;
+
+	*rest = (struct bytes){rest->p + n, rest->n - n};
+	return n > 0;
+}
+
+/* Returns 0 at the end. */
+static uint32_t take_character(struct bytes *rest)
+{
+	uint32_t code = 0;
+	size_t n = rest->n ? (size_t)utf8_decode(rest->p, rest->n, &code) : 0;
+
+	*rest = (struct bytes){rest->p + n, rest->n - n};
+	return code;
+}
+
+/* Takes x, [.x.] or [=x=].  Returns 0 for anything else. */
+static uint32_t take_member(struct bytes *rest)
+{
+	const char *close = skip(rest, "[.") ? ".]" : skip(rest, "[=") ? "=]" : NULL;
+	uint32_t code = skip(rest, "[:") ? 0 : take_character(rest);
+
+	return !close || skip(rest, close) ? code : 0;
+}
+
+/* Takes "alpha:]".  Returns 0 for an unknown class. */
+static wctype_t take_class(struct bytes *rest, bool ignores_case)
+{
+	struct bytes name = bytes_take(rest, ':');
+	char text[16];
+
+	if (ignores_case && (bytes_is(name, "upper") || bytes_is(name, "lower")))
+		name = BYTES("alpha");
+	snprintf(text, sizeof text, "%.*s", (int)name.n, name.p);
+	return rest->n && skip(rest, "]") ? wctype(text) : 0;
+}
+
+/* Takes a bracket expression after its [, and sets *matches for the character.  False: it is invalid. */
+static bool take_set(struct bytes *rest, uint32_t code, bool ignores_case, bool *matches)
+{
+	uint32_t lower = ignores_case ? towlower(code) : code,
+		 upper = ignores_case ? towupper(code) : code;
+	bool is_negated = skip(rest, "^"), has = false;
+
+	for (bool is_first = true; is_first || !skip(rest, "]"); is_first = false) {
+		if (skip(rest, "[:")) {
+			wctype_t class = take_class(rest, ignores_case);
+			if (!class)
+				return false;
+			has = has || iswctype(code, class);
+			continue;
+		}
+		if (!is_first && !bytes_starts(*rest, BYTES("-]")) && skip(rest, "-"))
+			return false;
+		uint32_t low = take_member(rest);
+		uint32_t high =
+		    !bytes_starts(*rest, BYTES("-]")) && skip(rest, "-") ? take_member(rest) : low;
+
+		if (!low || high < low)
+			return false;
+		has = has || (low <= code && code <= high) || (low <= lower && lower <= high) ||
+		      (low <= upper && upper <= high);
+	}
+	*matches = has != is_negated;
+	return true;
+}
+
+static int take_count(struct bytes *rest, int fallback)
+{
+	int count = -1;
+
+	while (rest->n && isdigit((unsigned char)*rest->p)) {
+		int digit = (int)take_character(rest) - '0';
+		count = count < 0 ? digit : count > COUNT_MAX ? count : count * 10 + digit;
+	}
+	return count < 0 ? fallback : count;
+}
+
+/* The functions that read a token return what is wrong with it, or NULL. */
+static const char *read_repeat(struct token *t, struct bytes *rest, const char *close)
+{
+	size_t before = rest->n;
+
+	t->kind = REPEAT;
+	t->least = t->code == '+';
+	t->most = t->code == '?' ? 1 : UNBOUNDED;
+	if (t->code != '{')
+		return NULL;
+	t->least = take_count(rest, 0);
+	t->most = skip(rest, ",") ? take_count(rest, UNBOUNDED) : t->least;
+	if (t->least > COUNT_MAX || t->most > COUNT_MAX)
+		return "a count is above the limit of 255";
+	if (rest->n == before || !skip(rest, close) || (t->most != UNBOUNDED && t->most < t->least))
+		return "invalid count: expected {N}, {N,} or {N,M}";
+	return NULL;
+}
+
+static const char *read_set(struct token *t, struct bytes *rest)
+{
+	bool ignored;
+
+	t->kind = SET;
+	t->set = *rest;
+	if (!take_set(rest, 0, false, &ignored))
+		return "invalid or unclosed [: expected a set such as [a-z] or [[:alpha:]]";
+	t->set.n -= rest->n;
+	if (t->set.n > 3 && t->set.p[0] == ':' && bytes_ends(t->set, BYTES(":]")))
+		return "a class needs two pairs of brackets, as in [[:alpha:]]";
+	return NULL;
+}
+
+static bool is_among(uint32_t code, const char *characters)
+{
+	return code && code < 0x80 && strchr(characters, (int)code);
+}
+
+static const char *read_escape(struct token *t)
+{
+	static const char letters[] = "wWsS";
+	static const char *const sets[] = {"_[:alnum:]]", "^_[:alnum:]]", "[:space:]]",
+					   "^[:space:]]"};
+
+	if (is_among(t->code, letters)) {
+		t->kind = SET;
+		t->set = bytes_of(sets[strchr(letters, (int)t->code) - letters]);
+	} else if (is_among(t->code, "<>bB`'")) {
+		t->kind = ANCHOR;
+		t->code = t->code == '`' ? '^' : t->code == '\'' ? '$' : t->code;
+	} else if (t->code < 0x80 && (!t->code || isalnum((int)t->code))) {
+		return "unsupported escape: expected \\w, \\s, \\b, or punctuation as in \\.; for "
+		       "\\d, write [0-9]";
+	}
+	return NULL;
+}
+
+/* In a basic expression, ^ and $ are anchors only at the ends of an alternative. */
+static bool is_anchor(uint32_t code, enum kind previous, struct bytes rest, bool is_extended)
+{
+	if (code == '^')
+		return is_extended || previous == OPEN || previous == CHOICE;
+	return code == '$' && (is_extended || !rest.n || skip(&rest, "\\)") || skip(&rest, "\\|"));
+}
+
+static const char *read_token(struct token *t, struct bytes *rest, enum kind previous,
+			      bool is_extended)
+{
+	bool is_escaped = skip(rest, "\\");
+	bool has_operand = previous != OPEN && previous != CHOICE && previous != ANCHOR;
+
+	t->code = take_character(rest);
+	bool is_operator = t->code == '*' ? !is_escaped : is_escaped != is_extended;
+
+	if (is_operator && is_among(t->code, "*+?{")) {
+		if (has_operand && (is_extended || previous != REPEAT || is_among(t->code, "+?")))
+			return read_repeat(t, rest, is_extended ? "}" : "\\}");
+		return is_extended || has_operand || t->code == '{'
+			   ? "a repeat must follow a character or a group"
+			   : NULL;
+	}
+	if (is_operator && is_among(t->code, "()|"))
+		t->kind = t->code == '(' ? OPEN : t->code == ')' ? CLOSE : CHOICE;
+	else if (is_escaped)
+		return read_escape(t);
+	else if (t->code == '[')
+		return read_set(t, rest);
+	else if (t->code == '.')
+		*t = (struct token){.kind = SET, .set = BYTES("^\n]")};
+	else if (is_anchor(t->code, previous, *rest, is_extended))
+		t->kind = ANCHOR;
+	return NULL;
+}
+
+static const char *read_tokens(struct regexp *re, struct bytes rest, enum regexp_syntax syntax)
+{
+	size_t open[BYTES_MAX], depth = 0, repeats = 0;
+
+	for (enum kind previous = OPEN; rest.n;) {
+		struct token t = {.kind = LITERAL};
+		const char *wrong = NULL;
+
+		if (syntax == REGEXP_FIXED)
+			t.code = take_character(&rest);
+		else if ((wrong = read_token(&t, &rest, previous, syntax == REGEXP_EXTENDED)))
+			return wrong;
+		t.last = re->tokens.n;
+		if (t.kind == OPEN)
+			open[depth++] = t.last;
+		else if (t.kind == CLOSE && depth)
+			re->tokens.v[open[--depth]].last = t.last;
+		else if (t.kind == CLOSE && syntax == REGEXP_BASIC)
+			return "a \\) closes no group";
+		else if (t.kind == CLOSE)
+			t.kind = LITERAL;
+		repeats += t.kind == REPEAT;
+		previous = t.kind;
+		vec_push(&re->tokens, t);
+	}
+	if (depth)
+		return "a group is not closed";
+	return repeats > REPEATS_MAX ? "the pattern is above the limit of 8 repeats" : NULL;
+}
+
+/* --- the automaton: each function returns the first state of a part that leads to `next` */
+
+static int add_state(struct regexp *re, enum kind kind, int next, int other)
+{
+	re->expanded += kind == CHOICE;
+	vec_push(&re->states, ((struct state){.kind = kind, .next = next, .other = other}));
+	return (int)re->states.n - 1;
+}
+
+static int add_alternatives(struct regexp *re, size_t from, size_t to, int next);
+
+/* The tokens from `from` up to `to` are a character, an anchor or a group, and its repeats. */
+static int add_piece(struct regexp *re, size_t from, size_t to, int next)
+{
+	const struct token *last = &re->tokens.v[to - 1];
+	int after = next, copies = last->least;
+
+	if (++re->expanded > EXPANDED_MAX)
+		return next;
+	if (last->kind == CLOSE)
+		return add_alternatives(re, from + 1, to - 1, next);
+	if (last->kind != REPEAT)
+		return add_state(re, last->kind, next, (int)from);
+	if (last->most == UNBOUNDED) {
+		int loop = add_state(re, CHOICE, after, 0),
+		    body = add_piece(re, from, to - 1, loop);
+
+		re->states.v[loop].other = body;
+		next = copies-- ? body : loop;
+	}
+	for (int i = last->least; i < last->most; i++)
+		next = add_state(re, CHOICE, add_piece(re, from, to - 1, next), after);
+	for (; copies > 0; copies--)
+		next = add_piece(re, from, to - 1, next);
+	return next;
+}
+
+static int add_alternatives(struct regexp *re, size_t from, size_t to, int next)
+{
+	int first = next;
+
+	for (size_t end; from < to; from = end) {
+		if (re->tokens.v[from].kind == CHOICE)
+			return add_state(re, CHOICE, add_alternatives(re, from + 1, to, next),
+					 first);
+		end = re->tokens.v[from].last + 1;
+		while (end < to && re->tokens.v[end].kind == REPEAT)
+			end++;
+		first = add_piece(re, from, end, first);
+	}
+	return first;
+}
+
+struct regexp *regexp_new(struct bytes pattern, enum regexp_syntax syntax, bool ignores_case,
+			  struct buf *err)
+{
+	struct regexp *re = xcalloc(1, sizeof *re);
+	const char *wrong;
+
+	re->ignores_case = ignores_case;
+	if (pattern.n > BYTES_MAX)
+		wrong = "the pattern is above the limit of 256 bytes";
+	else if (!utf8_valid(pattern) || memchr(pattern.p, 0, pattern.n))
+		wrong = "the pattern has a NUL byte or invalid UTF-8";
+	else if (!(wrong = read_tokens(re, pattern, syntax)))
+		re->start = add_alternatives(re, 0, re->tokens.n, add_state(re, ACCEPT, 0, 0));
+	if (re->expanded > EXPANDED_MAX)
+		wrong = "with its counts expanded, the pattern is above the limit of 1300 "
+			"characters and choices";
+	if (!wrong)
+		return re;
+	buf_puts(err, wrong);
+	regexp_free(re);
+	return NULL;
+}
+
+void regexp_free(struct regexp *re)
+{
+	if (!re)
+		return;
+	vec_free(&re->tokens);
+	vec_free(&re->states);
+	free(re);
+}
+
+/* --- searching */
+
+static bool matches_left(struct regexp *re, struct token *t)
+{
+	struct verdict *v = &t->cache[re->left % CACHE_SLOTS];
+
+	if (v->code == re->left)
+		return v->matches;
+	struct bytes set = t->set;
+
+	*v = (struct verdict){re->left, false};
+	if (re->left != LINE_EDGE && t->kind == SET)
+		take_set(&set, re->left, re->ignores_case, &v->matches);
+	else
+		v->matches = re->ignores_case ? towupper(re->left) == towupper(t->code)
+					      : re->left == t->code;
+	return v->matches;
+}
+
+static bool anchor_holds(const struct regexp *re, uint32_t anchor)
+{
+	if (anchor == '^' || anchor == '$')
+		return (anchor == '^' ? re->left : re->right) == LINE_EDGE;
+	bool left = re->left == '_' || iswalnum(re->left),
+	     right = re->right == '_' || iswalnum(re->right);
+
+	return anchor == 'B' ? left == right : left != right && anchor != (left ? '<' : '>');
+}
+
+/* Runs a thread until it has read the character to the left, or ends. */
+static void advance(struct regexp *re, int state, size_t end)
+{
+	for (struct state *s = &re->states.v[state]; s->visited != re->step;
+	     s = &re->states.v[s->next]) {
+		s->visited = re->step;
+		if (s->kind == CHOICE) {
+			if (re->states.v[s->other].visited != re->step)
+				advance(re, s->other, end);
+		} else if (s->kind == ACCEPT) {
+			re->longest_end = end;
+			return;
+		} else if (s->kind != ANCHOR) {
+			if (matches_left(re, &re->tokens.v[s->other]))
+				re->threads[re->step % 2][re->nthreads++] =
+				    (struct thread){s->next, end};
+			return;
+		} else if (!anchor_holds(re, re->tokens.v[s->other].code)) {
+			return;
+		}
+	}
+}
+
+/* Returns the size of the character before byte `at`.  NUL and an invalid byte count as \1. */
+static size_t character_before(struct bytes line, size_t at, uint32_t *code)
+{
+	for (size_t n = 1; n <= 4 && n <= at; n++)
+		if ((size_t)utf8_decode(line.p + at - n, n, code) == n && *code)
+			return n;
+	*code = at ? '\1' : LINE_EDGE;
+	return at > 0;
+}
+
+bool regexp_search(struct regexp *re, struct bytes line, size_t *lengths)
+{
+	bool has_match = false;
+
+	re->nthreads = 0;
+	re->left = LINE_EDGE;
+	for (size_t at = line.n, size = 1; size && (lengths || !has_match); at -= size) {
+		const struct thread *waiting = re->threads[re->step++ % 2];
+		size_t nwaiting = re->nthreads;
+
+		re->right = re->left;
+		size = character_before(line, at, &re->left);
+		re->nthreads = 0;
+		re->longest_end = SIZE_MAX;
+		for (size_t i = 0; i < nwaiting; i++)
+			advance(re, waiting[i].state, waiting[i].end);
+		advance(re, re->start, at);
+		has_match |= re->longest_end != SIZE_MAX;
+		if (lengths && re->longest_end != SIZE_MAX)
+			lengths[at] = re->longest_end - at;
+	}
+	return has_match;
+}
