@@ -15,20 +15,26 @@
 
 /* EXPANDED_MAX bounds the work for each character of a line. */
 enum { BYTES_MAX = 256, REPEATS_MAX = 8, COUNT_MAX = 255, EXPANDED_MAX = 1300 };
-enum { UNBOUNDED = -1, CACHE_SLOTS = 128, LINE_EDGE = 0 };
+enum { UNBOUNDED = -1, LINE_EDGE = 0 };
 
-enum kind { LITERAL, SET, ANCHOR, OPEN, CLOSE, CHOICE, REPEAT, ACCEPT };
+enum kind { SET, ANCHOR, OPEN, CLOSE, CHOICE, REPEAT, ACCEPT };
 
+/* A class of characters, or else a range. */
+struct member {
+	wctype_t class;
+	uint32_t low, high;
+};
+
+/* A literal character is a SET of one member. */
 struct token {
 	enum kind kind;
-	uint32_t code;	  /* of a LITERAL; of an ANCHOR, one of ^ $ < > b B */
-	struct bytes set; /* a bracket expression, after its [ */
-	int least, most;  /* REPEAT */
-	size_t last;	  /* the index of an OPEN's CLOSE; else the token's own */
-	struct verdict {
-		uint32_t code;
-		bool matches;
-	} cache[CACHE_SLOTS];
+	uint32_t code;	 /* of an ANCHOR, one of ^ $ < > b B */
+	size_t from, to; /* a SET's members */
+	bool is_negated;
+	int least, most; /* REPEAT */
+	size_t last;	 /* the index of an OPEN's CLOSE; else the token's own */
+	size_t tested;	 /* the step of a search that `holds` is for */
+	bool holds;
 };
 
 struct state {
@@ -44,12 +50,15 @@ struct thread {
 
 struct regexp {
 	VEC(struct token) tokens;
+	VEC(struct member) members;
 	VEC(struct state) states;
 	int start, expanded;
+	enum regexp_syntax syntax;
 	bool ignores_case;
 	/* The search's position. */
 	size_t step, longest_end; /* SIZE_MAX: no match begins here */
 	uint32_t left, right;	  /* the characters around it */
+	uint32_t folded_left;
 	struct thread threads[2][EXPANDED_MAX];
 	size_t nthreads; /* that have read `left`, in threads[step % 2] */
 };
@@ -74,6 +83,12 @@ static uint32_t take_character(struct bytes *rest)
 	return code;
 }
 
+/* Like GNU grep, compares in upper case, also the ends of a range: [A-z] then has only letters. */
+static uint32_t fold(const struct regexp *re, uint32_t code)
+{
+	return re->ignores_case ? (uint32_t)towupper((wint_t)code) : code;
+}
+
 /* Takes x, [.x.] or [=x=].  Returns 0 for anything else. */
 static uint32_t take_member(struct bytes *rest)
 {
@@ -95,33 +110,24 @@ static wctype_t take_class(struct bytes *rest, bool ignores_case)
 	return rest->n && skip(rest, "]") ? wctype(text) : 0;
 }
 
-/* Takes a bracket expression after its [, and sets *matches for the character.  False: it is invalid. */
-static bool take_set(struct bytes *rest, uint32_t code, bool ignores_case, bool *matches)
+/* Takes a bracket expression after its [.  Returns false if it is invalid. */
+static bool take_set(struct regexp *re, struct token *t, struct bytes *rest)
 {
-	uint32_t lower = ignores_case ? towlower(code) : code,
-		 upper = ignores_case ? towupper(code) : code;
-	bool is_negated = skip(rest, "^"), has = false;
-
+	t->is_negated = skip(rest, "^");
 	for (bool is_first = true; is_first || !skip(rest, "]"); is_first = false) {
-		if (skip(rest, "[:")) {
-			wctype_t class = take_class(rest, ignores_case);
-			if (!class)
-				return false;
-			has = has || iswctype(code, class);
-			continue;
-		}
-		if (!is_first && !bytes_starts(*rest, BYTES("-]")) && skip(rest, "-"))
-			return false;
-		uint32_t low = take_member(rest);
-		uint32_t high =
-		    !bytes_starts(*rest, BYTES("-]")) && skip(rest, "-") ? take_member(rest) : low;
+		struct member m = {0};
 
-		if (!low || high < low)
+		if (skip(rest, "[:")) {
+			m.class = take_class(rest, re->ignores_case);
+		} else if (is_first || bytes_starts(*rest, BYTES("-]")) || !skip(rest, "-")) {
+			m.low = m.high = fold(re, take_member(rest));
+			if (!bytes_starts(*rest, BYTES("-]")) && skip(rest, "-"))
+				m.high = fold(re, take_member(rest));
+		}
+		if (!m.class && (!m.low || m.high < m.low))
 			return false;
-		has = has || (low <= code && code <= high) || (low <= lower && lower <= high) ||
-		      (low <= upper && upper <= high);
+		vec_push(&re->members, m);
 	}
-	*matches = has != is_negated;
 	return true;
 }
 
@@ -155,16 +161,14 @@ static const char *read_repeat(struct token *t, struct bytes *rest, const char *
 	return NULL;
 }
 
-static const char *read_set(struct token *t, struct bytes *rest)
+static const char *read_set(struct regexp *re, struct token *t, struct bytes *rest)
 {
-	bool ignored;
+	struct bytes set = *rest;
 
-	t->kind = SET;
-	t->set = *rest;
-	if (!take_set(rest, 0, false, &ignored))
+	if (!take_set(re, t, rest))
 		return "invalid or unclosed [: expected a set such as [a-z] or [[:alpha:]]";
-	t->set.n -= rest->n;
-	if (t->set.n > 3 && t->set.p[0] == ':' && bytes_ends(t->set, BYTES(":]")))
+	set.n -= rest->n;
+	if (set.n > 3 && set.p[0] == ':' && bytes_ends(set, BYTES(":]")))
 		return "a class needs two pairs of brackets, as in [[:alpha:]]";
 	return NULL;
 }
@@ -174,15 +178,16 @@ static bool is_among(uint32_t code, const char *characters)
 	return code && code < 0x80 && strchr(characters, (int)code);
 }
 
-static const char *read_escape(struct token *t)
+static const char *read_escape(struct regexp *re, struct token *t)
 {
 	static const char letters[] = "wWsS";
 	static const char *const sets[] = {"_[:alnum:]]", "^_[:alnum:]]", "[:space:]]",
 					   "^[:space:]]"};
 
 	if (is_among(t->code, letters)) {
-		t->kind = SET;
-		t->set = bytes_of(sets[strchr(letters, (int)t->code) - letters]);
+		struct bytes set = bytes_of(sets[strchr(letters, (int)t->code) - letters]);
+
+		take_set(re, t, &set);
 	} else if (is_among(t->code, "<>bB`'")) {
 		t->kind = ANCHOR;
 		t->code = t->code == '`' ? '^' : t->code == '\'' ? '$' : t->code;
@@ -201,10 +206,10 @@ static bool is_anchor(uint32_t code, enum kind previous, struct bytes rest, bool
 	return code == '$' && (is_extended || !rest.n || skip(&rest, "\\)") || skip(&rest, "\\|"));
 }
 
-static const char *read_token(struct token *t, struct bytes *rest, enum kind previous,
-			      bool is_extended)
+static const char *read_token(struct regexp *re, struct token *t, struct bytes *rest,
+			      enum kind previous)
 {
-	bool is_escaped = skip(rest, "\\");
+	bool is_escaped = skip(rest, "\\"), is_extended = re->syntax == REGEXP_EXTENDED;
 	bool has_operand = previous != OPEN && previous != CHOICE && previous != ANCHOR;
 
 	t->code = take_character(rest);
@@ -220,40 +225,50 @@ static const char *read_token(struct token *t, struct bytes *rest, enum kind pre
 	if (is_operator && is_among(t->code, "()|"))
 		t->kind = t->code == '(' ? OPEN : t->code == ')' ? CLOSE : CHOICE;
 	else if (is_escaped)
-		return read_escape(t);
+		return read_escape(re, t);
 	else if (t->code == '[')
-		return read_set(t, rest);
+		return read_set(re, t, rest);
 	else if (t->code == '.')
-		*t = (struct token){.kind = SET, .set = BYTES("^\n]")};
+		t->is_negated = true;
 	else if (is_anchor(t->code, previous, *rest, is_extended))
 		t->kind = ANCHOR;
 	return NULL;
 }
 
-static const char *read_tokens(struct regexp *re, struct bytes rest, enum regexp_syntax syntax)
+/* A SET without members stands for its own character, unless it is the . that matches all. */
+static void add_token(struct regexp *re, struct token t)
+{
+	uint32_t code = fold(re, t.code);
+
+	if (t.kind == SET && t.from == re->members.n && !t.is_negated)
+		vec_push(&re->members, ((struct member){.low = code, .high = code}));
+	t.to = re->members.n;
+	vec_push(&re->tokens, t);
+}
+
+static const char *read_tokens(struct regexp *re, struct bytes rest)
 {
 	size_t open[BYTES_MAX], depth = 0, repeats = 0;
 
 	for (enum kind previous = OPEN; rest.n;) {
-		struct token t = {.kind = LITERAL};
+		struct token t = {.kind = SET, .from = re->members.n, .last = re->tokens.n};
 		const char *wrong = NULL;
 
-		if (syntax == REGEXP_FIXED)
+		if (re->syntax == REGEXP_FIXED)
 			t.code = take_character(&rest);
-		else if ((wrong = read_token(&t, &rest, previous, syntax == REGEXP_EXTENDED)))
+		else if ((wrong = read_token(re, &t, &rest, previous)))
 			return wrong;
-		t.last = re->tokens.n;
 		if (t.kind == OPEN)
 			open[depth++] = t.last;
 		else if (t.kind == CLOSE && depth)
 			re->tokens.v[open[--depth]].last = t.last;
-		else if (t.kind == CLOSE && syntax == REGEXP_BASIC)
+		else if (t.kind == CLOSE && re->syntax == REGEXP_BASIC)
 			return "a \\) closes no group";
 		else if (t.kind == CLOSE)
-			t.kind = LITERAL;
+			t.kind = SET;
 		repeats += t.kind == REPEAT;
 		previous = t.kind;
-		vec_push(&re->tokens, t);
+		add_token(re, t);
 	}
 	if (depth)
 		return "a group is not closed";
@@ -319,12 +334,13 @@ struct regexp *regexp_new(struct bytes pattern, enum regexp_syntax syntax, bool 
 	struct regexp *re = xcalloc(1, sizeof *re);
 	const char *wrong;
 
+	re->syntax = syntax;
 	re->ignores_case = ignores_case;
 	if (pattern.n > BYTES_MAX)
 		wrong = "the pattern is above the limit of 256 bytes";
 	else if (!utf8_valid(pattern) || memchr(pattern.p, 0, pattern.n))
 		wrong = "the pattern has a NUL byte or invalid UTF-8";
-	else if (!(wrong = read_tokens(re, pattern, syntax)))
+	else if (!(wrong = read_tokens(re, pattern)))
 		re->start = add_alternatives(re, 0, re->tokens.n, add_state(re, ACCEPT, 0, 0));
 	if (re->expanded > EXPANDED_MAX)
 		wrong = "with its counts expanded, the pattern is above the limit of 1300 "
@@ -341,37 +357,43 @@ void regexp_free(struct regexp *re)
 	if (!re)
 		return;
 	vec_free(&re->tokens);
+	vec_free(&re->members);
 	vec_free(&re->states);
 	free(re);
 }
 
 /* --- searching */
 
-static bool matches_left(struct regexp *re, struct token *t)
+static bool set_holds(const struct regexp *re, const struct token *t)
 {
-	struct verdict *v = &t->cache[re->left % CACHE_SLOTS];
+	for (size_t i = t->from; i < t->to; i++) {
+		const struct member *m = &re->members.v[i];
 
-	if (v->code == re->left)
-		return v->matches;
-	struct bytes set = t->set;
-
-	*v = (struct verdict){re->left, false};
-	if (re->left != LINE_EDGE && t->kind == SET)
-		take_set(&set, re->left, re->ignores_case, &v->matches);
-	else
-		v->matches = re->ignores_case ? towupper(re->left) == towupper(t->code)
-					      : re->left == t->code;
-	return v->matches;
+		if (m->class ? iswctype((wint_t)re->left, m->class) != 0
+			     : m->low <= re->folded_left && re->folded_left <= m->high)
+			return !t->is_negated;
+	}
+	return t->is_negated;
 }
 
 static bool anchor_holds(const struct regexp *re, uint32_t anchor)
 {
 	if (anchor == '^' || anchor == '$')
 		return (anchor == '^' ? re->left : re->right) == LINE_EDGE;
-	bool left = re->left == '_' || iswalnum(re->left),
-	     right = re->right == '_' || iswalnum(re->right);
+	bool left = re->left == '_' || iswalnum((wint_t)re->left),
+	     right = re->right == '_' || iswalnum((wint_t)re->right);
 
 	return anchor == 'B' ? left == right : left != right && anchor != (left ? '<' : '>');
+}
+
+/* Tests a SET or an ANCHOR once at each position, however often a count has copied it. */
+static bool token_holds(const struct regexp *re, struct token *t)
+{
+	if (t->tested != re->step) {
+		t->tested = re->step;
+		t->holds = t->kind == SET ? set_holds(re, t) : anchor_holds(re, t->code);
+	}
+	return t->holds;
 }
 
 /* Runs a thread until it has read the character to the left, or ends. */
@@ -386,12 +408,10 @@ static void advance(struct regexp *re, int state, size_t end)
 		} else if (s->kind == ACCEPT) {
 			re->longest_end = end;
 			return;
-		} else if (s->kind != ANCHOR) {
-			if (matches_left(re, &re->tokens.v[s->other]))
-				re->threads[re->step % 2][re->nthreads++] =
-				    (struct thread){s->next, end};
+		} else if (!token_holds(re, &re->tokens.v[s->other])) {
 			return;
-		} else if (!anchor_holds(re, re->tokens.v[s->other].code)) {
+		} else if (s->kind == SET) {
+			re->threads[re->step % 2][re->nthreads++] = (struct thread){s->next, end};
 			return;
 		}
 	}
@@ -419,6 +439,7 @@ bool regexp_search(struct regexp *re, struct bytes line, size_t *lengths)
 
 		re->right = re->left;
 		size = character_before(line, at, &re->left);
+		re->folded_left = fold(re, re->left);
 		re->nthreads = 0;
 		re->longest_end = SIZE_MAX;
 		for (size_t i = 0; i < nwaiting; i++)

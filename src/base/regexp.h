@@ -8,8 +8,7 @@
 
 enum regexp_syntax { REGEXP_BASIC, REGEXP_EXTENDED, REGEXP_FIXED };
 
-/* Returns an expression to free with regexp_free, or NULL with the reason appended to err.  The pattern
- * must outlive it. */
+/* Returns an expression to free with regexp_free, or NULL with the reason appended to err. */
 struct regexp *regexp_new(struct bytes pattern, enum regexp_syntax syntax, bool ignores_case,
 			  struct buf *err);
 void regexp_free(struct regexp *re);

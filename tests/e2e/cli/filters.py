@@ -10,11 +10,11 @@ import sys
 
 PROGRAM = os.environ["ETCDSCOPE"]
 SEED = int(os.environ.get("TEST_SEED", "0"))
-LETTERS = ["a", "b", "A", "é", "É", "日", "1", "-", "/", " "]
+LETTERS = ["a", "b", "A", "é", "É", "日", "1", "-", "/", " ", "_"]
 SPECIALS = list(".*+?|()[]{}^$")
-CLASSES = [".", "[ab]", "[^a]", "[a-c]", "[é日]", "[[:upper:]]", "[[:digit:]]", "\\.", "\\w", "\\W", "\\s"]
+CLASSES = [".", "[ab]", "[^a]", "[a-c]", "[A-z]", "[]a-]", "[é日]", "[[:upper:]]", "[[:digit:]]", "\\.", "\\w", "\\W", "\\s", "\\S"]
 END = "=== end of a case ==="
-REJECTED = "grep: "
+REJECTED = "above the limit of 8 repeats"
 rng = random.Random(SEED)
 
 
@@ -22,16 +22,16 @@ def expression(operator, depth=0):
     """operator: how the syntax writes | ( ) + ? { }."""
     pieces = []
     for _ in range(rng.randint(1, 2)):
-        if depth == 0 and rng.random() < 0.15:
-            piece = operator("(") + expression(operator, 1) + operator(")")
+        if depth < 2 and rng.random() < 0.2:
+            piece = operator("(") + expression(operator, depth + 1) + operator(")")
         else:
             piece = rng.choice(LETTERS + CLASSES + ["."] * 3)
         if rng.random() < 0.3:
-            piece += rng.choice(["*", operator("+"), operator("?"), operator("{") + rng.choice(["2", "1,2", ",2"]) + operator("}")])
+            piece += rng.choice(["*", operator("+"), operator("?"), operator("{") + rng.choice(["0", "2", "1,2", ",2", "2,"]) + operator("}")])
         pieces.append(piece)
     text = "".join(pieces)
     if depth == 0:
-        text = rng.choice([""] * 6 + ["^", "\\b", "\\<"]) + text + rng.choice([""] * 6 + ["$", "\\b"])
+        text = rng.choice([""] * 6 + ["^", "\\b", "\\<", "\\B"]) + text + rng.choice([""] * 6 + ["$", "\\b", "\\>"])
     return text + operator("|") + expression(operator, depth) if rng.random() < 0.15 else text
 
 

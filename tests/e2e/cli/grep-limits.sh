@@ -35,6 +35,7 @@ prints 'grep -oe peer' peer
 prints 'grep -e PEER -ci' 1
 prints "grep -cE '[a-z]+[0-9]'" 0
 prints "grep -cE 'x+)|p+'" 1
+prints "grep -oi '^[a-Z]*'" peer
 
 rejects "grep -E 'a{256}'" 'a count is above the limit of 255'
 rejects "grep -E 'a{1,99999999999999999999}'" 'a count is above the limit of 255'
@@ -45,6 +46,7 @@ rejects "grep '.$(printf '%0256d' 0)'" 'above the limit of 256 bytes'
 prints "grep -cE '(a*){9}'" 1
 rejects "grep -E '\d+'" 'for \d, write [0-9]'
 rejects "grep '[:alpha:]'" 'as in [[:alpha:]]'
+rejects "grep -i '[Z-a]'" 'expected a set such as'
 rejects "grep -E '(a'" '-F takes literal text'
 rejects 'grep -n peer' '-n is not supported'
 rejects 'grep -iw peer' '-w is not supported'
