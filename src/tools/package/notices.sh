@@ -41,7 +41,6 @@ emscripten_notices()
 		notice Emscripten "${root%/*}/doc/emscripten/copyright" debian_paragraphs '*'
 	fi
 	notice musl "$musl/COPYRIGHT" cat
-	notice 'musl, regular expressions' "$musl/src/regex/regcomp.c" source_comment
 	notice 'musl, qsort' "$musl/src/stdlib/qsort.c" source_comment
 	notice 'musl, mathematical functions' "$musl/src/math/cos.c" source_comment
 }

@@ -7,7 +7,7 @@ const linesOf = (...command) => execFileSync(command[0], command.slice(1), { enc
 
 const files = ["NOTICE", "LICENSE", linesOf("em-config", "EMSCRIPTEN_ROOT")[0] + "/system/lib/libc/musl/COPYRIGHT",
   ...linesOf("sh", "-c", "cd build/web/libraries/packages && realpath cJSON*/LICENSE *yaml*/License")];
-const holders = [/Emscripten authors/i, /Aaron D\. Gifford/, /Steve Reid/, /Igor Pavlov/, /Ville Laurikari <.*?Redistributions in binary form/];
+const holders = [/Emscripten authors/i, /Aaron D\. Gifford/, /Steve Reid/, /Igor Pavlov/];
 
 function assertHasLicences(page) {
   const source = wordsOf(page);
