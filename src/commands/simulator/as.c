@@ -15,8 +15,8 @@ const struct command_row cmd_as = {
     .usage = "as <name> <command> ...",
     .summary = "Runs a command under another client name",
     .description = "The name appears on the screen, and `kill`, `interrupt` and `why` accept it. "
-		   "Unlike r1 or w1, "
-		   "it survives edits of a script. To log in as an etcd user, use --user instead.",
+		   "Unlike r1 or w1, it survives edits of a script. To log in as an etcd user, "
+		   "use --user instead.",
     .example = "as node-a put /workers/node-a alive",
     .arguments = "NAME @command",
     .run = as_run,
