@@ -15,7 +15,7 @@ const address = () => `http://127.0.0.1:${server.address().port}/page.html`;
 
 // A built-in exercise has today's text.
 async function assertOpen(session, { exercise, ...was }) {
-  await shows("> " + session.command);
+  await shows(session.programLine ?? "> " + session.command);
   const { exercise: today, format, ...is } = await value("openWork()");
   assert.deepStrictEqual({ name: session.name, ...is }, { name: session.name, ...was });
 }
