@@ -100,7 +100,8 @@ struct bytes pasted_prose(struct bytes s)
 		const char *closing = line.n ? memchr(line.p + 1, *line.p, line.n - 1) : NULL;
 		bool ends = ((starts_word || *rest.p == ';') && ends_own(rest) &&
 			     ends_prose(rest, has_quote)) ||
-			    (*rest.p == ';' && !starts_word && command_follows(rest));
+			    (*rest.p == ';' && !starts_word && (is_why || !has_quote) &&
+			     command_follows(rest));
 
 		is_comment |= ends && *rest.p == '#'; /* nothing after it may run */
 		if (is_why ? ends

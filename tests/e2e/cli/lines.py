@@ -93,7 +93,7 @@ class Redirections(Lines):
 
 class Narration(Lines):
     TEXTS = ['What if we drop & resume w1', "Don't panic; the others elect", 'Stop; nobody leads', 'See issue # 5', 'S1 | grep or S2',
-             'Wait; if S1 is down; as you see', 'Q &', 'A & kill S1', 'A # b; put k 2']
+             'Wait; if S1 is down; as you see', 'Q &', 'A & kill S1', 'A # b; put k 2', "Don't panic;put it back"]
 
     def test_operators_are_text(self):
         for command, mark in [('say', '#'), ('ask', '#?')]:
@@ -108,7 +108,7 @@ class Narration(Lines):
         self.assertEqual((done.returncode, done.stdout), (0, 'OK\n'))
 
     def test_a_command_after_the_text(self):
-        lines = ['say go; put k1 1', 'say go; as bob put k2 1', "ask It's;put k3 1", 'find x; etcdctl put k4 1', 'say go; X=1 pu k5 1',
+        lines = ['say go; put k1 1', 'say go; as bob put k2 1', "ask It's; put k3 1", 'find x; etcdctl put k4 1', 'say go; X=1 pu k5 1',
                  'say go & put k6 1', 'say go & sudo etcdctl put k7 1', 'say go; --endpoints=S2 put k8 1']
         self.assertEqual(self.store(*lines), {f'k{i}': '1' for i in range(1, 9)})
         self.assert_rejected_if_typed([*lines, 'say S1 is down; watch S2', 'say a; lease list'], 'put the text in double quotes')
