@@ -293,7 +293,7 @@ static bool must_print(struct migration *m, const struct pasted_commands *c)
 		if (!command_line_peek(&l, pasted_command(c, i)))
 			continue;
 		if (l.row->sets || l.row == &cmd_new)
-			m->has_all_output = !bytes_find(l.text, BYTES("step"));
+			m->has_all_output = !bytes_find(l.text, BYTES("stepping"));
 		else if (l.row == &cmd_stepping || l.row == &cmd_quit ||
 			 l.row->layer == LAYER_STAGE)
 			m->has_all_output = false;

@@ -40,6 +40,10 @@ class OldRecordings(Lines):
                 self.assertEqual(done.returncode, 2, line)
                 self.assertIn('the word ' + line.split()[-1], done.stderr)
 
+    def test_check_step_is_not_stepping(self):
+        for setting in ['set check step', 'new --check=step']:
+            self.assertIn('the word –prefix', self.script(setting, *self.RECORDING, 'del k –prefix', OLD).stderr)
+
     def test_a_stored_write_may_lack_output(self):
         for lines in [['put k >x | head -0'], ['put k >x &'], ['get a --rev=99 2>/dev/null || put k >x 2>/dev/null'], ['put a 1 || put b >x', '| OK', 'put k >x &'],
                       ['stepping on', 'put k >x', 'stepping off'], ['set stepping on', 'put k >x', 'stepping off'],
