@@ -28,8 +28,6 @@ FEATURES = {
     "rejected lines": ["partition S9", "partition S9 || true", "wait x", "kill S8 || put handled {n}", "partition S9\n| Error: recorded"],
     "clusters": ["new", "new --members=5"],
 }
-# The ways that may reject a script, by a part of the message.
-CAUSES = {"`as NAME`": {"pipe", "source", "update"}, "`set check step`": {"pipe"}}
 
 
 def random_script(rng):
@@ -90,6 +88,17 @@ def state(output, has_numbers):
     return json.loads(responses[-1]) if responses else None, names
 
 
+def may_reject(way, lines, output):
+    """Whether the output names a cause of rejection that applies to this way and script."""
+    script = text(lines)
+    set_up, question, _ = script.partition("#?")
+    request = r"(?m)^(kill|interrupt|terminate) r\d"
+    takes_numbers = re.search(r"(?m)^(as \w+ )?(put|get|del|lease|lock|elect|watch|bug .*; put|kill .* put) ", set_up)
+    if "`as NAME`" in output and question and way in ("pipe", "source"):
+        return re.search(request, script if takes_numbers else set_up)
+    return "`set check step`" in output and way == "pipe" and re.search(r"\nbug \w", script)
+
+
 def differences(lines):
     results = run_all(lines)
     status, expected = results.pop("run")
@@ -98,7 +107,7 @@ def differences(lines):
     if not violation and not state(expected, True)[0]:
         yield f"run did not reach the probe:\n{expected}"
     for way, (got_status, output) in results.items():
-        if got_status == 2 and any(cause in output and way in ways for cause, ways in CAUSES.items()):
+        if got_status == 2 and may_reject(way, lines, output):
             continue
         if way == "restore":  # only the probe counts
             allowed = {0, 1} if violation else {0}
