@@ -189,6 +189,8 @@ int session_finish(struct session *s, bool is_piped, int status)
 	struct script_status lines = s->reader.status;
 
 	lines.rejections = is_piped ? lines.rejections + session_restore_failed(s) : 0;
+	if (is_piped && !lines.exit && (!status || status == SCRIPT_STATUS_REJECTED))
+		lines.exit = s->script_exit;
 	if (lines.exit || !status)
 		status = script_status_of(&lines);
 	if (!status && is_piped && s->has_violation)

@@ -78,8 +78,9 @@ struct session {
 	unsigned loads;			   /* see session_loads */
 	const char *undo_obstacle; /* why the last typed line cannot be undone; NULL: it can */
 	bool has_violation;	   /* see session_report_failures */
-	bool has_annotations;	   /* session_annotate has kept a line since the last load */
-	struct app *screen;	   /* for the handlers of LAYER_SCREEN; NULL: there is none */
+	int script_exit; /* the status of the last script that failed; piped input ends with it */
+	bool has_annotations;	/* session_annotate has kept a line since the last load */
+	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;
 	size_t bytes_after_steps; /* printed since a command last moved the player */

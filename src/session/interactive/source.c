@@ -246,7 +246,8 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 
 		if (status || result == SESSION_ERROR)
 			player_set_line_status(s->player, status ? status : SCRIPT_STATUS_REJECTED);
-		s->reader.status.rejections += status && !script_status_is_handled(&s->reader);
+		if (status && !script_status_is_handled(&s->reader))
+			s->script_exit = status;
 		session_set_variables(s, &script->reader.pasted.variables);
 		sourced_drop(s);
 	}

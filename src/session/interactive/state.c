@@ -63,6 +63,8 @@ void session_report_failures(struct session *s)
 			buf_put_bytes(session_warning(s), buf_bytes(&failures.messages));
 		s->reader.status.rejections += failures.rejections;
 		s->has_violation |= failures.has_violation;
+		if (failures.exit)
+			s->script_exit = failures.exit;
 	}
 	buf_free(&failures.messages);
 }

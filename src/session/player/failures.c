@@ -23,9 +23,14 @@ static void add_message(struct player *p, const struct input *in, struct bytes t
 	buf_put_bytes(out, line);
 }
 
+static bool is_first_run_in_script(const struct player *p, const struct input *in)
+{
+	return !in->done && !p->aside && p->b->script && input_is_loaded(in);
+}
+
 void player_note_rejection(struct player *p, const struct input *in, struct bytes error)
 {
-	if (in->done || p->aside || !p->b->script || !input_is_loaded(in) || in->is_excused)
+	if (!is_first_run_in_script(p, in) || in->is_excused)
 		return;
 	add_message(p, in, error);
 	p->failures.rejections++;
@@ -52,9 +57,13 @@ void player_note_result(struct player *p, const struct input *in)
 	const struct shell *sh = p->stage.sh;
 	struct output printed = shell_output(sh);
 	size_t at;
+	int status = input_quits(in) ? script_status_exit_operand(&p->line, sh->exit_status) : 0;
 
-	if (input_quits(in) && script_status_exit_operand(&p->line, sh->exit_status))
-		player_note_rejection(p, in, BYTES("the script exits with a failure"));
+	if (status > 0 && is_first_run_in_script(p, in)) {
+		add_message(p, in, BYTES("the script exited with status "));
+		buf_printf(&p->failures.messages, "%d", status);
+		p->failures.exit = status;
+	}
 	if (!in->row || (in->row->layer != LAYER_SHELL && in->row->layer != LAYER_STAGE))
 		return;
 	if (script_status_is_rejection(sh->exit_status, sh->is_usage_error, printed))

@@ -6,7 +6,8 @@
 
 struct player_failures {
 	struct buf messages; /* "NAME:LINE: ..." for each line of a loaded script among them */
-	size_t rejections;   /* of those lines; an `exit` with a failure is one */
+	size_t rejections;   /* of those lines */
+	int exit;	     /* the status of its `exit` */
 	bool has_violation;  /* any command has violated an invariant */
 };
 

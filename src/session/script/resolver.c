@@ -77,12 +77,16 @@ static bool read_line(struct resolver *r, struct bytes line, struct buf *err)
 /* The line's recorded output goes with its first command. */
 static void add_command(struct resolver *r, struct scope_item it, const struct command_line *l)
 {
-	if (l->text.p != it.text.p) {
+	/* The result has no `||`, so its `exit` must say which status it means. */
+	if (r->reader.has_quit && script_status_uses_last(&r->reader)) {
+		it.text = r->ignores_status ? BYTES("exit") : BYTES("exit $?");
+	} else if (l->text.p != it.text.p) {
 		char *text = memcpy(xmalloc_unscanned(l->text.n + 1), l->text.p, l->text.n);
 
 		vec_push(&r->texts, text);
 		it.text = (struct bytes){text, l->text.n};
 	}
+	r->ignores_status = script_status_is_ignored(&r->reader);
 	it.is_excused = script_status_excuses(&r->reader, it.output);
 	if (r->script.items.n > r->latest)
 		it.output = it.trace = (struct bytes){0};

@@ -34,6 +34,7 @@ struct resolver {
 	size_t read, rehearsed;	   /* items of the source, and of the result */
 	size_t latest;		   /* the first item of the latest line with commands */
 	bool awaits_output;	   /* the reader has not been told what that line printed */
+	bool ignores_status;	   /* `|| true` follows the latest command */
 	bool opens_exercise;	   /* some command so far does */
 	const struct stage *stage; /* of the rehearsal; NULL: there has been none */
 	bool has_stopped;	   /* the rehearsal cannot continue */

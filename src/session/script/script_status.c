@@ -56,6 +56,11 @@ bool script_status_is_handled(const struct line_reader *r)
 	return handler_of(r) != HANDLER_NONE;
 }
 
+bool script_status_is_ignored(const struct line_reader *r)
+{
+	return handler_of(r) == HANDLER_TRUE;
+}
+
 bool script_status_is_rejection(int status, bool is_usage_error, struct output printed)
 {
 	size_t at;

@@ -40,6 +40,8 @@ void script_status_ran(struct line_reader *r, int status, bool is_usage_error,
 		       struct output printed);
 /* Returns true if `||` follows the command that line_reader_next returned last, directly or after `&&`. */
 bool script_status_is_handled(const struct line_reader *r);
+/* Returns true if that is `|| true`, so that the command's status is 0 in any case. */
+bool script_status_is_ignored(const struct line_reader *r);
 /* Call it with the recorded output of the last line, or with each line of that. */
 void script_status_recorded(struct script_status *s, struct bytes recorded);
 /* Returns the exit status so far. */

@@ -84,7 +84,15 @@ expect 'repl demo' 2 'f.scope:1: Error'
 script 'put a 1' 'set members x'
 expect 'run source repl demo' 2
 script 'put a 1' 'exit 3'
-expect 'source repl demo' 2 'f.scope:2: the script exit'
+expect 'source repl demo' 3 'f.scope:2: the script exited with status 3'
+script 'partition S9' 'exit 3'
+expect 'run source repl demo' 3
+for passed_on in ' || exit' '; exit' '; exit $?'; do
+	script "lease revoke 77$passed_on" 'put a 1'
+	expect 'run pipe source repl demo' 1
+done
+script 'lease revoke 77 || true' 'exit $?'
+expect 'run source repl demo' 0
 for excused in 'partition S9 || true' 'partition S9 || put a 1' 'partition S9
 | Error: unknown member' 'lease revoke 77' 'put a 1; exit'; do
 	script "$excused"

@@ -107,7 +107,7 @@ gives 2 'source rejects.scope'
 gives 0 'source expects.scope'
 gives 0 'source rejects.scope || true'
 echo 'exit 5' >five.scope
-gives 2 'source five.scope'
+gives 5 'source five.scope'
 has err 'five.scope:1: the script exited with status 5'
 gives 5 'source five.scope || exit'
 gives 1 'save missing/x || exit 1' 'put a 1'
