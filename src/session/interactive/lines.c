@@ -180,6 +180,24 @@ static bool needs_endpoints(const struct session *s, struct buf *err)
 	return true;
 }
 
+/* A line is expanded before any of its commands runs. */
+static bool misses_variables(struct session *s, struct bytes line, struct buf *err)
+{
+	const struct command_row *row = s->reader.command.row;
+
+	if (!row || row->layer != LAYER_SHELL)
+		return false;
+	session_inherit_variables(s);
+	if (!s->has_new_variables ||
+	    !(s->reader.pasted.variables.of_etcdctl.n || bytes_find(line, BYTES("$"))))
+		return false;
+	buf_printf(err,
+		   "%sthe script's variables apply only from the next line: move %s to a line "
+		   "of its own",
+		   err->n ? "\n" : "", row->name);
+	return true;
+}
+
 /* Runs the reader's current command.  Sets *names_variables if it needs the note on variables. */
 static enum session_result run_command(struct session *s, bool *names_variables, struct buf *out,
 				       struct buf *err)
@@ -244,6 +262,7 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	from_record(&text, buf_bytes(&s->lines.text));
 	buf_clear(&s->lines.text);
 	session_inherit_variables(s);
+	s->has_new_variables = false;
 	bool has_returned = session_return_for_edit(s, buf_bytes(&text));
 	bool is_read = line_reader_read(r, buf_bytes(&text), BYTES(""),
 					attempt_takes_program(player_attempt(s->player)), err);
@@ -253,7 +272,9 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	session_journal_variables(s);
 	while (result != SESSION_QUIT && result != SESSION_ERROR &&
 	       line_reader_next(r, session_succeeded(s)) && may_continue(s, interrupts, err))
-		result = run_command(s, &names_variables, out, err);
+		result = misses_variables(s, buf_bytes(&text), err)
+			     ? SESSION_ERROR
+			     : run_command(s, &names_variables, out, err);
 	if (result == SESSION_ERROR && player_interrupts(s->player) == interrupts &&
 	    line_reader_excuse(r, buf_bytes(&text), BYTES(""), err))
 		result = SESSION_OK;

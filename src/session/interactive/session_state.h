@@ -79,6 +79,7 @@ struct session {
 	const char *undo_obstacle; /* why the last typed line cannot be undone; NULL: it can */
 	bool has_violation;	   /* see session_report_failures */
 	int script_exit; /* the status of the last script that failed; piped input ends with it */
+	bool has_new_variables; /* a script has set some since the prompt's line was read */
 	bool has_annotations;	/* session_annotate has kept a line since the last load */
 	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;

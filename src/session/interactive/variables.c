@@ -17,6 +17,7 @@ void session_set_variables(struct session *s, const struct variables *from)
 {
 	variables_copy(&s->reader.pasted.variables, from);
 	session_journal_variables(s);
+	s->has_new_variables |= from->n > 0;
 }
 
 void session_keep_script_variables(struct session *s, const struct variables *final)

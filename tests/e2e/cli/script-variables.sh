@@ -34,6 +34,16 @@ piped repl 'demo lesson.scope' 'demo f.scope' 'goto end' 'unset ETCDCTL_ENDPOINT
 is 'the variables of a replaced script' "$(grep -v -x OK out)" '/flag
 x'
 
+echo KEY=/flag >key.scope
+echo 'export ETCDCTL_WRITE_OUT=json' >flag.scope
+for line in 'source key.scope; put $KEY x' 'source flag.scope && put a x' 'demo f.scope; goto end; put $KEY x'; do
+	piped repl "$line"
+	is "$line" "$? $(grep -c OK out)" '2 0'
+	has err 'move put to a line of its own'
+done
+piped repl 'source key.scope && put a 1' 'put $KEY x; put b 2'
+is 'lines that miss no variable' "$? $(grep -c OK out)" '0 3'
+
 # Kills a session after its lines, and prints the key that $KEY names in the restored one.
 restored_key()
 {
