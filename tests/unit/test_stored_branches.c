@@ -71,7 +71,7 @@ static void the_empty_branch_of_undo_is_kept(void **state)
 	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
 	assert_string_equal(player_branch_name(session_player(opened)), "b");
 	assert_branch(opened, "b", "set etcd 3.6\nput a 1\n");
-	type(opened, "next");
+	type(opened, "continue");
 	assert_string_equal(player_command_text(session_player(opened)), "put a 2");
 	session_free(typed);
 	session_free(opened);

@@ -85,8 +85,12 @@ static enum session_result run_on_screen(struct session *s, const struct typed *
 {
 	const struct command_row *row = t->l->row;
 
-	if (!s->screen && !s->sourcing && row->without_screen && !t->l->nargs)
-		return session_run(s, bytes_of(row->without_screen), t->out, t->err);
+	if (!s->screen && !s->sourcing && row->without_screen && !t->l->nargs) {
+		if (!player_is_in_empty_branch(s->player) || !player_is_at_end(s->player))
+			return session_run(s, bytes_of(row->without_screen), t->out, t->err);
+		buf_puts(t->err, "already at the end: `continue` runs an undone command again");
+		return SESSION_ERROR;
+	}
 	if (!screen_of(s) && row->group == GROUP_KEYS) {
 		buf_printf(t->err, "%s%s works only when typed on the screen", row->name,
 			   row->without_screen && !s->sourcing ? " with an argument" : "");

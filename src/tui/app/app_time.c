@@ -322,7 +322,7 @@ const struct command_row cmd_next = {
     .description =
 	"At the end of free play on the screen, `next` waits for the next election, catch-up, "
 	"expiry or reply within a simulated minute, and `next step` does not move the clock. "
-	"There, only `next` with a unit runs an undone command again.",
+	"Without a unit, it never runs an undone command again.",
     .example = "next event",
     .arguments = "step|event|command",
     .on_screen = do_next,

@@ -23,6 +23,12 @@ is 'ENTER with --plain' "$(after_undo --plain '\r')" wait
 is 'the right arrow' "$(after_undo '' '\033OC')" 'del k'
 is 'next command' "$(after_undo '' 'next command\r')" 'del k'
 is 'branch main after SPACE' "$(after_undo '' ' branch main\r')" 'del k'
+is 'next in repl' "$(after_undo repl 'next\r')" ''
+has saved.scope 'put k v'
+has terminal 'continue` runs an undone command'
+is 'next with --plain' "$(after_undo --plain 'next\r')" ''
+has saved.scope 'put k v'
+is 'continue in repl' "$(after_undo repl 'continue\r')" 'del k'
 is 'goto end after redo' "$(after_undo repl 'redo\rgoto end\r')" 'del k'
 has terminal 'goto end` runs the undone commands'
 finish
