@@ -442,7 +442,7 @@ const struct option_row option_table[] = {
     {.name = "list", .shortest = 1, .modes = SIM, FLAG(sim.counts),
      .help = "print how often each operation, fault and response occurred"},
     {.name = "out", .shortest = 1, .modes = SIM, .value = "FILE", TEXT(sim.out),
-     .help = "save a failing simulation to FILE (default sim-SEED.scope)"},
+     .help = "save a failing simulation to FILE (default an unused sim-SEED[-N].scope)"},
     {0},
 };
 /* clang-format on */
