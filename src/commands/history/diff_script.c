@@ -169,14 +169,13 @@ static void put_key(struct diff_script *script, const struct difference *d)
 }
 
 /* The last version before a corrupt value, which is the one that the controllers know.  NULL: there is
- * none, or an encrypted value may be a valid later one.  The caller frees it. */
+ * none, or an opaque value may be a valid later one.  The caller frees it. */
 static cJSON *read_before_corruption(const struct store *s, const struct change *c)
 {
 	struct key_value kv;
 	cJSON *object = NULL;
 
-	while (!object && c && s->ops->fetch(s, c, &kv) &&
-	       object_head(kv.value).form != OBJECT_ENCRYPTED) {
+	while (!object && c && s->ops->fetch(s, c, &kv) && !object_is_opaque(kv.value)) {
 		c = s->ops->before(s, c);
 		object = restore_read_object(s, c);
 	}
@@ -247,13 +246,17 @@ static void add_object(struct diff_script *script, const struct change *old,
 	cJSON_Delete(wanted);
 }
 
+static bool is_object(struct bytes value)
+{
+	return object_head(value).form != OBJECT_NONE || object_is_opaque(value);
+}
+
 bool diff_script_add(struct diff_script *script, const struct change *old, const struct change *new)
 {
 	struct difference d = {0};
 	bool fetched = fetch_difference(script, old, new, &d);
 
-	if (fetched && object_head(d.old.value).form == OBJECT_NONE &&
-	    object_head(d.new.value).form == OBJECT_NONE)
+	if (fetched && !is_object(d.old.value) && !is_object(d.new.value))
 		put_key(script, &d);
 	else if (fetched)
 		add_object(script, old, new, &d);

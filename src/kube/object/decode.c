@@ -87,6 +87,12 @@ struct object_head object_head(struct bytes value)
 	return head;
 }
 
+bool object_is_opaque(struct bytes value)
+{
+	return object_head(value).form == OBJECT_ENCRYPTED ||
+	       bytes_starts(value, BYTES("\xd9\xd9\xf7"));
+}
+
 bool object_put_kind(struct buf *out, struct bytes value)
 {
 	struct object_head head = object_head(value);

@@ -27,6 +27,8 @@ struct object_head {
 
 /* Allocates nothing.  Of protobuf and ciphertext the first 128 bytes are enough. */
 struct object_head object_head(struct bytes value);
+/* Is it an object that object_decode cannot read although it is intact: encrypted, or in CBOR? */
+bool object_is_opaque(struct bytes value);
 /* Appends "Pod" or "encrypted (aescbc)", safe for a terminal.  False: OBJECT_NONE. */
 bool object_put_kind(struct buf *out, struct bytes value);
 /* The same with the size: "Pod, 2.9 kB". */

@@ -235,6 +235,16 @@ class Owners(ScriptCase):
             value = self.run_script()[-1][key_of("StatefulSet", "db")]
             self.assertEqual(json.loads(value)["metadata"], {"name": "db", "namespace": "d", "uid": "db"})
 
+    def test_custom_resources_in_cbor(self):
+        readable = objects(("Widget", "w", None))
+        (key, text), = readable.items()
+        old, new = (b"\xd9\xd9\xf7\xa1\x48metadata\xa1\x43uid\x43" + uid for uid in (b"old", b"new"))
+        for good, bad, reason in (None, new, NO_DELETION), (old, new, UNREADABLE), (text, new, UNREADABLE):
+            target = self.store({key: good} if good else namespace())
+            self.client.put(key, bad)
+            self.write_script("diff", "end", str(target), "--script")
+            self.check_skipped({reason: [key]})
+
     def test_a_namespace_stops_terminating_first(self):
         states = self.check_rollback({**deployment(), **namespace()}, namespace(**TERMINATING))
         self.assertEqual(states[0], namespace())

@@ -181,11 +181,9 @@ static void note_if_unusable(struct source *s)
 	buf_free(&warnings);
 }
 
-/* Without the key that encrypted it, or in CBOR, a value cannot be checked. */
 static bool is_checkable(const struct key_value *kv)
 {
-	return object_head(kv->value).form != OBJECT_ENCRYPTED &&
-	       !bytes_starts(kv->value, BYTES("\xd9\xd9\xf7")) && key_path_of(kv->key).name.n;
+	return !object_is_opaque(kv->value) && key_path_of(kv->key).name.n;
 }
 
 static bool decodes(struct bytes value)
