@@ -212,6 +212,9 @@ static const char *find_obstacle(const struct difference *d, const cJSON *live, 
 		return "its owners would change";
 	if (differ_in(live, wanted, "spec.claimRef.uid"))
 		return "its claim would change";
+	if (differ_in(live, wanted, "spec.persistentVolumeReclaimPolicy") &&
+	    tree_is(live, "spec.persistentVolumeReclaimPolicy", "Retain"))
+		return "its volume would no longer be retained";
 	if (tree_is(wanted, "spec.persistentVolumeClaimRetentionPolicy.whenScaled", "Delete") &&
 	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||
 	     differ_in(live, wanted, "spec.ordinals.start")))

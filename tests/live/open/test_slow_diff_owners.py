@@ -245,6 +245,15 @@ class Owners(ScriptCase):
             self.write_script("diff", "end", str(target), "--script")
             self.check_skipped({reason: [key]})
 
+    def test_a_volume_stays_retained(self):
+        def volume(policy):
+            return objects(("PersistentVolume", "pv", None), spec={"persistentVolumeReclaimPolicy": policy})
+
+        for policy in "Delete", "Recycle":
+            self.write_rollback(volume(policy), volume("Retain"))
+            self.check_skipped({"its volume would no longer be retained": volume(policy)})
+            self.check_rollback(volume("Retain"), volume(policy))
+
     def test_a_namespace_stops_terminating_first(self):
         states = self.check_rollback({**deployment(), **namespace()}, namespace(**TERMINATING))
         self.assertEqual(states[0], namespace())

@@ -191,6 +191,26 @@ def missing_owner(case: Case) -> None:
     case.run(case.rollback(revision, "--kind=sts"), 0)
 
 
+def retained_volume(case: Case) -> None:
+    """The volume was set to Retain before its claim was deleted."""
+    def phase():
+        return kubectl("get pv data -o jsonpath={.status.phase}")
+
+    spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": "manual"}
+    volume = {**spec, "capacity": {"storage": "1Gi"}, "persistentVolumeReclaimPolicy": "Delete", "hostPath": {"path": os.path.abspath("volume")}}
+    for kind, fields in ("PersistentVolume", volume), ("PersistentVolumeClaim", {**spec, "resources": {"requests": {"storage": "1Gi"}}}):
+        case.kubectl("apply --validate=false -f -", input=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": "data"}, "spec": fields}))
+    wait_for(lambda: phase() == "Bound")
+    revision = case.wait_until_idle()
+    case.kubectl('patch pv data -p {"spec":{"persistentVolumeReclaimPolicy":"Retain"}}')
+    case.kubectl("delete pvc data")
+    wait_for(lambda: phase() == "Released")
+    case.member.ctl("snapshot", "save", "now.db")
+    case.run(ours("now.db", "diff end %d --script --kind=pv" % revision), 1, "no longer be retained")
+    case.wait_until_idle()
+    case.check("the volume's phase", phase(), "Released")
+
+
 def new_image(case: Case) -> None:
     def runs_only(image):
         return [p["spec"]["containers"][0]["image"] for p in case.listed("pods")] == [image] * 2
@@ -228,7 +248,7 @@ def main() -> None:
     cleanup.enter_context(Kubelet())
     cases = []
     for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  missing_owner, new_image, large):
+                  missing_owner, retained_volume, new_image, large):
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
         print("%s: the scripts have run" % cases[-1].ns, flush=True)
