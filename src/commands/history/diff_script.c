@@ -218,7 +218,7 @@ static const char *find_obstacle(const struct difference *d, const cJSON *live, 
 	if (tree_is(wanted, "spec.persistentVolumeClaimRetentionPolicy.whenScaled", "Delete") &&
 	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||
 	     differ_in(live, wanted, "spec.ordinals.start")))
-		return "it would scale down, and delete claims";
+		return SCALES_DOWN;
 	return NULL;
 }
 
@@ -233,7 +233,9 @@ static void add_object(struct diff_script *script, const struct change *old,
 
 	if (!live)
 		live = read_before_corruption(from, old);
-	const char *obstacle = find_obstacle(d, live, wanted);
+	const char *obstacle = restore_deletes_claims(from, key, wanted)
+				   ? SCALES_DOWN
+				   : find_obstacle(d, live, wanted);
 	if (generated || d->old.lease) { /* an Event keeps changing, and expires by itself */
 		script->generated++;
 	} else if (obstacle) {

@@ -164,7 +164,8 @@ static void check_unselected_claims(struct restore_plan *plan, const struct owne
 		const cJSON *metadata = tree_get(claim, "metadata");
 		struct restore_item *owner = restored_owner(owners, metadata);
 		if (owner && !head.deleted && tree_get(metadata, "deletionTimestamp"))
-			owner->has_terminating_claim = true;
+			owner->left_out = "left out: it would replace its terminating claims with "
+					  "empty ones; `diff --script` restores them too";
 		else if (owner && head.deleted &&
 			 !names_find(&owners->uids, uid_of(metadata), &number))
 			restore_plan_warn(plan, head.key,

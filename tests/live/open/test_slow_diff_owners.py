@@ -254,6 +254,17 @@ class Owners(ScriptCase):
             self.check_skipped({"its volume would no longer be retained": volume(policy)})
             self.check_rollback(volume("Retain"), volume(policy))
 
+    def test_a_stateful_set_adopts_no_pod_whose_claims_it_would_delete(self):
+        for policy, start, pod, returns in ("Delete", 0, 1, False), ("Delete", 1, 0, False), ("Delete", 0, 0, True), ("Retain", 0, 1, True):
+            good = stateful_set(spec={"persistentVolumeClaimRetentionPolicy": {"whenScaled": policy}, "replicas": 1, "ordinals": {"start": start}})
+            for command in "diff end %d --script", "undelete --rev=%d":
+                target = self.store({**good, **objects(("Secret", "s", None))})
+                self.store(objects(("Pod", "db-%d" % pod, None)))
+                self.write_script(*(command % target).split(), "--kind=sts,secrets")
+                state = self.run_script(int(not returns and "diff" in command))[-1]
+                self.assertEqual(key_of("StatefulSet", "db") in state, returns)
+                self.assertEqual("it would scale down" in (self.home / "diff.sh").read_text(), not returns)
+
     def test_a_namespace_stops_terminating_first(self):
         states = self.check_rollback({**deployment(), **namespace()}, namespace(**TERMINATING))
         self.assertEqual(states[0], namespace())

@@ -181,6 +181,17 @@ def scaled_up(case: Case) -> None:
     case.run(case.rollback(revision, "--kind=sts"), 1, "it would scale down")
 
 
+def orphaned_pods(case: Case) -> None:
+    """The earlier StatefulSet would adopt both Pods, and needs only one."""
+    revision = case.apply_set(1, "Delete")
+    case.apply_set(2, "Delete")
+    case.kubectl("delete sts db --cascade=orphan")
+    case.run(case.rollback(revision, "--kind=sts"), 1, "it would scale down")
+    case.wait_until_idle()
+    case.check("the claims", case.claims(), case.expected)
+    case.apply_set(2, "Delete")
+
+
 def missing_owner(case: Case) -> None:
     """The StatefulSet returns without the ConfigMap that owned it, and finds live claims."""
     case.kubectl("create configmap top")
@@ -248,7 +259,7 @@ def main() -> None:
     cleanup.enter_context(Kubelet())
     cases = []
     for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  missing_owner, retained_volume, new_image, large):
+                  orphaned_pods, missing_owner, retained_volume, new_image, large):
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
         print("%s: the scripts have run" % cases[-1].ns, flush=True)

@@ -236,13 +236,11 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 
 	if (item->value && !plan->store->ops->fetch(plan->store, item->value, &kv))
 		item->value = NULL;
-	if (item->has_terminating_claim || (item->terminating && item->encrypted)) {
-		restore_plan_warn(plan, item->last.key,
-				  item->has_terminating_claim
-				      ? "left out: it would replace its terminating claims with "
-					"empty ones; `diff --script` restores them too"
-				      : "left out: only a terminating version is left, and it is "
-					"encrypted; `undelete -o yaml` restores it");
+	if (item->terminating && item->encrypted)
+		item->left_out = "left out: only a terminating version is left, and it is "
+				 "encrypted; `undelete -o yaml` restores it";
+	if (item->left_out) {
+		restore_plan_warn(plan, item->last.key, item->left_out);
 		return false;
 	}
 	while (!restore_group_add(&t->group, item, 1, 2 * kv.key.n + kv.value.n))
