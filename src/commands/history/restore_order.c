@@ -10,7 +10,8 @@
  * 5. A claim that rule 4 would leave to a race comes first instead, without its owner.  So does every
  *    claim of a StatefulSet: they may not fit into its transaction, and it adopts them again.
  * 6. A StatefulSet whose owner is missing is written without it.  Otherwise it could adopt claims just
- *    before it is deleted, and they would be deleted with it.
+ *    before it is deleted, and they would be deleted with it.  An owner that an observed store lacks
+ *    counts as missing.
  *
  * Manifests have no owners, and kubectl needs the Namespace first.
  */
@@ -118,7 +119,7 @@ static bool is_racing(const struct restore_item *item, const struct store *targe
 	struct buf ns = {0};
 
 	if (!is_claim(item->last.key))
-		return item->owner == OWNER_MISSING && !target->observed &&
+		return item->owner == OWNER_MISSING &&
 		       bytes_is(key_path_of(item->last.key).resource, "statefulsets");
 	restore_put_namespace_key(&ns, item->last.key);
 	bool racing = tree_find(item->identity, "ownerReferences", "kind", "StatefulSet") ||

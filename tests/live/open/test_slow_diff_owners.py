@@ -265,6 +265,15 @@ class Owners(ScriptCase):
                 self.assertEqual(key_of("StatefulSet", "db") in state, returns)
                 self.assertEqual("it would scale down" in (self.home / "diff.sh").read_text(), not returns)
 
+    def test_the_script_of_connect_leaves_out_a_missing_owner_too(self):
+        target = self.store(objects(("Widget", "top", None), ("StatefulSet", "db", "top")))
+        self.store(claims(None))
+        out = subprocess.check_output([ETCDSCOPE, "connect", endpoints([self.etcd]), "--rev=%d" % target], env=self.environment,
+                                      input="diff end %d --script --kind=sts\n" % target, text=True)
+        (self.home / "diff.sh").write_text(out[out.index("#!"):])
+        value = self.run_script()[-1][key_of("StatefulSet", "db")]
+        self.assertEqual(json.loads(value)["metadata"], {"name": "db", "namespace": "d", "uid": "db"})
+
     def test_a_namespace_stops_terminating_first(self):
         states = self.check_rollback({**deployment(), **namespace()}, namespace(**TERMINATING))
         self.assertEqual(states[0], namespace())
