@@ -171,7 +171,7 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	bool script = flag_named(call->p, "script").number, found = false, complete = true;
 	struct diff_script writer = {.call = call,
 				     .target = from.store,
-				     .plan.store = to.store,
+				     .plan = {.store = to.store, .revision = to.revision},
 				     .leased.requested = selection.asks_for_leased};
 
 	if (!selection_check(&selection, from.store, to.store, call->message))

@@ -11,7 +11,7 @@
 #include "commands/history/restore_plan.h"
 #include "datadir/member/leased_keys.h"
 
-/* Set call, target, plan.store and leased.requested, and zero the rest. */
+/* Set call, target, plan.store, plan.revision and leased.requested, and zero the rest. */
 struct diff_script {
 	const struct history_call *call; /* gets the script and the warnings */
 	const struct store *target;	 /* the old side */

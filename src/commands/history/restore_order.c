@@ -176,6 +176,31 @@ static void check_unselected_claims(struct restore_plan *plan, const struct owne
 	}
 }
 
+/* The same for a plan of one revision, whose store may not have the deletions. */
+static void check_absent_claims(struct restore_plan *plan, const struct store *target,
+				const struct owners *owners)
+{
+	const struct store *s = plan->store;
+	change_list all = {0};
+	uint32_t ignored;
+
+	s->ops->list(s, (struct key_range){BYTES("/"), BYTES("0")}, plan->revision, &all);
+	for (size_t i = 0; i < all.n; i++) {
+		struct bytes key = s->ops->head(s, all.v[i]).key;
+		if (!is_claim(key) || store_has_key(target, key))
+			continue;
+		cJSON *claim = restore_read_object(s, all.v[i]);
+		const cJSON *metadata = tree_get(claim, "metadata");
+		if (restored_owner(owners, metadata) &&
+		    !names_find(&owners->uids, uid_of(metadata), &ignored))
+			restore_plan_warn(plan, key,
+					  "it is not selected, so its owner may create an empty "
+					  "claim: select both");
+		cJSON_Delete(claim);
+	}
+	vec_free(&all);
+}
+
 static int by_family(const void *a, const void *b)
 {
 	const struct restore_item *x = a, *y = b;
@@ -229,7 +254,10 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		    "claims and StatefulSets that are restored without their ownerReferences, "
 		    "so that the garbage collector keeps them: %zu\n",
 		    detached);
-	check_unselected_claims(plan, &owners);
+	if (plan->revision)
+		check_absent_claims(plan, target, &owners);
+	else
+		check_unselected_claims(plan, &owners);
 	names_free(&owners.uids);
 	vec_free(&owners.items);
 	qsort(plan->items.v, plan->items.n, sizeof *plan->items.v,

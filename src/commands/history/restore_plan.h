@@ -48,6 +48,7 @@ enum restore_format { RESTORE_SCRIPT, RESTORE_MANIFESTS };
 /* Begin with {.store = ...}. */
 struct restore_plan {
 	const struct store *store;
+	int64_t revision; /* that `diff` restores; 0: the items are from several */
 	VEC(struct restore_item) items;
 	struct buf warnings; /* a line each, safe for a terminal */
 	size_t leased;	     /* keys that the script writes without the lease that they had */

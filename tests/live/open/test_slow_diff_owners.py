@@ -274,6 +274,17 @@ class Owners(ScriptCase):
         value = self.run_script()[-1][key_of("StatefulSet", "db")]
         self.assertEqual(json.loads(value)["metadata"], {"name": "db", "namespace": "d", "uid": "db"})
 
+    def test_diff_warns_of_deleted_claims_that_are_not_selected(self):
+        good = {**stateful_set(), **claims("db")}
+        for bad, kinds, warned in ({}, "sts", claims("db")), ({}, "sts,pvc", {}), (claims(None), "sts", {}):
+            target = self.store(good)
+            self.etcd.ctl("snapshot", "save", str(self.home / "good.db"))
+            self.write_rollback({}, bad)
+            for command in "diff end %d" % target, "good.db diff now.db good.db":
+                done = subprocess.run([ETCDSCOPE, "open", "now.db", *command.split(), "--script", "--kind=" + kinds],
+                                      cwd=self.home, env=self.environment, capture_output=True, text=True, check=True)
+                self.assertEqual(re.findall(r"WARNING: (.*): it is not selected", done.stderr), list(warned))
+
     def test_a_namespace_stops_terminating_first(self):
         states = self.check_rollback({**deployment(), **namespace()}, namespace(**TERMINATING))
         self.assertEqual(states[0], namespace())
