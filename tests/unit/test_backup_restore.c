@@ -346,6 +346,7 @@ static void a_member_does_not_start_beside_old_peers_with_its_ids(void **state)
 	say(s, "pause S3");
 	assert_contains(say(s, "start S1"), "S3 still runs in the old cluster");
 	assert_int_equal(s->w->nclusters, 0);
+	assert_int_equal(s->rejections, 0); /* a stored journal counts the failed start as a step */
 	say(s, "kill S3");
 	assert_string_equal(say(s, "start S1"), "");
 	restore_as_one_of_three(s, 2, source);

@@ -76,6 +76,7 @@ static void start_restored(struct shell *s, struct job *j, unsigned m, const str
 {
 	unsigned old = old_peer(s->w, d);
 
+	j->acted = true; /* a failure stays in the history, since stored positions count it */
 	if (old)
 		command_fail(s, j, STATUS_BAD_ARGS,
 			     "S%u still runs in the old cluster, which has the same ID, so a real "
