@@ -246,10 +246,14 @@ static inline bool end_look(struct checker *c, const struct world *w)
 /* A deposed leader acts as one until its fsync ends and it takes the next Ready. */
 static void note_unaware_leaders(struct checker *c, const struct world *w)
 {
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (c->members[i].up && c->members[i].raft.role != STATE_LEADER &&
-		    w->members[i]->role_seen == STATE_LEADER)
-			c->deposed_ms = w->now_ms;
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		if (w->members[i]->role_seen != STATE_LEADER || !c->members[i].up ||
+		    c->members[i].raft.role == STATE_LEADER)
+			continue;
+		for (unsigned k = 0; k < w->nmembers; k++)
+			if (w->members[k]->lead_seen == w->members[i]->id)
+				c->misled_before_ms[k + 1] = w->now_ms + 1;
+	}
 }
 
 bool check_step(struct checker *c, const struct world *w)

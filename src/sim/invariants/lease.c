@@ -161,7 +161,8 @@ static bool of_two_leaders(const struct checker *c, const struct world *w, const
 
 	for (unsigned i = 0; i < w->nmembers; i++)
 		n += c->members[i].up && c->members[i].raft.role == STATE_LEADER;
-	return n > 1 || call->start_ms <= c->deposed_ms;
+	return n > 1 || call->start_ms <= c->deposed_ms ||
+	       call->start_ms < c->misled_before_ms[call->at];
 }
 
 static void check_keep_alive(struct checker *c, const struct world *w, const struct call *call,

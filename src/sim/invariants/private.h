@@ -75,9 +75,11 @@ struct checker {
 	struct seen_member members[MEMBERS_MAX];
 	VEC(uint8_t) leaders; /* by term; 0: nobody was seen to lead in it */
 	int64_t deposed_ms;   /* when a member last ceased to lead */
-	int64_t emptied_ms;   /* when an empty entry was last committed that began no term */
-	struct pvec entries;  /* struct seen_entry *, by index */
-	struct pvec facts;    /* struct fact *, by index */
+	/* By member number: from this time on, it has not taken a deposed leader for the leader. */
+	int64_t misled_before_ms[MEMBERS_MAX + 1];
+	int64_t emptied_ms;  /* when an empty entry was last committed that began no term */
+	struct pvec entries; /* struct seen_entry *, by index */
+	struct pvec facts;   /* struct fact *, by index */
 	uint64_t window, forget_above; /* numbers of facts (forget.c) */
 	uint32_t largest_entry;	       /* bytes, of all that were committed */
 	uint64_t new_bytes; /* of the entries committed since facts were last forgotten */
