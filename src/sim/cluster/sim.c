@@ -117,7 +117,9 @@ static void run_append(struct world *w, struct member *m)
 	struct server_env env = sim_env(w);
 	struct observed before = observe_before(m);
 
-	if (!m->cycle.sent)
+	if (m->cycle.sent)
+		observe_wal_write(w, m);
+	else
 		observe_append(w, m);
 	server_append(m, &env);
 	changed(w, m, &before);

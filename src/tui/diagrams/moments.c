@@ -302,6 +302,7 @@ static void read_record(struct moment_reader *a)
 	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION:
 	case TRACE_NO_CAMPAIGN:
+	case TRACE_WAL_WRITE:
 	case TRACE_READ_QUORUM:
 		return;
 	}

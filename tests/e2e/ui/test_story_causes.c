@@ -1231,7 +1231,8 @@ static void a_leader_appends_before_it_sends(void **state)
 	    {"disk S1 --delay=10ms; stepping on; put a 1; step", "appends the put", NULL, NULL},
 	    {"disk S1 --delay=10ms; stepping on; put a 1; step until append; step",
 	     "S1 sends S2 and S3 a copy of entry 2", NULL, NULL},
-	    {"disk S1 --delay=10ms; stepping on; put a 1; step 3", NULL, NULL, "appends the put"},
+	    {"disk S1 --delay=10ms; stepping on; put a 1; step 3",
+	     "S1 begins to write the new entries to its WAL", NULL, "appends the put"},
 	};
 
 	(void)state;

@@ -153,6 +153,11 @@ void observe_append(struct world *w, struct member *m)
 		stages_note_append(w, m, leads(m));
 }
 
+void observe_wal_write(struct world *w, const struct member *m)
+{
+	record(w, TRACE_UNTOLD, .kind = TRACE_WAL_WRITE, .member = (uint8_t)m->number);
+}
+
 void observe_fsync(struct world *w, struct member *m)
 {
 	struct ready_cycle *c = &m->cycle;

@@ -23,6 +23,7 @@ bool observe_after(struct world *w, struct member *m, const struct observed *bef
 void observe_request(struct world *w, struct call *c, unsigned member);
 /* These record that the member has appended, or fsynced, the entries of its current Ready. */
 void observe_append(struct world *w, struct member *m);
+void observe_wal_write(struct world *w, const struct member *m);
 void observe_fsync(struct world *w, struct member *m);
 /* Records a Raft message.  `member` is the receiver for TRACE_RECV, and the sender for TRACE_SEND
  * and TRACE_LOST; `peer` is the other end. */

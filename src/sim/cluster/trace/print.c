@@ -33,6 +33,7 @@ static const char *const kind_names[] = {
     [TRACE_WATCH_REQUEST] = "watch request",
     [TRACE_COMPACTION] = "compaction",
     [TRACE_NO_CAMPAIGN] = "no campaign",
+    [TRACE_WAL_WRITE] = "WAL write",
     [TRACE_READ_QUORUM] = "read quorum",
 };
 
@@ -387,6 +388,7 @@ static void put_details(struct trace_line *out, const struct trace_record *r)
 	case TRACE_WATCH_REQUEST:
 	case TRACE_COMPACTION:
 	case TRACE_NO_CAMPAIGN:
+	case TRACE_WAL_WRITE:
 	case TRACE_READ_QUORUM:
 		break;
 	case TRACE_HARD_STATE:

@@ -23,7 +23,7 @@
 enum trace_kind {
 	/* level story */
 	TRACE_REQUEST,	/* request: a call arrives at a member or endpoint */
-	TRACE_APPEND,	/* entries: they are handed to the WAL */
+	TRACE_APPEND,	/* entries: they are added to the log */
 	TRACE_FSYNC,	/* fsync: the WAL is durable */
 	TRACE_SEND,	/* msg: to peer */
 	TRACE_RECV,	/* msg: from peer */
@@ -46,6 +46,7 @@ enum trace_kind {
 	TRACE_WATCH_REQUEST, /* watch: a client asks to watch from `revision` (0: from now) */
 	TRACE_COMPACTION,    /* compaction: a member has compacted its store */
 	TRACE_NO_CAMPAIGN,   /* obstacle: a forced election timeout has started no election */
+	TRACE_WAL_WRITE,     /* a leader writes the entries that it has already sent */
 	TRACE_READ_QUORUM    /* peer's heartbeat response completes the quorum of a ReadIndex */
 };
 

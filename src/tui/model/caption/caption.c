@@ -12,6 +12,9 @@ static enum caption_rank describe(struct caption *c)
 		return caption_request(c);
 	case TRACE_APPEND:
 		return caption_append(c);
+	case TRACE_WAL_WRITE:
+		buf_printf(c->out, "S%u begins to write the new entries to its WAL", c->r->member);
+		return CAPTION_DETAIL;
 	case TRACE_FSYNC:
 		return caption_fsync(c);
 	case TRACE_SEND:
