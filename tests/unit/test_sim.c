@@ -336,6 +336,28 @@ static void a_member_with_more_than_5000_unapplied_entries_rejects_writes(void *
 	talk_end(&k);
 }
 
+/* etcd's getCommittedIndex is that of the last Ready, and no Ready is taken during an fsync. */
+static void commits_during_an_fsync_do_not_count_as_unapplied(void **state)
+{
+	struct talk k = TALK("members 3");
+	struct disk_change slow = {.set_delay = true, .delay_ms = 50, .delay_most_ms = 50};
+	const char *why;
+
+	(void)state;
+	assert_true(sim_disk(k.w, 1, &slow, &why));
+	/* The puts pile up during one fsync, and most are replicated during a later one. */
+	for (int i = 0; i < 6000; i++)
+		put(&k, "a", "1", 1);
+	for (rest(&k); unapplied(at(&k, 1)) <= 5000; rest(&k)) {
+		assert_true(k.w->now_ms < 500);
+		put(&k, "a", "1", 1); /* so that the next Ready needs an fsync */
+		rest(&k);
+		sim_advance(k.w, sim_next_ms(k.w));
+	}
+	assert_string_equal(outcome(&k, put(&k, "b", "1", 1)), "...");
+	talk_end(&k);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -356,6 +378,7 @@ int main(void)
 	    cmocka_unit_test(a_watcher_moves_to_the_new_leader_from_last_seen_plus_one),
 	    cmocka_unit_test(a_copy_of_the_world_has_the_same_future),
 	    cmocka_unit_test(a_member_with_more_than_5000_unapplied_entries_rejects_writes),
+	    cmocka_unit_test(commits_during_an_fsync_do_not_count_as_unapplied),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

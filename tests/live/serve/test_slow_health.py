@@ -1,6 +1,7 @@
 """The health pages of serve have the status and the body of a real cluster's."""
 
 import os
+import re
 import sys
 
 sys.path.append("tests/live/connect")
@@ -10,6 +11,11 @@ from served import Server, main, until
 
 QUOTA = 1000000
 HEALTH = ["/health", "/health?serializable=true", "/health?exclude=NOSPACE", "/health?exclude=NOSPACE&serializable=true", "/livez"]
+
+
+def raft_metrics(port):
+    page = gateway.request(port, "GET", "/metrics")[1]
+    return dict(re.findall(r"^etcd_server_(has_leader|is_leader|proposals_committed_total) (.*)$", page, re.M))
 
 
 class Health(SeriesCase):
@@ -62,6 +68,21 @@ class Health(SeriesCase):
         self.server.type("disk S1 --delay=1h", "put k v --endpoints=S1 --command-timeout=100ms", may_fail=True)
         until(lambda: gateway.request(stalled.port, "GET", "/health")[0] == 503)
         self.assertEqual(gateway.request(self.server.ports[0], "GET", "/health")[0], 503)
+
+    def test_the_metrics_of_a_leader_whose_fsync_hangs(self):
+        """They stay as they were, although Raft has heard of a commit and of the next leader."""
+        stalled, other, _ = self.members
+        stalled.lead(self.members)
+        stalled.ctl("put", "a", "1")
+        ports = stalled.port, self.server.ports[0]
+        before = [raft_metrics(port) for port in ports]
+        self.hang_wal(stalled)
+        stalled.client().start("KV/Put", {1: "k"})
+        until(lambda: other.status().get("leader") not in (None, stalled.status().get("leader")))
+        other.ctl("put", "b", "1")
+        self.server.type("disk S1 --delay=1h", "put k v --endpoints=S1 &", "wait 3", "put b 1 --endpoints=S2")
+        self.assertEqual([raft_metrics(port) for port in ports], before)
+        self.assertEqual([metrics["is_leader"] for metrics in before], ["1", "1"])
 
     def test_an_alarm(self):
         until(lambda: "space exceeded" in self.members[0].try_ctl("put", "k", "x" * 100000)[1])
