@@ -31,7 +31,9 @@ def expression(operator, depth=0):
         pieces.append(piece)
     text = "".join(pieces)
     if depth == 0:
-        text = rng.choice([""] * 6 + ["^", "\\b", "\\<", "\\B"]) + text + rng.choice([""] * 6 + ["$", "\\b", "\\>"])
+        # After a group, GNU grep 3.8 -o can find the end of a word where there is none.
+        ends = ["$"] if operator(")") in text else ["$", "\\b", "\\>"]
+        text = rng.choice([""] * 6 + ["^", "\\b", "\\<", "\\B"]) + text + rng.choice([""] * 6 + ends)
     return text + operator("|") + expression(operator, depth) if rng.random() < 0.15 else text
 
 
