@@ -83,7 +83,7 @@ static void scan_on(struct pasted_scan *c, bool start, bool begins)
 
 	if (begins)
 		begin_command(c, rest);
-	struct bytes prose = begins ? pasted_prose(rest, true) : BYTES("");
+	struct bytes prose = begins ? pasted_prose(rest) : BYTES("");
 
 	if (prose.n) {
 		c->at = (size_t)(prose.p + prose.n - c->s.p);

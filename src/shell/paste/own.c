@@ -51,33 +51,42 @@ static struct bytes name_of(struct bytes s)
 	return bytes_is(w, "as") && pasted_next_word(&s).n ? pasted_next_word(&s) : w;
 }
 
-/* Whether s is empty or a command.  In a typed sentence no abbreviation counts: `the` is one, of theme. */
-static bool begins_command(struct bytes s, bool is_typed)
+/* Whether s runs etcdctl, or begins with put, del or txn, which may be abbreviated. */
+static bool may_write(struct bytes s)
+{
+	struct bytes w = name_of(s);
+
+	return pasted_is_shells(s) ||
+	       (w.n && (bytes_starts(BYTES("put"), w) || bytes_starts(BYTES("del"), w) ||
+			bytes_starts(BYTES("txn"), w)));
+}
+
+/* Whether a command follows a semicolon.  Other abbreviations do not count: `the` is one, of theme. */
+static bool names_command_in_full(struct bytes s)
 {
 	struct bytes w = name_of(s);
 	enum beginning how = pasted_beginning(s);
 
-	return !w.n || (how != OWN && how != COMPOUND) || command_named(w) || command_is_group(w) ||
-	       bytes_is(w, "sleep") || bytes_starts(w, BYTES("--")) ||
-	       (!is_typed && command_row_of(w));
+	return !w.n || (how != OWN && how != COMPOUND) || may_write(s) || command_named(w) ||
+	       command_is_group(w) || bytes_is(w, "sleep") || bytes_starts(w, BYTES("--"));
 }
 
 /* Whether the text of say, ask or find ends at the start of s.  `ends_others`: other commands end there. */
-static bool ends_narration(struct bytes s, bool ends_others, bool may_be_background, bool is_typed)
+static bool ends_narration(struct bytes s, bool ends_others, bool may_be_background)
 {
 	struct bytes next = {s.p + 1, s.n - 1};
 
 	if (ends_others)
-		return *s.p != ';' || begins_command(next, is_typed);
-	return *s.p == '&' && may_be_background && begins_command(next, is_typed);
+		return *s.p != ';' || names_command_in_full(next);
+	return *s.p == '&' && may_be_background && may_write(next);
 }
 
-struct bytes pasted_prose(struct bytes s, bool is_typed)
+struct bytes pasted_prose(struct bytes s)
 {
 	struct bytes name = pasted_next_word(&s), text = without_leading_blanks(s);
 	struct bytes first_line = pasted_line_start(text);
 	bool has_quote = false, is_comment = false, is_why = bytes_is(name, "why");
-	bool has_background = !is_typed && !pasted_has_any(first_line, "\"'");
+	bool is_unquoted = !pasted_has_any(first_line, "\"'");
 	size_t n = 0;
 
 	if (!text.n || text.p[0] == '"' || text.p[0] == '\'' ||
@@ -96,8 +105,7 @@ struct bytes pasted_prose(struct bytes s, bool is_typed)
 
 		is_comment |= ends && *rest.p == '#'; /* nothing after it may run */
 		if (is_why ? ends
-			   : !is_comment && ends_narration(rest, ends,
-							   starts_word && has_background, is_typed))
+			   : !is_comment && ends_narration(rest, ends, starts_word && is_unquoted))
 			break;
 		has_quote |= is_quote;
 		n += closing ? (size_t)(closing - rest.p) + 1 : 1;
@@ -221,15 +229,19 @@ static bool check_end_of_narration(struct reading *r)
 {
 	struct bytes s = without_leading_blanks(r->s);
 
-	return !bytes_starts(s, BYTES(";")) || !name_of((struct bytes){s.p + 1, s.n - 1}).n ||
-	       pasted_refuse(r,
-			     "the words after `;` may be text or a command: put the text in double "
-			     "quotes, or the command on a line of its own");
+	if (s.n < 2 || !strchr(";&", s.p[0]) || s.p[1] == '&' ||
+	    !name_of((struct bytes){s.p + 1, s.n - 1}).n)
+		return true;
+	return pasted_refuse(
+	    r,
+	    "the words after `%c` may be text or a command: put the text in double "
+	    "quotes, or the command on a line of its own",
+	    s.p[0]);
 }
 
 static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shell)
 {
-	struct bytes prose = pasted_prose(r->s, is_strict(r));
+	struct bytes prose = pasted_prose(r->s);
 	bool is_why = bytes_starts(r->s, BYTES("why "));
 	bool start = !prose.n || is_why, in_program = pasted_in_program(r);
 

@@ -118,9 +118,8 @@ size_t pasted_leading_flags(const struct bytes *words, size_t n);
 bool pasted_put_filters(struct reading *r, struct buf *out);
 
 /* Returns the text of a command such as `say S1's log & more`, up to the next command, if it needs quotes
- * and does not begin with one.  For any other command the result is empty.  Unless the line is typed,
- * `&` and abbreviations also begin a command, since stored positions count a script's commands. */
-struct bytes pasted_prose(struct bytes command, bool is_typed);
+ * and does not begin with one.  For any other command the result is empty. */
+struct bytes pasted_prose(struct bytes command);
 /* Reads a command by the rules of scripts, and appends it to out->text, where it begins at offset
  * `from` (own.c). */
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from);

@@ -96,33 +96,25 @@ class Redirections(Lines):
 
 
 class Narration(Lines):
-    TEXTS = ['Stop; nobody leads', 'See issue # 5', 'S1 | grep or S2', 'Wait; if S1 is down; as you see', 'S1 & S2 vote',
-             'A # b; put k 2', "Don't panic;put it back", "S1's put & del count"]
-    TYPED_TEXTS = ['What if we drop & resume w1', "Don't panic; the others elect", 'A & kill S1', 'Q &', 'Both put & del count', 'Go; pu k 2']
+    TEXTS = ['What if we drop & resume w1', "Don't panic; the others elect", 'Stop; nobody leads', 'See issue # 5', 'S1 | grep or S2',
+             'Wait; if S1 is down; as you see', 'Q &', 'A & kill S1', 'A # b; put k 2', "Don't panic;put it back"]
 
     def test_operators_are_text(self):
         for command, mark in [('say', '#'), ('ask', '#?')]:
-            lines = [line for text in self.TEXTS + self.TYPED_TEXTS for line in [f'{command} {text}', 'put k 1']]
+            lines = [line for text in self.TEXTS for line in [f'{command} {text}', 'put k 1']]
             expected = [line.replace(command, mark, 1) for line in lines]
             self.assertEqual(self.type(*lines)[1], expected)
-            n = 2 * len(self.TEXTS)
-            self.call('repl', lines=['source ' + self.write('s.scope', *lines[:n]), 'save --force sourced.scope'])
-            self.assertEqual([line for line in (self.work / 'sourced.scope').read_text().splitlines() if line in expected], expected[:n])
-
-    def test_a_lesson_keeps_its_step_numbers(self):
-        """In 1.0.21 the command after the text was a step, and a journal's `goto` counts steps."""
-        for line in ['ask What if we drop & resume w1', "say Don't panic; the others elect", 'ask x & sleep 1']:
-            lesson = self.write('l.scope', 'put k1 1', line, 'put k2 2', 'put k3 3', 'put k4 4')
-            done = self.call('repl', lines=['demo ' + lesson, 'goto 4', DUMP])
-            self.assertEqual(list(store_of(done.stdout.splitlines()[-1])), [b'k1', b'k2'], line)
+            self.call('repl', lines=['source ' + self.write('s.scope', *lines), 'save --force sourced.scope'])
+            self.assertEqual([line for line in (self.work / 'sourced.scope').read_text().splitlines() if line in expected], expected)
 
     def test_find_runs_nothing(self):
-        self.assertEqual(self.type('find a & kill S1 S2', 'find a | b; the c', 'put k 1')[1], ['put k 1'])
+        done = self.script('find a & kill S1 S2', 'find a | b; the c', 'put k 1')
+        self.assertEqual((done.returncode, done.stdout), (0, 'OK\n'))
 
     def test_a_command_after_the_text(self):
-        lines = ['say go; put k1 1', 'say go; as bob put k2 1', "ask It's; put k3 1", 'find x; etcdctl put k4 1', 'say go; --endpoints=S2 put k5 1']
-        typed_as_text = ['say go & put k6 1', 'say go & sudo etcdctl put k7 1', 'say go; X=1 pu k8 1']
-        self.assertEqual(self.store(*lines, *typed_as_text, 'wait 1'), {f'k{i}': '1' for i in range(1, 9)})
+        lines = ['say go; put k1 1', 'say go; as bob put k2 1', "ask It's; put k3 1", 'find x; etcdctl put k4 1', 'say go; X=1 pu k5 1',
+                 'say go & put k6 1', 'say go & sudo etcdctl put k7 1', 'say go; --endpoints=S2 put k8 1']
+        self.assertEqual(self.store(*lines), {f'k{i}': '1' for i in range(1, 9)})
         self.assert_rejected_if_typed([*lines, 'say S1 is down; watch S2', 'say a; lease list'], 'put the text in double quotes')
 
     def test_quotes_and_conditions_separate_at_a_prompt(self):
