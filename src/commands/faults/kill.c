@@ -61,8 +61,8 @@ static bool read_members(struct shell *s, struct job *j, const struct parsed *p,
 	return true;
 }
 
-/* Kills a client, which has no time to clean up.  Returns false if the line names none. */
-static bool kills_client(struct shell *s, struct job *j, const struct parsed *p)
+/* Kills a client, which can clean up only after SIGTERM.  Returns false if the line names none. */
+static bool kills_client(struct shell *s, struct job *j, const struct parsed *p, enum kill_how how)
 {
 	struct bytes name = p->args.n == 1 ? p->args.v[0] : BYTES("");
 	struct named_command named = background_named(s, name);
@@ -75,7 +75,12 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p)
 		return true;
 	}
 	note_ended_client(s, j, named.job);
-	shell_kill_job(s, named.job, flag_bool(p, KILL_FLAG_POWER));
+	if (how == KILL_TERM) {
+		j->signaled = named.job->number;
+		shell_signal_job(s, named.job);
+	} else {
+		shell_kill_job(s, named.job, how == KILL_POWER);
+	}
 	return true;
 }
 
@@ -98,7 +103,7 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	struct endpoint_targets endpoints = endpoint_targets_read(s, p);
 
 	command_end(j);
-	if (kills_client(s, j, p))
+	if (kills_client(s, j, p, how))
 		return;
 	if (!command_arguments(s, j, p, 1, MEMBERS_MAX) ||
 	    !read_point(s, j, flag_text(p, KILL_FLAG_AT), &at) ||

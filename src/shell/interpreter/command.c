@@ -506,6 +506,21 @@ void command_each_endpoint(struct shell *s, struct job *j, bool all_members)
 	}
 }
 
+/* For a command that also takes a client, names one that it would accept. */
+static void suggest_client(const struct shell *s, const struct job *j, struct buf *out)
+{
+	if (!j->row->arguments || !strstr(j->row->arguments, "@job"))
+		return;
+	for (size_t i = 0; i < s->bg.n; i++) {
+		const char *client = s->bg.v[i]->client;
+
+		if (client && background_named(s, bytes_of(client)).job) {
+			buf_printf(out, ", or a running client such as %s", client);
+			return;
+		}
+	}
+}
+
 static void explain_missing_member(const struct shell *s, const struct job *j, struct bytes name,
 				   struct buf *out)
 {
@@ -536,9 +551,11 @@ static void explain_missing_member(const struct shell *s, const struct job *j, s
 			   "%.*s is a client, not a member: `kill` and `interrupt` take one "
 			   "client at a time",
 			   n, name.p);
-	else
+	else {
 		buf_printf(out, "unknown member \"%.*s\": expected %s, leader or follower", n,
 			   name.p, command_member_range(s->w));
+		suggest_client(s, j, out);
+	}
 }
 
 unsigned command_need_member(struct shell *s, struct job *j, struct bytes name)

@@ -54,6 +54,15 @@ has "$work/out" 'A is a client, not a member'
 play 'as A lock m &' '#? Now' 'interrupt r1'
 has "$work/out" "expected a client's name, such as A"
 
+# etcdctl releases its lock after SIGTERM, but not after SIGKILL.
+for ending in 'kill A:A' 'kill --power A:A' 'kill --term A:B' 'kill --term r1:B'; do
+	play 'as A lock m &' 'as B lock m &' "${ending%:*}" 'show locks'
+	has "$work/out" "holder  ${ending#*:} "
+done
+
+play 'as A lock m &' 'kill a' 'restart a' 'kill A' 'kill A'
+is 'a mistyped client' "$(grep -c 'unknown member' "$work/out") $(grep -c 'or a running client such as A$' "$work/out")" '3 1'
+
 # Other names hide a client's.
 hides() # name, commands in front
 {
