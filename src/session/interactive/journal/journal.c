@@ -129,6 +129,13 @@ void journal_setting(struct journal *j, const char *name, const char *value, str
 	put(j, err);
 }
 
+void journal_release(struct journal *j, const char *version, struct buf *err)
+{
+	if (j)
+		buf_printf(fresh_line(j), "w %s\n", version);
+	put(j, err);
+}
+
 /* No setting: older programs pass over the line, but would not restore with one that they lack. */
 void journal_branches(struct journal *j, struct buf *err)
 {

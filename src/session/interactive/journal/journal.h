@@ -4,7 +4,8 @@
  * A text file, one line a record, appended with one write each:
  *
  *   etcdscope journal 1
- *   w 1.0.21               the release that wrote it; releases before 1.0.21 wrote no such line
+ *   w 1.0.21               the next records follow this release's rules; the last such line names
+ *                          the writer.  Releases before 1.0.21 wrote none
  *   = members 5            a setting of the session's start
  *   * branches             what is typed in a lesson begins a branch
  *   = reset-stepping branch  until `off`, see player_reset_stepping
@@ -64,6 +65,7 @@ void journal_close(struct journal *j, bool keep);
 
 /* The first of these that cannot write leaves a message.  So does journal_end when it resumes. */
 void journal_setting(struct journal *j, const char *name, const char *value, struct buf *err);
+void journal_release(struct journal *j, const char *version, struct buf *err);
 void journal_branches(struct journal *j, struct buf *err);
 void journal_undo(struct journal *j, struct buf *err);
 /* line begins with `#`, or is the record `-`.  It has no newline. */

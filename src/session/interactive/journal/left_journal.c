@@ -26,7 +26,8 @@
 
 static struct record *add_record(struct left_journal *l, enum record_kind kind)
 {
-	vec_push(&l->records, (struct record){.kind = kind, .stop = UINT64_MAX});
+	vec_push(&l->records,
+		 ((struct record){.kind = kind, .release = l->writer, .stop = UINT64_MAX}));
 	return &l->records.v[l->records.n - 1];
 }
 

@@ -21,9 +21,10 @@ enum record_kind {
 
 struct record {
 	enum record_kind kind;
-	struct bytes name; /* the name of a setting, a branch or a variable */
-	struct buf text;   /* a value, a command or a path */
-	struct buf script; /* the content of the loaded file or demo; empty: unknown */
+	struct bytes name;    /* the name of a setting, a branch or a variable */
+	struct buf text;      /* a value, a command or a path */
+	struct buf script;    /* the content of the loaded file or demo; empty: unknown */
+	struct bytes release; /* whose rules it follows; empty: one before 1.0.21 */
 	struct player_position at;
 	/* The events after which a command was interrupted; UINT64_MAX: it was not. */
 	uint64_t stop;

@@ -6,6 +6,7 @@
  *
  * Scripts and demos are restored from the journal's copy; the notice says which have changed.
  */
+#include "base/os/program.h"
 #include "base/text.h"
 #include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
@@ -72,6 +73,7 @@ struct restoring {
 	size_t commands;
 	const struct record *unended; /* it was running when the session ended */
 	bool lacks_cluster;	      /* the last load or `new` has failed */
+	bool has_old_branches;	      /* see use_old_branches */
 	size_t errors;
 	struct buf first_error;
 	struct buf aside;   /* a recording that does not go on */
@@ -372,10 +374,24 @@ static void recover(struct restoring *g, const struct record *r, const char *why
 	buf_free(&command);
 }
 
+#define LAST_WITH_OLD_BRANCHES "1.0.21"
+
+/* Records name branches, so the new journal must say by which rules these were created. */
+static void use_old_branches(struct restoring *g, bool on)
+{
+	if (on == g->has_old_branches)
+		return;
+	g->has_old_branches = on;
+	player_reuse_empty_branches(g->s->player, on);
+	journal_release(g->s->journal, on ? LAST_WITH_OLD_BRANCHES : PROGRAM_VERSION,
+			&g->s->warning);
+}
+
 static void restore_record(struct restoring *g, const struct record *r)
 {
 	struct buf why = {0}, script = {0};
 
+	use_old_branches(g, !release_is_after(r->release, BYTES(LAST_WITH_OLD_BRANCHES)));
 	buf_put_bytes(&script, buf_bytes(&r->script));
 	migrate(g, &script);
 	g->s->script_then = buf_bytes(&script);
@@ -449,7 +465,6 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 	progress_follow(&progress, s->player);
 	player_batch_progress(s->player, true);
 	s->restoring = true;
-	player_reuse_empty_branches(s->player, !release_is_after(l->writer, BYTES("1.0.21")));
 	for (size_t i = 0; i < l->records.n; i++) {
 		const struct record *r = &l->records.v[i];
 
@@ -461,7 +476,7 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 			restore_record(&g, r);
 	}
 	session_report_failures(s);
-	player_reuse_empty_branches(s->player, false);
+	use_old_branches(&g, false);
 	s->restoring = false;
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);
