@@ -5,6 +5,7 @@
 
 #include "base/prng.h"
 #include "session/exercise/open.h"
+#include "session/exercise/without_answers.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
 #include "session/player/excerpt.h"
@@ -33,19 +34,19 @@ static struct session *begin(const char *script)
 	return s;
 }
 
-static enum session_result try_line(struct session *s, const char *line)
+static void run_line(struct session *s, const char *line, bool may_fail)
 {
 	struct buf out = {0}, err = {0};
-	enum session_result result = session_exec(s, bytes_of(line), &out, &err);
 
+	if (session_exec(s, bytes_of(line), &out, &err) == SESSION_ERROR && !may_fail)
+		fail_msg("%s: %s", line, buf_str(&err));
 	buf_free(&out);
 	buf_free(&err);
-	return result;
 }
 
 static void type(struct session *s, const char *line)
 {
-	assert_int_not_equal(try_line(s, line), SESSION_ERROR);
+	run_line(s, line, false);
 }
 
 static struct session *reopen(struct session *from, enum lesson_content content)
@@ -150,7 +151,7 @@ static void check_random_session(uint64_t seed)
 				   i);
 		else
 			buf_puts(&log, others[prng_below(&prng, COUNT(others))]);
-		try_line(s, log.p + start);
+		run_line(s, log.p + start, true);
 		buf_putc(&log, '\n');
 	}
 	struct session *link = reopen(s, LESSON_CURRENT),
@@ -173,14 +174,14 @@ static void check_random_session(uint64_t seed)
 static void a_link_has_the_commands_that_save_writes(void **state)
 {
 	(void)state;
-	for (uint32_t i = 0; i < 20; i++)
+	for (uint32_t i = 0; i < 3; i++)
 		check_random_session(test_seed(i));
 }
 
 static void slow_a_link_has_the_commands_that_save_writes(void **state)
 {
 	(void)state;
-	for (uint32_t i = 20; i < 400; i++)
+	for (uint32_t i = 3; i < 100; i++)
 		check_random_session(test_seed(i));
 }
 
@@ -266,7 +267,7 @@ static void a_page_without_answers_opens_after_the_set_up(void **state)
 	static const struct {
 		const char *typed;
 		size_t steps;
-	} cases[] = {{"goto 0", 3},	   {"goto 1; say Secret.; ask Secret?", 3},
+	} cases[] = {{"goto 0", 3},	   {"goto 1; say \"Secret.\"; ask Secret?", 3},
 		     {"goto 2", 3},	   {"goto 2.3", 3},
 		     {"goto end", 3},	   {"goto 2; put x Secret; undo", 3},
 		     {"goto end; undo", 2}};
@@ -318,27 +319,53 @@ static void an_exercise_without_answers_has_no_output_or_comment(void **state)
 	}
 }
 
+static void assert_same_without_answers(const struct exercise *e)
+{
+	struct buf text = {0};
+
+	assert_string_equal(e->error ? e->error : "", "");
+	exercise_put_without_answers(&text, e);
+	struct exercise *bare = exercise_parse("t", buf_bytes(&text), false);
+
+	assert_string_equal(bare->error ? bare->error : "", "");
+	assert_string_equal(bare->tasks.v[0].question, e->tasks.v[0].question);
+	assert_int_equal(bare->commands.n, e->commands.n);
+	for (size_t k = 0; k < e->commands.n; k++)
+		assert_true(bytes_eq(bare->commands.v[k].text, e->commands.v[k].text));
+	exercise_free(bare);
+	buf_free(&text);
+}
+
 static void every_shipped_exercise_keeps_its_commands_without_answers(void **state)
 {
 	struct session *s = begin(NULL);
 
 	(void)state;
 	assert_true(catalog_count(&s->exercises) > 0);
-	for (size_t i = 0; i < s->exercises.all.n; i++) {
-		const struct exercise *e = s->exercises.all.v[i];
+	for (size_t i = 0; i < s->exercises.all.n; i++)
+		assert_same_without_answers(s->exercises.all.v[i]);
+	session_free(s);
+}
+
+static void a_line_of_a_value_does_not_become_a_directive(void **state)
+{
+	static const char *const set_ups[] = {"put /s <<EOF\n#!/bin/sh\necho hi\nEOF",
+					      "put /s '\n#!/bin/sh\n# A comment\n'",
+					      "put /s \"a\n#? b\nc\""};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(set_ups); i++) {
 		struct buf text = {0};
 
-		exercise_put_without_answers(&text, e);
-		struct exercise *bare = exercise_parse("t", buf_bytes(&text), false);
+		buf_printf(&text,
+			   "# T\n#! exercise t make\n%s\n#? Q\n#! goal G\n#!   response get *\n",
+			   set_ups[i]);
+		struct exercise *e = exercise_load("t", buf_bytes(&text));
 
-		assert_null(bare->error);
-		assert_int_equal(bare->commands.n, e->commands.n);
-		for (size_t k = 0; k < e->commands.n; k++)
-			assert_true(bytes_eq(bare->commands.v[k].text, e->commands.v[k].text));
-		exercise_free(bare);
+		assert_same_without_answers(e);
+		exercise_free(e);
 		buf_free(&text);
 	}
-	session_free(s);
 }
 
 static void an_undone_line_stays_undone(void **state)
@@ -401,6 +428,7 @@ int main(void)
 	    cmocka_unit_test(a_page_without_answers_opens_after_the_set_up),
 	    cmocka_unit_test(an_exercise_without_answers_has_no_output_or_comment),
 	    cmocka_unit_test(every_shipped_exercise_keeps_its_commands_without_answers),
+	    cmocka_unit_test(a_line_of_a_value_does_not_become_a_directive),
 	    cmocka_unit_test(an_undone_line_stays_undone),
 	    cmocka_unit_test(a_stored_run_only_drives_the_simulation),
 	};

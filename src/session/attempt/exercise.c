@@ -5,7 +5,6 @@
 #include "base/split.h"
 #include "base/text.h"
 #include "session/attempt/pattern.h"
-#include "shell/interpreter/syntax/words.h"
 
 const char *const exercise_kind_names[] = {"predict", "make", "repair", "safe"};
 
@@ -68,41 +67,4 @@ void exercise_free(struct exercise *e)
 	vec_free(&e->hints);
 	heap_free(e->arena);
 	free(e);
-}
-
-/* Returns a line of commands up to its comment. */
-static struct bytes without_comment(struct bytes line)
-{
-	size_t n = 0, length;
-
-	for (; n < line.n; n += length) {
-		length = words_raw_length((struct bytes){line.p + n, line.n - n});
-		if (length == 1 && line.p[n] == '#')
-			break;
-	}
-	return (struct bytes){line.p, n};
-}
-
-void exercise_put_without_answers(struct buf *out, const struct exercise *e)
-{
-	struct bytes rest = e->source, line;
-	size_t next = 0, parsed = e->set_up.first; /* the later commands are copies */
-
-	for (size_t number = 1; bytes_split(&rest, '\n', &line); number++) {
-		bool is_directive = bytes_starts(line, BYTES("#!")), has_command = false;
-
-		if (has_keyword(line, "rival") || has_keyword(line, "setup"))
-			buf_put_bytes(out, without_comment(line));
-		else if (number == 1 || bytes_starts(line, BYTES("#?")) ||
-			 (is_directive && !has_keyword(line, "hint")))
-			buf_put_bytes(out, line);
-		/* As they were parsed, the commands have no comment, prompt or output. */
-		for (; next < parsed && e->commands.v[next].line == number; next++)
-			if (!is_directive) {
-				buf_puts(out, has_command ? "\n" : "");
-				buf_put_bytes(out, e->commands.v[next].text);
-				has_command = true;
-			}
-		buf_putc(out, '\n');
-	}
 }

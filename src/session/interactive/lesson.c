@@ -13,6 +13,7 @@
 #include "session/script/migrate.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
+#include "session/exercise/without_answers.h"
 #include "session/player/excerpt.h"
 #include "session/player/exercises.h"
 #include "session/player/lessons.h"
