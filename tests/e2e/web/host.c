@@ -14,6 +14,7 @@
 #include "modes/web/state.h"
 #include "modes/web/web.h"
 #include "session/player/state.h"
+#include "session/script/scope.h"
 #include "tui/canvas/canvas.h"
 
 enum { TURNS_BEFORE_STOP = 20 };
@@ -133,12 +134,35 @@ static void put_script(struct buf *out, const cJSON *branch)
 				  NULL));
 }
 
+/* A counterexample in which the user has typed begins with `new`.  A reload keeps only its commands. */
+static void strip_text_of_counterexample(struct buf *script)
+{
+	struct buf commands = {0}, err = {0};
+	struct scope scope;
+
+	if (!bytes_starts(buf_bytes(script), BYTES("new\n")))
+		return;
+	check_that(scope_parse(&scope, "branch", buf_bytes(script), &err));
+	for (size_t i = 0; i < scope.items.n; i++) {
+		const struct scope_item *it = &scope.items.v[i];
+
+		if (it->kind == ITEM_COMMAND)
+			buf_printf(&commands, "%.*s\n", (int)it->text.n, it->text.p);
+	}
+	scope_free(&scope);
+	buf_free(&err);
+	buf_free(script);
+	*script = commands;
+}
+
 static bool has_same_script(const cJSON *stored, const cJSON *reopened)
 {
 	struct buf expected = {0}, actual = {0};
 
 	put_script(&expected, stored);
 	put_script(&actual, reopened);
+	if (!bytes_eq(buf_bytes(&expected), buf_bytes(&actual)))
+		strip_text_of_counterexample(&expected);
 	bool is_same = bytes_eq(buf_bytes(&expected), buf_bytes(&actual));
 
 	buf_free(&expected);
