@@ -13,9 +13,10 @@ static const struct flag_row flags[KILL_FLAGS] = {
     [KILL_FLAG_POWER] = {.name = "power",
 			 .type = FLAG_BOOL,
 			 .help = "simulate a power failure: connections hang instead of closing"},
-    [KILL_FLAG_TERM] = {.name = "term",
-			.type = FLAG_BOOL,
-			.help = "send SIGTERM: a leader transfers leadership before it exits"},
+    [KILL_FLAG_TERM] =
+	{.name = "term",
+	 .type = FLAG_BOOL,
+	 .help = "send SIGTERM: a leader transfers leadership, and a client releases its lock"},
     [KILL_FLAG_AT] =
 	{.name = "at",
 	 .type = FLAG_STRING,

@@ -84,6 +84,7 @@ async function unpack() {
 
 async function addDemos() {
   const packed = $("demos").textContent;
+  $("about-demos").hidden = !packed;
   for (const [name, text] of packed ? JSON.parse(new TextDecoder().decode(await gunzip(packed))) : []) callWith(name + "\0" + text, calls.web_add_demo);
 }
 

@@ -54,6 +54,7 @@ async function studentHasNoDemosAndNoTypedAnswers() {
   fs.copyFileSync(await download("handout.html"), handout);
   await open(handout);
   await lacks("d demos");
+  assert.strictEqual(await value("$('about-demos').hidden"), true);
   await key(":");
   for (let i = 0; i < 3; i++) await key("ArrowUp");
   assert.strictEqual(await value("$('line').value"), "get /mine");
