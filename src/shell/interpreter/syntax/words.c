@@ -441,9 +441,10 @@ bool words_have_open_quote(struct bytes s)
 
 bool words_is_usual_filter(struct bytes name)
 {
-	return choice_index("auger|awk|base64|cat|cut|egrep|grep|head|hexdump|jq|less|more|sed|sort|"
-			    "tail|tee|tr|uniq|wc|xargs|xxd|yq",
-			    name) >= 0;
+	return choice_index(
+		   "auger|awk|base64|cat|cut|egrep|grep|head|hexdump|jq|less|more|sed|sort|"
+		   "tail|tee|tr|uniq|wc|xargs|xxd|yq",
+		   name) >= 0;
 }
 
 /* Returns the length of the text before the first bar that the name of a filter follows.  Logs and tables
