@@ -139,7 +139,5 @@ bool exercise_fail(struct exercise *e, size_t line, const char *fmt, ...)
 /* Like exercise_fail, for an author's slip that does not keep the exercise from running, such as a
  * pattern that cannot match.  A stored copy stays valid, and the result is then true. */
 #define exercise_slip(e, ...) ((e)->is_stored ? true : exercise_fail(e, __VA_ARGS__))
-/* Appends the source without its hints, answers, comments and recorded output. */
-void exercise_put_without_answers(struct buf *out, const struct exercise *e);
 
 #endif

@@ -349,11 +349,11 @@ async function withoutAnswers() {
   await open(page);
   assert.ok(await inMemory(answer), "the complete page has the answer");
   await open(homework);
-  await shows("step 2 of 10");
+  await shows("step 0 of 10");
   assert.match(await screen(), /^│? \? /m);
   for (const text of [answer, narration]) assert.ok(!(await inMemory(text)), "the homework contains: " + text);
   for (const name of ["d", "End", "Enter", "D", "Escape", " "]) await key(name);
-  await shows("step 3 of 10");
+  await shows("step 1 of 10");
   await open(exercise);
   await shows("0 commands, par 3");
   assert.ok(await inMemory("The put of blue is acknowledged."), "the exercise has its goals");

@@ -1,8 +1,8 @@
 // node released-storage.js PAGE: see released-storage.sh.
 //
 // A release's page wrote each golden session in Chromium, at /page.html and with `lesson` as its own.  `restored` and `linked` are
-// the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.  A reload in 05fb6727
-// lost the questions of a run of whatif, so its sessions have the work that it stored and linked to instead.
+// the work that it had after a reload and after opening the link, and `command` is the last one that it then showed.  A reload up to 05fb6727
+// lost the questions of a run of whatif, so such a session has the work that was stored and linked to instead.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, key, click, check } = require("./chromium.js");

@@ -278,9 +278,13 @@ async function exportedFreePlay() {
   assert.deepStrictEqual(commandsIn(await saved()), ["new --members=5", "set etcd 3.5", "put c 1"]);
 }
 
+// A script without questions is no lesson, so only the storage keeps it after `new`.
 async function scriptStaysAScript() {
-  exportPage(["demo", write("plain.scope", "put a 1\nput b 1\n")], ["new", "put c 1"]);
-  await open(homework);
+  await open(page);
+  await value(`openFile(new File([${JSON.stringify("put a 1\nput b 1\n")}], "plain.scope"))`);
+  await run("new", "put c 1");
+  assert.doesNotMatch(await value("openWork(false).branches.map(({ script }) => atob(script)).join('')"), /put [ab]/);
+  await reload();
   await run("branch main");
   await shows("of 2");
 }
