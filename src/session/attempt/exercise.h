@@ -108,8 +108,8 @@ struct exercise {
 	int number; /* a built-in exercise's number; else 0 */
 	int demo;   /* the number of the demo that teaches its subject; 0: none */
 	int par;    /* the target number of commands; -1: none */
-	bool
-	    is_stored; /* it is the copy in a journal, a page or a link, which nobody can correct */
+	/* It is the copy in a journal, a page or a link, which nobody can correct. */
+	bool is_stored;
 	bool has_faults, reads_trace;
 	bool counts_turns; /* a condition uses $TURNS, so the rival may run any number of lines */
 	struct index_range set_up; /* the commands of set_ups.v[0], which the student sees */

@@ -350,10 +350,10 @@ size_t player_write_own(const struct player *p, size_t i, struct buf *out)
 		buf_puts(out, "new\n");
 	else if (!parent)
 		write_settings(p, b, out);
+	/* An earlier `quit` would end the script.  An empty line in its place keeps the positions. */
 	for (size_t k = shared; k < b->inputs.n; k++)
 		if (input_quits(b->inputs.v[k]) && k + 1 < b->inputs.n)
-			buf_putc(out,
-				 '\n'); /* it would end the script; the line keeps the positions */
+			buf_putc(out, '\n');
 		else
 			write_input(p, b->inputs.v[k], out, false);
 	return parent ? parent->inputs.n - shared : 0;
