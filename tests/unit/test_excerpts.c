@@ -393,8 +393,8 @@ static void an_undone_line_stays_undone(void **state)
 		if (!player_leave_counterexample(s->player))
 			player_back_to_script(s->player);
 		put_saved_commands(&after, s->player);
-		assert_string_equal(after.p, before.p);
-		assert_null(strstr(after.p, "oops"));
+		assert_string_equal(buf_str(&after), buf_str(&before));
+		assert_null(strstr(buf_str(&after), "oops"));
 		session_free(s);
 		buf_free(&before);
 		buf_free(&after);
