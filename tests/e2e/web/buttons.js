@@ -36,9 +36,9 @@ async function nextReachesTheEnd() {
   }
 }
 
-async function returnToTable(button) {
+async function returnToTable() {
   await lacks("WHAT IF");
-  await click(button);
+  await click("To table");
   await shows("WHAT IF");
 }
 
@@ -46,13 +46,13 @@ async function aButtonLeavesARun() {
   for (const [demo, cell] of [[6, "ends after 12 s"], [7, "v2 (stale)"], [8, "error, lost"]]) {
     await openOnPhone(`${page}#demo=${demo}&step=${countSteps(scriptOf(demo))}`);
     await click(cell);
-    await returnToTable("To table");
+    await returnToTable();
     await click(cell);
     await click("Next");
-    await returnToTable("To table");
+    await returnToTable();
     await click(cell);
     await reload();
-    await returnToTable("To demo");
+    await returnToTable();
   }
 }
 
@@ -70,7 +70,7 @@ async function aRunIsReloadedAndShared() {
       assert.ok(presses < 8, await screen());
       await click("Next");
     }
-    await returnToTable("To demo");
+    await returnToTable();
   }
 }
 
@@ -78,7 +78,7 @@ async function aButtonLeavesARunInFreePlay() {
   await openOnPhone(page);
   await run("whatif put a 1");
   await click("error, lost");
-  await returnToTable("To table");
+  await returnToTable();
 }
 
 async function answerIsEnabledOnlyWhereItShowsOne() {
@@ -112,7 +112,7 @@ async function aBlockedKeepAliveGetsNoAllClear() {
   await openOnPhone(page);
   await run("lock m --ttl=9 &");
   await run("cut client S1; wait 3.5; why");
-  await shows("to explain.");
+  await shows("r1 cannot renew lease 1.");
 }
 
 async function coreDemosKeepTheirKeyPhrases() {
