@@ -30,6 +30,8 @@ struct fault {
 	extern const struct fault fault_##name;
 #include "commands/faults/faults.def"
 
+/* Returns true, with an error in `err`, for `kill CLIENT --at`.  Only a typed line is rejected. */
+bool kill_delays_client(const struct shell *s, const struct command_line *l, struct buf *err);
 /* Returns the name of the kind's command, or NULL if the kind is a client's action and not a
  * fault. */
 const char *fault_name(enum action_kind kind);

@@ -75,6 +75,8 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p,
 		background_reject(s, j, name);
 		return true;
 	}
+	if (flag_text(p, KILL_FLAG_AT).n)
+		command_note(s, "--at was ignored, because it applies only to members");
 	note_ended_client(s, j, named.job);
 	if (how == KILL_TERM) {
 		j->signaled = named.job->number;
@@ -83,6 +85,21 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p,
 		shell_kill_job(s, named.job, how == KILL_POWER);
 	}
 	return true;
+}
+
+bool kill_delays_client(const struct shell *s, const struct command_line *l, struct buf *err)
+{
+	struct parsed p = {0};
+	struct buf ignored = {0};
+	bool delays = l->row == &cmd_kill && parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
+		      !p.help && p.args.n == 1 && flag_text(&p, KILL_FLAG_AT).n &&
+		      background_named(s, p.args.v[0]).job;
+
+	if (delays)
+		buf_puts(err, "--at applies only to members: omit it to kill the client now");
+	parsed_free(&p);
+	buf_free(&ignored);
+	return delays;
 }
 
 static unsigned count(const bool members[MEMBERS_MAX])
@@ -104,6 +121,8 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	struct endpoint_targets endpoints = endpoint_targets_read(s, p);
 
 	command_end(j);
+	if (flag_bool(p, KILL_FLAG_POWER) && flag_bool(p, KILL_FLAG_TERM))
+		command_note(s, "--term was ignored, because --power was also given");
 	if (kills_client(s, j, p, how))
 		return;
 	if (!command_arguments(s, j, p, 1, MEMBERS_MAX) ||
@@ -118,14 +137,11 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 			     "--at applies only to etcd members, each named once");
 		return;
 	}
-	if (flag_bool(p, KILL_FLAG_POWER) && flag_bool(p, KILL_FLAG_TERM))
-		command_note(s, "--term was ignored, because --power was also given");
 	endpoint_targets_kill(s, &endpoints);
 	kube_strike_targets(s, p, how == KILL_TERM ? KUBE_TERMINATE : KUBE_KILL);
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (members[m - 1])
 			sim_kill(s->w, m, how, at);
-	command_end(j);
 }
 
 enum { RESTART_STATE, RESTART_FORCE, RESTART_FLAGS };

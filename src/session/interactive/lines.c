@@ -6,6 +6,7 @@
  */
 #include "shell/paste/paste.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/faults/faults.h"
 #include "session/script/from.h"
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
@@ -204,16 +205,16 @@ static enum session_result run_command(struct session *s, bool *names_variables,
 {
 	struct line_reader *r = &s->reader;
 	struct player_position start = player_at(s->player);
+	const struct command_line *l = &r->command;
 	size_t printed = out->n;
 
-	if (s->screen && (r->count > 1 || r->command.row == &cmd_source))
+	if (s->screen && (r->count > 1 || l->row == &cmd_source))
 		s->is_reporting = true;
 	s->warned_bytes = err->n;
-	enum session_result result = is_misencoded(s, &r->command, err) ||
-					     needs_endpoints(s, err) ||
-					     !line_reader_check_exit(r, err)
-					 ? SESSION_ERROR
-					 : session_run_parsed(s, &r->command, out, err);
+	bool rejects = is_misencoded(s, l, err) || needs_endpoints(s, err) ||
+		       (r->is_typed && kill_delays_client(player_shell(s->player), l, err)) ||
+		       !line_reader_check_exit(r, err);
+	enum session_result result = rejects ? SESSION_ERROR : session_run_parsed(s, l, out, err);
 
 	if (result == SESSION_ERROR && script_status_is_handled(r)) {
 		tell_host(s, session_error(s, err));

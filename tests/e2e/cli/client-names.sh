@@ -30,6 +30,15 @@ for question in '' '#? Who waits?'; do
 	done
 done
 
+# Earlier releases stored --at with a client, so a script still kills it.
+for name in A r1; do
+	play 'as A lock m &' "kill $name --at=commit" jobs
+	is "a script's --at for $name" "$status $(tail -1 "$work/out")" '0 no background commands or watchers'
+	has "$work/out" 'note: --at was ignored'
+	play 'as A lock m &' "kill $name --power --term"
+	has "$work/out" 'note: --term was ignored'
+done
+
 play 'stepping on' 'as A put k v' 'kill A' 'jobs'
 is 'a held command' "$status $(tail -1 "$work/out")" '0 no background commands or watchers'
 

@@ -166,6 +166,12 @@ class Others(Lines):
         self.assertEqual(self.store('kill S3', lines[0]), {'k': 'v'})
         self.assertIn('host in line 2 is ignored', self.script('kill S3', lines[0]).stderr)
 
+    def test_a_delayed_kill_of_a_client(self):
+        lines = ['kill A --at=commit', 'kill --at send r1', 'kill A --power --at=nonsense']
+        self.assert_rejected_if_typed(lines, '--at applies only to members', 'as A lock m &')
+        lines = ['as S2 lock m &', 'kill S2 --at=commit', 'kill r1 --term']
+        self.assertEqual(self.type(*lines)[1], lines)
+
     def test_an_operator_in_a_typed_key(self):
         lines = ['txn then del a;echo done', 'lock L del a;echo done', 'watch a -- del a;echo done', 'get /a|strings', 'as p del /a|od',
                  'watch /a|strings', 'txn then put a 1 else get a&b']
