@@ -155,5 +155,6 @@ void script_put_read_error(struct buf *err, const char *path, int error, struct 
 	buf_puts(err, path);
 	if (error == EILSEQ)
 		buf_printf(err, ":%zu", text_invalid_line(text));
-	buf_printf(err, ": the script cannot be read (%s)", text_read_error(error));
+	buf_puts(err, error == EACCES ? ":" : ": the script"); /* it may be a directory */
+	buf_printf(err, " cannot be read (%s)", text_read_error(error));
 }

@@ -27,6 +27,19 @@ try run --verify d
 is 'an unreadable script' "$status $(cat out)" '2 5 passed, 1 failed'
 has err d/dangling.scope
 
+# Root reads every directory, unless it gives up its capabilities.
+unprivileged=
+[ "$(id -u)" != 0 ] || unprivileged='setpriv --bounding-set=-all --inh-caps=-all'
+mkdir -m 0 other/closed
+if $unprivileged true 2>/dev/null && ! $unprivileged ls other/closed 2>/dev/null; then
+	$unprivileged "$ETCDSCOPE" run --verify other >out 2>err
+	is 'an unreadable directory' "$? $(cat out)" '2 1 passed, 1 failed'
+	has err 'other/closed: cannot be read (Permission denied)'
+else
+	echo 'skip: this user can read every directory'
+fi
+rmdir other/closed
+
 for mode in --verify --update; do
 	try run $mode other empty
 	is "$mode without scripts" "$status $(cat out)" '2 '
