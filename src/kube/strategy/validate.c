@@ -260,6 +260,22 @@ static void validate_ingress(const struct spot *ingress, const cJSON *old)
 	}
 }
 
+static void validate_quota(const struct spot *quota, const cJSON *old)
+{
+	(void)old;
+	spot_each (limit, AT(quota, "spec.hard"))
+		if (*spot_text(limit) == '-')
+			cause_invalid(limit, "must be greater than or equal to 0");
+}
+
+static void validate_priority(const struct spot *class, const cJSON *old)
+{
+	if (!old && tree_int(class->node, "value") > 1000000000 &&
+	    !bytes_starts(bytes_of(tree_text(class->node, "metadata.name")), BYTES("system-")))
+		cause(AT(class, "value"),
+		      "Forbidden: maximum allowed value of a user defined priority is 1000000000");
+}
+
 static void validate_versions(const struct spot *versions)
 {
 	unsigned stored = 0;
@@ -311,6 +327,8 @@ static const struct rules {
     {"Ingress", NAME_SUBDOMAIN, validate_ingress},
     {"Job", NAME_SUBDOMAIN, validate_job},
     {"PodDisruptionBudget", NAME_SEGMENT, validate_budget},
+    {"ResourceQuota", NAME_SUBDOMAIN, validate_quota},
+    {"PriorityClass", NAME_SUBDOMAIN, validate_priority},
     {"Service", NAME_SERVICE, validate_service},
     {"ConfigMap", NAME_SUBDOMAIN, validate_config_map},
     {"Secret", NAME_SUBDOMAIN, validate_secret},

@@ -1,5 +1,6 @@
 /* kubectl create quota, priorityclass and poddisruptionbudget, and kubectl autoscale.  Their objects are
  * stored, and no controller acts on them. */
+#include "base/go/number.h"
 #include "commands/kubectl/targets.h"
 #include "commands/kubectl/verbs.h"
 #include "kube/strategy/quantity.h"
@@ -55,15 +56,18 @@ static void begin_budget(struct kubectl *k)
 static void set_cpu_target(struct kubectl *k, cJSON *metric)
 {
 	const char *cpu = kubectl_flag(k, "cpu");
-	bool share = !*cpu || strchr(cpu, '%');
+	struct bytes number = {cpu, strcspn(cpu, "%")};
+	int64_t n = kubectl_number(k, "cpu-percent", 0);
+	bool share = !*cpu || cpu[number.n];
 
+	if (cpu[number.n] && (!go_parse_int(number, 10, &n, NULL) || n < 0 || n > INT32_MAX))
+		kubectl_fail(k, "invalid percentage value: %.*s", (int)number.n, number.p);
 	tree_set_text(metric, "type", "Resource");
 	tree_set_text(metric, "resource.name", "cpu");
 	cJSON *target = tree_map(metric, "resource.target");
 	tree_set_text(target, "type", share ? "Utilization" : "AverageValue");
 	if (share)
-		tree_set_int(target, "averageUtilization",
-			     *cpu ? strtoll(cpu, NULL, 10) : kubectl_number(k, "cpu-percent", 0));
+		tree_set_int(target, "averageUtilization", n > 0 ? n : 80); /* the default */
 	else
 		tree_set_textf(target, "averageValue", "%s%s", cpu,
 			       cpu[strspn(cpu, "0123456789")] ? "" : "m");

@@ -27,10 +27,10 @@ static void add_tcp_port(struct kubectl *k, cJSON *service, const char *pair)
 	const char *own = tree_text(parts, "0"), *target = tree_text(parts, "1");
 	int64_t number = 0;
 
-	if (!go_parse_int(bytes_of(own), 10, &number, NULL))
+	if (!go_parse_int(bytes_of(own), 10, &number, NULL) || number < 0)
 		kubectl_fail(k, "strconv.ParseUint: parsing %s: invalid syntax",
 			     kubectl_quote(k, own));
-	if (number > UINT16_MAX || number < 0)
+	if (number > UINT16_MAX)
 		kubectl_fail(k, "strconv.ParseUint: parsing \"%s\": value out of range", own);
 	cJSON *port = add_port(k, service, number, target, "");
 	tree_set_textf(port, "name", "%s%s%s", own, *target ? "-" : "", target);
