@@ -100,12 +100,20 @@ static bool is_stalled(const struct world *w, const struct member *m)
 /* Would a linearizable read succeed?  The member must reach its leader, and the leader a quorum. */
 static bool can_read(const struct world *w, const struct member *m)
 {
-	unsigned leader = world_member_in_cluster(w, m->cluster, raft_lead(m->raft));
+	unsigned leader = world_member_in_cluster(w, m->cluster, raft_lead(m->raft)),
+		 responding = 0;
+	const struct conf_state *conf = server_conf(most_applied_member(w));
 	struct obstacle own = quorum_obstacle(w, m->number);
+	struct obstacle o = leader ? quorum_obstacle(w, leader) : own;
 
+	for (size_t i = 0; i < conf->nvoters; i++) {
+		unsigned voter = world_member_in_cluster(w, m->cluster, conf->voters[i]);
+		responding += voter && !((o.down | o.paused | o.cut_off) >> voter & 1) &&
+			      !is_stalled(w, world_member(w, voter));
+	}
 	return leader && !((own.down | own.paused | own.cut_off) >> leader & 1) &&
 	       raft_lead(world_member(w, leader)->raft) == raft_lead(m->raft) &&
-	       !quorum_obstacle(w, leader).kind && !is_stalled(w, m) &&
+	       responding > o.voters / 2U && !is_stalled(w, m) &&
 	       !is_stalled(w, world_member(w, leader));
 }
 

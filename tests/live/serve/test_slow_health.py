@@ -60,6 +60,18 @@ class Health(SeriesCase):
         self.server.type("wait 1h")
         self.assertEqual(gateway.request(self.server.ports[1], "GET", "/health")[0], 200)
 
+    def test_a_leader_without_a_quorum_of_working_disks(self):
+        leader, stalled, other = self.members
+        leader.lead(self.members)
+        self.hang_wal(stalled)
+        leader.ctl("put", "k", "v")
+        self.server.type("disk S2 --delay=1h", "put k v")
+        self.compare(200, ["/health"])
+        self.hang_wal(other)
+        leader.try_ctl("put", "k", "w", "--command-timeout=300ms")
+        self.server.type("disk S3 --delay=1h", "put k w --endpoints=S1 --command-timeout=100ms", may_fail=True)
+        self.assertEqual([gateway.request(port, "GET", "/health")[0] for port in (self.server.ports[0], leader.port)], [503, 503])
+
     def test_a_leader_whose_fsync_hangs(self):
         stalled = self.members[0]
         stalled.lead(self.members)
