@@ -304,6 +304,13 @@ static void an_exercise_without_answers_has_no_output_or_comment(void **state)
 	     "#! rival put /a 'x # z' # Secret\n#! goal G\n#!   undisturbed\n",
 	     "# T\n#! exercise t safe\nput /a 'x # y'\n#? Q\n#! setup put /b 1 \n"
 	     "#! rival put /a 'x # z' \n#! goal G\n#!   undisturbed\n"},
+	    {"# T\n#! exercise t safe\n#? Q\n#! rival get /a; # Secret\n"
+	     "#! rival X=#; get /a # Secret\n#! goal G\n#!   probe get /a # Secret -> /a #1\n"
+	     "#!   and not probe put /a 'x # -> y'; get /a#b # Secret → *\n",
+	     "# T\n#! exercise t safe\n#? Q\n#! rival get /a; \n"
+	     "#! rival X=#; get /a \n#! goal G\n#!   probe get /a -> /a #1\n"
+	     "#!   and not probe put /a 'x # -> y'; get /a#b → *\n"},
+	    {"# T\n#! exercise t make\n#? Q\n#! goal G\n#!   probe put k #fff -> OK\n", NULL},
 	    {"# T\n#! exercise t make\nput /a 1\n#? Q\n#! goal G\n#!   response get *\n", NULL}};
 
 	(void)state;
@@ -334,6 +341,37 @@ static void assert_same_without_answers(const struct exercise *e)
 		assert_true(bytes_eq(bare->commands.v[k].text, e->commands.v[k].text));
 	exercise_free(bare);
 	buf_free(&text);
+}
+
+static void a_comment_after_any_command_is_removed(void **state)
+{
+	static const char *const lines[] = {
+	    "rival get /a;# Secret",
+	    "rival put /a 1 # it's Secret; put /b 1",
+	    "rival get /a; stop if $VALUE = 1 # Secret",
+	    "rival etcdctl put /a \"#\" # Secret",
+	    "rival txn then 'put /a 1' # \"Secret",
+	    "setup X=1 # Secret",
+	    "or probe put /a 1 & # Secret -> *",
+	    "or probe get /a | grep 1 # Secret -> 1",
+	    "or not probe kill S2;\twait 1\t# Secret # Secret -> *"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(lines); i++) {
+		struct buf source = {0}, text = {0};
+
+		buf_printf(&source,
+			   "# T\n#! exercise t safe\n#? Q\n#! goal G\n#! undisturbed\n#! %s\n",
+			   lines[i]);
+		struct exercise *e = exercise_load("t", buf_bytes(&source));
+
+		assert_same_without_answers(e);
+		exercise_put_without_answers(&text, e);
+		assert_null(strstr(text.p, "Secret"));
+		exercise_free(e);
+		buf_free(&source);
+		buf_free(&text);
+	}
 }
 
 static void every_shipped_exercise_keeps_its_commands_without_answers(void **state)
@@ -427,6 +465,7 @@ int main(void)
 	    cmocka_unit_test(a_command_after_quit_is_kept),
 	    cmocka_unit_test(a_page_without_answers_opens_after_the_set_up),
 	    cmocka_unit_test(an_exercise_without_answers_has_no_output_or_comment),
+	    cmocka_unit_test(a_comment_after_any_command_is_removed),
 	    cmocka_unit_test(every_shipped_exercise_keeps_its_commands_without_answers),
 	    cmocka_unit_test(a_line_of_a_value_does_not_become_a_directive),
 	    cmocka_unit_test(an_undone_line_stays_undone),

@@ -19,5 +19,8 @@ bool parse_command(struct exercise *e, struct bytes text, size_t line);
 /* Marks the exercise as invalid unless each `setup` line defines the variables of the rival and the
  * conditions.  Without such lines, a `$` in a condition is text.  Call it after the last line. */
 void parse_check_variables(struct exercise *e);
+/* Splits a text at the word `->`, or else at the first typographic arrow that an output follows.  Returns
+ * false if it has neither.  Commands have quotes, but patterns do not. */
+bool parse_split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output);
 
 #endif

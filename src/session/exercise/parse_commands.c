@@ -323,9 +323,7 @@ static bool has_joined_arrow(struct bytes text)
 	return false;
 }
 
-/* Splits a text at the word `->`, or else at the first typographic arrow that an output follows.  Returns
- * false if it has neither.  Commands have quotes, but patterns do not. */
-static bool split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output)
+bool parse_split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *output)
 {
 	struct bytes rest = *text, arrow = {0};
 
@@ -364,7 +362,7 @@ static bool parse_operands(struct exercise *e, struct exercise_condition *c, str
 {
 	struct bytes output = BYTES("");
 	bool has_arrow = c->kind != CONDITION_TRACE &&
-			 split_at_arrow(&text, c->kind == CONDITION_PROBE, &output);
+			 parse_split_at_arrow(&text, c->kind == CONDITION_PROBE, &output);
 
 	c->output = has_arrow ? keep(e, output) : BYTES("*");
 	text = without_outer_whitespace(text);

@@ -2,31 +2,48 @@
 
 #include "base/split.h"
 #include "session/attempt/pattern.h"
+#include "session/exercise/parse.h"
 #include "session/script/scope.h"
-#include "shell/interpreter/syntax/words.h"
+#include "shell/paste/paste.h"
 
-/* Returns a line of commands up to its comment. */
+/* Returns a valid line of one or more commands up to the first `#` at which all are complete. */
 static struct bytes without_comment(struct bytes line)
 {
-	size_t n = 0, length;
+	struct pasted syntax = {.is_program = true};
+	struct pasted_commands all = {0}, before = {0};
+	struct buf ignored = {0};
+	struct bytes start = {line.p, 0};
 
-	for (; n < line.n; n += length) {
-		length = words_raw_length((struct bytes){line.p + n, line.n - n});
-		if (length == 1 && line.p[n] == '#')
+	pasted_read(&syntax, line, &all, &ignored);
+	for (size_t last = all.v.n - 1; start.n < line.n; start.n++)
+		if (line.p[start.n] == '#' && pasted_read(&syntax, start, &before, &ignored) &&
+		    before.v.n == all.v.n &&
+		    bytes_eq(pasted_command(&before, last), pasted_command(&all, last)))
 			break;
-	}
-	return (struct bytes){line.p, n};
+	pasted_free(&syntax);
+	pasted_commands_free(&all);
+	pasted_commands_free(&before);
+	buf_free(&ignored);
+	return start;
 }
 
 /* line begins with `#!`. */
 static void put_directive(struct buf *out, struct bytes line)
 {
-	struct bytes rest = {line.p + 2, line.n - 2}, keyword = pattern_next_word(&rest);
+	struct bytes rest = {line.p + 2, line.n - 2}, keyword = pattern_next_word(&rest), output;
 
-	if (bytes_is(keyword, "rival") || bytes_is(keyword, "setup"))
-		buf_put_bytes(out, without_comment(line));
-	else if (!bytes_is(keyword, "hint"))
+	while (bytes_is(keyword, "and") || bytes_is(keyword, "or") || bytes_is(keyword, "not"))
+		keyword = pattern_next_word(&rest);
+	struct bytes commands = rest;
+
+	if (bytes_is(keyword, "rival") || bytes_is(keyword, "setup") ||
+	    (bytes_is(keyword, "probe") && parse_split_at_arrow(&commands, true, &output))) {
+		buf_add(out, line.p, line.n - rest.n);
+		buf_put_bytes(out, without_comment(commands));
+		buf_add(out, rest.p + commands.n, rest.n - commands.n);
+	} else if (!bytes_is(keyword, "hint")) {
 		buf_put_bytes(out, line);
+	}
 }
 
 void exercise_put_without_answers(struct buf *out, const struct exercise *e)
