@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "base/text.h"
 #include "session/player/exercises.h"
 #include "session/player/insert.h"
 #include "session/script/rows.h"
@@ -176,28 +175,12 @@ void player_return_to_exercise(struct player *p)
 
 /* --- a copy of the script */
 
-/* Appends the arguments of a command as one line of text. */
-static void put_said(struct buf *out, struct bytes command)
-{
-	struct command_line l = {0};
-	const char *separator = "";
-
-	if (command_line_peek(&l, command))
-		for (size_t i = 0; i < l.nargs; i++)
-			for (struct bytes rest = l.args[i], line; scope_next_line(&rest, &line);) {
-				buf_puts(out, separator);
-				text_safe(out, line, false);
-				separator = " ";
-			}
-	command_line_free(&l);
-}
-
 /* As a command, the text of `say` would appear in CLIENT.  The new items point into `texts`. */
 static void narrate_says(struct scope *s, struct buf *texts)
 {
 	for (size_t i = 0; i < s->items.n; i++)
 		if (scope_item_is_say(&s->items.v[i])) {
-			put_said(texts, s->items.v[i].text);
+			player_put_said(texts, s->items.v[i].text);
 			buf_putc(texts, '\n');
 		}
 	struct bytes rest = buf_bytes(texts), text;

@@ -73,6 +73,8 @@ struct bytes player_annotations(const struct player *p, size_t branch, size_t le
  * nothing, unless each is a `#`, `#?` or `#=` line with its newline. */
 bool player_restore_annotations(struct player *p, size_t left, struct bytes lines);
 
+/* Appends the arguments of a `say` or `ask` as one line of safe text (look.c). */
+void player_put_said(struct buf *out, struct bytes command);
 /* Returns a new player at the start of the current branch's script, with p's title and interrupt
  * flag.  Each `say` is narration in it.  Free it with player_free.  Returns NULL if the branch is empty. */
 struct player *player_copy_script(const struct player *p);

@@ -161,19 +161,42 @@ void player_set_title(struct player *p, const char *title)
 
 /* --- story */
 
-/* The texts of one kind from input i to input end, a line each. */
+void player_put_said(struct buf *out, struct bytes command)
+{
+	struct command_line l = {0};
+	const char *separator = "";
+
+	if (command_line_peek(&l, command))
+		for (size_t i = 0; i < l.nargs; i++)
+			for (struct bytes rest = l.args[i], line; scope_next_line(&rest, &line);) {
+				buf_puts(out, separator);
+				text_safe(out, line, false);
+				separator = " ";
+			}
+	command_line_free(&l);
+}
+
+/* The texts of one kind from input i to input end, a line each.  Narration includes the text of each
+ * `say` and `ask`. */
 static const char *collect(const struct player *p, struct buf *out, enum item_kind kind, size_t i,
 			   size_t end)
 {
 	buf_clear(out);
 	for (; i < end; i++) {
 		const struct input *in = p->b->inputs.v[i];
-		if (in->kind != kind)
+		bool is_said = kind == ITEM_NARRATION && in->row && in->row->annotates;
+
+		if (in->kind != kind && !is_said)
 			continue;
 		if (out->n)
 			buf_putc(out, '\n');
-		buf_put_bytes(out,
-			      kind == ITEM_COMMAND ? scope_shown(input_text(in)) : input_text(in));
+		if (is_said && strcmp(in->row->annotates, "#?") == 0)
+			buf_puts(out, "? ");
+		if (is_said)
+			player_put_said(out, input_text(in));
+		else
+			buf_put_bytes(out, kind == ITEM_COMMAND ? scope_shown(input_text(in))
+								: input_text(in));
 	}
 	return buf_str(out);
 }

@@ -61,6 +61,21 @@ has said-key.html 'SPOILER "two" of three'
 has said-key.html 'a\b c'
 rm said.html said-key.html
 
+story() # script, step
+{
+	printf '%s\n' "demo $1" "goto $2" 'show story' | "$ETCDSCOPE" repl | sed 's/^ *//; /^$/d'
+}
+
+printf '%s\n' 'say Welcome.' '#? First?' '# Before.' 'put a 1 && say "One; two."' 'get a || say Skipped.' \
+	'#?' 'ask Why?' >told.scope
+is 'say in a set-up' "$(story told.scope 0)" 'Welcome.
+? First?'
+is 'say in a step' "$(story told.scope 1)" 'Before.
+One; two.'
+is 'ask in a step' "$(story told.scope 2)" '? Why?'
+printf '%s\n' 'put a 1' 'say Stored.' >unasked.scope
+is 'say in a script without questions' "$(story unasked.scope 2)" 'Stored.'
+
 in_demo mine.scope 'export sheet.txt --worksheet\nexport both.html --worksheet --answer-key\nnew\nexport left.html --worksheet'
 has out 'ends in .html'
 has out 'expected `export'
