@@ -296,6 +296,8 @@ void notes_put_search(struct buf *out, const struct exercise *e, const struct se
 
 void notes_put_hint(struct buf *out, const struct exercise *e, const struct attempt *a, size_t hint)
 {
+	if (!e->hints.n)
+		buf_puts(out, "note: This exercise has no hints.\n");
 	if (hint <= e->hints.n)
 		buf_printf(out, "note: Hint %zu of %zu: %s\n", hint, e->hints.n,
 			   e->hints.v[hint - 1]);

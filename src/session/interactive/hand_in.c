@@ -101,7 +101,7 @@ bool session_hand_in(struct session *s, const char *path, struct buf *err)
 	buf_puts(&text, SOLUTIONS_HEADING "\n" RELEASE_LINE "\n");
 	size_t count = put_solutions(&text, s);
 	if (!count)
-		buf_puts(err, "no exercise is solved yet: `exercise` lists them");
+		buf_puts(err, "no exercise is solved yet");
 	bool ok = count && replace_file(path, buf_bytes(&text), err);
 	if (ok) {
 		grade_each_solution(&s->exercises, buf_bytes(&text),

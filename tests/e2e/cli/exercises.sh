@@ -57,6 +57,7 @@ has "$work/err" 'no solution will count, since --grade says: the file is too lar
 rm -r "$solutions"
 repl "save --solutions $work/all.scope --force"
 has "$work/err" 'no exercise is solved yet'
+is "advice that fails in a students' page, which may have no exercise" "$(grep -c 'lists them' "$work/err")" 0
 has "$work/all.scope" 'exercise swap'
 
 # Solutions that cannot be stored are handed in too.  A file in a directory's place stops root as well.
@@ -162,4 +163,14 @@ echo 'stop S1' >"$work/stop.scope"
 try run "$work/stop.scope"
 is 'stop outside a program' "$status" 2
 has "$work/err" '`kill S1` stops a member'
+
+for kind in predict make repair safe; do
+	printf '%s\n' '# Bare' "#! exercise bare $kind" '#? Task' '#! goal G' '#!   probe get a -> a 1' >"$work/bare.scope"
+	repl "demo $work/bare.scope" 'show screen'
+	is "a notice before hint in $kind" "$(grep -c 'no hints' "$work/out")" 0
+	repl "demo $work/bare.scope" hint 'show screen'
+	is "the note and GOALS after hint in $kind" "$(grep -c 'This exercise has no hints' "$work/out")" 2
+done
+repl 'exercise 3' hint hint hint 'show screen'
+is 'the notice after the last hint' "$(grep -c 'no hints' "$work/out")" 0
 finish

@@ -83,6 +83,8 @@ static void add_hints(struct reader *r)
 {
 	struct player_hint hint = player_hint(r->s->p);
 
+	if (hint.shown && !r->e->hints.n)
+		add(r, LOOK_ADVICE, RANK_ASKED_FOR, "This exercise has no hints.");
 	for (size_t i = 1; i <= hint.seen; i++)
 		buf_printf(add(r, i == hint.shown ? LOOK_ADVICE : LOOK_ASIDE,
 			       i == hint.shown ? RANK_ASKED_FOR : RANK_ZOOMED, ""),
