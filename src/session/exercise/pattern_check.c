@@ -82,7 +82,7 @@ static bool rejects_arguments(const struct command_row *row, struct bytes words)
 	struct buf line = {0};
 
 	if (row->group != GROUP_ETCDCTL || row->is_program || row == &cmd_lock ||
-	    (row->arguments && strstr(row->arguments, "@member")))
+	    row_takes(row, "@member"))
 		return false;
 	buf_printf(&line, "%s -- ", row->name);
 	size_t at = line.n;

@@ -509,7 +509,7 @@ void command_each_endpoint(struct shell *s, struct job *j, bool all_members)
 /* For a command that also takes a client, names one that it would accept. */
 static void suggest_client(const struct shell *s, const struct job *j, struct buf *out)
 {
-	if (!j->row->arguments || !strstr(j->row->arguments, "@job"))
+	if (!row_takes(j->row, "@job"))
 		return;
 	for (size_t i = 0; i < s->bg.n; i++) {
 		const char *client = s->bg.v[i]->client;

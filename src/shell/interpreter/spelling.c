@@ -74,25 +74,21 @@ static void put_value(struct speller *s, value_normalizer *normalize, struct byt
 		buf_put_bytes(&s->text, value);
 }
 
-static bool takes(const struct command_row *row, const char *kind)
-{
-	return row->arguments && strstr(row->arguments, kind);
-}
-
 static bool takes_members(const struct command_row *row)
 {
-	return row->group == GROUP_FAULTS || takes(row, "@member") || takes(row, "@process");
+	return row->group == GROUP_FAULTS || row_takes(row, "@member") ||
+	       row_takes(row, "@process");
 }
 
 static bool takes_clients(const struct command_row *row)
 {
-	return takes(row, "@job") || takes(row, "@watcher");
+	return row_takes(row, "@job") || row_takes(row, "@watcher");
 }
 
 /* In a list of processes a comma means the same as a space.  In a partition it joins a group. */
 static char normal_separator(const struct command_row *row)
 {
-	return takes(row, "@process") ? ' ' : ',';
+	return row_takes(row, "@process") ? ' ' : ',';
 }
 
 /* Returns false, and appends nothing, unless the word names a running command or a watcher.  A

@@ -237,6 +237,12 @@ static inline bool row_asks_api_server(const struct command_row *row)
 	return row->group != GROUP_ETCDCTL && row->is_program;
 }
 
+/* Whether an argument may be of a kind of `arguments`, such as "@member". */
+static inline bool row_takes(const struct command_row *row, const char *kind)
+{
+	return row->arguments && strstr(row->arguments, kind);
+}
+
 /* The registered commands, in the order of `help`; i < command_count(). */
 const struct command_row *command_at(size_t i);
 size_t command_count(void);

@@ -91,16 +91,10 @@ bool settings_fit_store(const struct config *cfg, struct buf *message)
 	return true;
 }
 
-/* These faults also apply to processes that are not members. */
-static bool takes_any_process(const struct command_row *row)
-{
-	return row->arguments && strstr(row->arguments, "@process");
-}
-
 bool command_needs_raft(const struct command_row *row, const struct parsed *p, struct buf *message)
 {
 	const char *argument = row->sets && p->args.n ? member_setting_named(p->args.v[0]) : NULL;
-	bool needs = argument || (row->group == GROUP_FAULTS && !takes_any_process(row));
+	bool needs = argument || (row->group == GROUP_FAULTS && !row_takes(row, "@process"));
 
 	for (size_t i = 0; i < sizeof about_raft / sizeof *about_raft && !needs; i++) {
 		argument = about_raft[i].argument;
