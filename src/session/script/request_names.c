@@ -1,7 +1,5 @@
 #include "session/script/request_names.h"
 
-#include "commands/faults/faults.h"
-#include "commands/simulator/rows.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/background.h"
 
@@ -16,8 +14,7 @@ void request_names_ask(struct request_names *n, const struct world *w)
 /* Returns the command's operand of the form rN; NULL if it names no request. */
 static const struct bytes *request_of(const struct command_line *l)
 {
-	bool takes_request = l->row == &cmd_kill || l->row == &cmd_interrupt ||
-			     l->row == &cmd_terminate || l->row == &cmd_why;
+	bool takes_request = l->row && (row_takes(l->row, "@job") || row_takes(l->row, "@watcher"));
 	uint64_t number;
 
 	for (size_t i = 0; takes_request && i < l->nargs; i++)

@@ -104,7 +104,7 @@ script 'put a 1' '#? q' 'lock L &' 'lock L &' 'interrupt r2'
 expect 'run repl demo' 0
 expect 'source pipe' 2 ':5: r2 means another request'
 has out 'as NAME'
-for command in 'kill r2 --power' 'terminate r2 || true' 'why r2'; do
+for command in 'kill r2 --power' 'terminate r2 || true' 'why r2' 'drop r2' 'stall r2' 'resume r2'; do
 	script 'put a 1' '#? q' 'lock L &' 'lock L &' "$command"
 	expect 'source pipe' 2 'r2 means another request'
 done
