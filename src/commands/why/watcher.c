@@ -159,7 +159,7 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 
 /* "w1" and "w1", or for the watcher of a `lock` or `elect`, "r2's watcher" and "r2". */
 struct watcher_name {
-	char subject[64], argument[24];
+	char subject[104], argument[64];
 };
 
 /* NULL: it is not the watcher of a background command. */
@@ -175,11 +175,15 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 {
 	const struct job *waiter = waiter_of(s, k);
 	struct watcher_name name;
+	struct buf word = {0};
 
-	if (waiter)
-		snprintf(name.argument, sizeof name.argument, "r%" PRIu64, waiter->number);
+	if (waiter && !waiter->number)
+		why_put_job_name(&word, waiter);
 	else
-		snprintf(name.argument, sizeof name.argument, "w%" PRIu32, k->number);
+		buf_printf(&word, "%c%" PRIu64, waiter ? 'r' : 'w',
+			   waiter ? waiter->number : k->number);
+	snprintf(name.argument, sizeof name.argument, "%s", buf_str(&word));
+	buf_free(&word);
 	snprintf(name.subject, sizeof name.subject, "%s%s%s",
 		 k->actor ? "The API server's watch " : "", name.argument,
 		 waiter ? "'s watcher" : "");

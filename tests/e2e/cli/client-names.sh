@@ -39,6 +39,9 @@ for name in A r1; do
 	has "$work/out" 'note: --term was ignored'
 done
 
+play 'as A lock m &' 'as B lock m &' '#? Who waits?' 'drop B' 'why B'
+has "$work/out" "B's watcher is disconnected and gets no events. \`resume B\` reconnects it"
+
 play 'stepping on' 'as A put k v' 'kill A' 'jobs'
 is 'a held command' "$status $(tail -1 "$work/out")" '0 no background commands or watchers'
 
