@@ -236,9 +236,10 @@ class Run:
             block = "".join(self.real_line(l) + "\n" for l in command.block)
             # `end` stands for the empty line that ends the last part, and the end of the input
             stdin = (block + "\n").encode("utf-8", "surrogateescape")
-        env = dict(self.member.env)
-        if any(w.startswith(b"--endpoints") for w in words):
-            del env["ETCDCTL_ENDPOINTS"]  # etcdctl refuses both
+        env = dict(self.member.env, ETCDCTL_COMMAND_TIMEOUT="25s", ETCDCTL_DIAL_TIMEOUT="25s")  # a busy machine exceeds the defaults
+        for flag, variable in (b"--endpoints", "ENDPOINTS"), (b"--command-timeout", "COMMAND_TIMEOUT"), (b"--dial-timeout", "DIAL_TIMEOUT"):
+            if any(w.startswith(flag) for w in words):
+                del env["ETCDCTL_" + variable]  # etcdctl rejects both
         try:
             done = subprocess.run([b"etcdctl"] + words, env=env, cwd=self.member.dir, input=stdin or b"", timeout=30,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
