@@ -147,6 +147,14 @@ static void put_step(struct buf *out, const char *function, const struct differe
 	buf_puts(out, "END\n}\n");
 }
 
+/* `reason` has no single quote. */
+static void put_skip(struct buf *out, struct bytes key, const char *reason)
+{
+	buf_puts(out, "\nIFS= read -r key <<'END'\n");
+	text_quote(out, key);
+	buf_printf(out, "\nEND\nskip '%s'\n", reason);
+}
+
 void diff_script_begin(struct buf *out)
 {
 	buf_puts(out, script_functions);
@@ -215,7 +223,7 @@ static const char *find_obstacle(const struct difference *d, const cJSON *live, 
 	if (differ_in(live, wanted, "spec.persistentVolumeReclaimPolicy") &&
 	    tree_is(live, "spec.persistentVolumeReclaimPolicy", "Retain"))
 		return "its volume would no longer be retained";
-	if (tree_is(wanted, "spec.persistentVolumeClaimRetentionPolicy.whenScaled", "Delete") &&
+	if (tree_is(wanted, CLAIM_POLICY "whenScaled", "Delete") &&
 	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||
 	     differ_in(live, wanted, "spec.ordinals.start")))
 		return SCALES_DOWN;
@@ -229,19 +237,14 @@ static void add_object(struct diff_script *script, const struct change *old,
 	struct bytes key = old ? from->ops->head(from, old).key : to->ops->head(to, new).key;
 	cJSON *live = restore_read_object(from, old), *wanted = restore_read_object(to, new);
 	bool generated = is_generated(key, live) || ((live || !old) && is_generated(key, wanted));
-	struct buf *out = script->call->out;
 
 	if (!live)
 		live = read_before_corruption(from, old);
-	const char *obstacle = restore_deletes_claims(from, key, wanted)
-				   ? SCALES_DOWN
-				   : find_obstacle(d, live, wanted);
+	const char *obstacle = find_obstacle(d, live, wanted);
 	if (generated || d->old.lease) { /* an Event keeps changing, and expires by itself */
 		script->generated++;
 	} else if (obstacle) {
-		buf_puts(out, "\nIFS= read -r key <<'END'\n");
-		text_quote(out, key);
-		buf_printf(out, "\nEND\nskip '%s'\n", obstacle);
+		put_skip(script->call->out, key, obstacle);
 	} else if (!d->new.lease) {
 		restore_plan_add_put(&script->plan, new, old);
 	} else if (to->ops->fetch(to, new, &d->new)) { /* the reads above have invalidated it */
@@ -310,6 +313,10 @@ static bool put_objects(struct diff_script *script)
 		const struct restore_item *item = &plan->items.v[i];
 		struct difference d = {0};
 
+		if (item->left_out) {
+			put_skip(script->call->out, item->last.key, item->left_out);
+			continue;
+		}
 		fetched = fetch_difference(script, item->replaced, item->value, &d);
 		if (fetched)
 			add_to_group(script, &group, &steps, item, d);

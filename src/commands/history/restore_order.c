@@ -9,9 +9,9 @@
  *    that owner, find the owner's owner in its cache of deleted objects, and delete the owner again.
  * 5. A claim that rule 4 would leave to a race comes first instead, without its owner.  So does every
  *    claim of a StatefulSet: they may not fit into its transaction, and it adopts them again.
- * 6. A StatefulSet whose owner is missing is written without it.  Otherwise it could adopt claims just
- *    before it is deleted, and they would be deleted with it.  An owner that an observed store lacks
- *    counts as missing.
+ * 6. A StatefulSet whose owner is missing is written without it.  Otherwise it could adopt Pods and
+ *    claims just before it is deleted, and they would be deleted with it.  One that owns its claims
+ *    loses every owner, because that may be gone when the script runs.
  *
  * Manifests have no owners, and kubectl needs the Namespace first.
  */
@@ -119,7 +119,8 @@ static bool is_racing(const struct restore_item *item, const struct store *targe
 	struct buf ns = {0};
 
 	if (!is_claim(item->last.key))
-		return item->owner == OWNER_MISSING &&
+		return (item->owner == OWNER_MISSING ||
+			(item->owns_claims && item->owner != OWNER_NONE)) &&
 		       bytes_is(key_path_of(item->last.key).resource, "statefulsets");
 	restore_put_namespace_key(&ns, item->last.key);
 	bool racing = tree_find(item->identity, "ownerReferences", "kind", "StatefulSet") ||
@@ -130,11 +131,12 @@ static bool is_racing(const struct restore_item *item, const struct store *targe
 
 static bool detach_if_racing(struct restore_item *item, const struct store *target)
 {
-	item->detached = !item->replaced && !item->encrypted && is_racing(item, target);
-	if (item->detached) {
+	item->detached =
+	    !item->replaced && !item->encrypted && !item->left_out && is_racing(item, target);
+	if (item->detached && is_claim(item->last.key))
 		item->family = own_family(item);
+	if (item->detached)
 		item->owner = OWNER_NONE;
-	}
 	return item->detached;
 }
 
@@ -165,7 +167,7 @@ static void check_unselected_claims(struct restore_plan *plan, const struct owne
 		const cJSON *metadata = tree_get(claim, "metadata");
 		struct restore_item *owner = restored_owner(owners, metadata);
 		if (owner && !head.deleted && tree_get(metadata, "deletionTimestamp"))
-			owner->left_out = "left out: it would replace its terminating claims with "
+			owner->left_out = "it would replace its terminating claims with "
 					  "empty ones; `diff --script` restores them too";
 		else if (owner && head.deleted &&
 			 !names_find(&owners->uids, uid_of(metadata), &number))
@@ -241,6 +243,7 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct restore_item *item = &plan->items.v[i];
 		item->owner = owner_state_of(item, &owners);
+		item->left_out = restore_find_claim_risk(plan, target, item, format);
 		item->family =
 		    format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
 		/* kubectl fails if a controller creates `default` at the same moment. */

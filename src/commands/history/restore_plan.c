@@ -3,8 +3,6 @@
  * gets the last version from before its own termination and that of its namespace. */
 #include "commands/history/restore_plan.h"
 
-#include <inttypes.h>
-
 #include "base/names.h"
 #include "base/text.h"
 #include "kube/object/key_path.h"
@@ -62,28 +60,6 @@ void restore_put_namespace_key(struct buf *out, struct bytes key)
 	buf_put_bytes(out, path.root);
 	buf_puts(out, "namespaces/");
 	buf_put_bytes(out, path.ns);
-}
-
-static bool has_pod(const struct store *s, struct key_path set, uint64_t ordinal)
-{
-	struct buf key = {0};
-
-	buf_printf(&key, "%.*spods/%.*s/%.*s-%" PRIu64, (int)set.root.n, set.root.p, (int)set.ns.n,
-		   set.ns.p, (int)set.name.n, set.name.p, ordinal);
-	bool found = store_has_key(s, buf_bytes(&key));
-	buf_free(&key);
-	return found;
-}
-
-bool restore_deletes_claims(const struct store *target, struct bytes key, const cJSON *set)
-{
-	uint64_t start = (uint64_t)tree_int(set, "spec.ordinals.start");
-
-	return tree_is(set, "spec.persistentVolumeClaimRetentionPolicy.whenScaled", "Delete") &&
-	       !store_has_key(target, key) &&
-	       (has_pod(target, key_path_of(key), start - 1) ||
-		has_pod(target, key_path_of(key),
-			start + (uint64_t)tree_int(set, "spec.replicas")));
 }
 
 /* The first terminating version of the namespace, if it was terminating at this change; else NULL. */
@@ -158,6 +134,7 @@ static void add_item(struct restore_plan *plan, struct restore_item item)
 		tree_set(item.identity, "uid", tree_copy(object, "metadata.uid"));
 		tree_set(item.identity, "ownerReferences",
 			 tree_copy(object, "metadata.ownerReferences"));
+		item.owns_claims = tree_is(object, CLAIM_POLICY "whenDeleted", "Delete");
 	}
 	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;
 	if (item.stage == STAGE_NAMESPACE && item.replaced) /* it may be terminating until then */
@@ -228,16 +205,6 @@ static void require(struct restore_plan *plan, const struct store *target, struc
 	buf_clear(key);
 }
 
-static void check_scaling(const struct restore_plan *plan, const struct store *target,
-			  struct restore_item *item)
-{
-	cJSON *set = restore_read_object(plan->store, item->value);
-
-	if (restore_deletes_claims(target, item->last.key, set))
-		item->left_out = "left out: " SCALES_DOWN;
-	cJSON_Delete(set);
-}
-
 void restore_plan_check(struct restore_plan *plan, const struct store *target)
 {
 	struct names covered = {0};
@@ -252,8 +219,6 @@ void restore_plan_check(struct restore_plan *plan, const struct store *target)
 		struct key_path p = key_path_of(plan->items.v[i].last.key);
 		if (restore_is_plain(&plan->items.v[i]))
 			continue;
-		if (bytes_is(p.resource, "statefulsets"))
-			check_scaling(plan, target, &plan->items.v[i]);
 		if (p.ns.n) {
 			restore_put_namespace_key(&key, plan->items.v[i].last.key);
 			require(plan, target, &covered, &key);

@@ -9,7 +9,8 @@
 /* Controllers create these from their owners. */
 #define GENERATED_KINDS BYTES("po,rs,job,endpointslices,controllerrevisions")
 
-#define SCALES_DOWN "it would scale down, and delete claims"
+#define CLAIM_POLICY "spec.persistentVolumeClaimRetentionPolicy."
+#define SCALES_DOWN "it could scale down, and delete claims"
 
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
 
@@ -31,8 +32,9 @@ struct restore_item {
 	cJSON *identity;  /* uid and ownerReferences; NULL: it is not a readable object */
 	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
+	bool owns_claims;     /* a StatefulSet whose deletion deletes its claims */
 	bool detached;	      /* the script writes it without its ownerReferences */
-	const char *left_out; /* the warning if `undelete` must not write it; else NULL */
+	const char *left_out; /* why it must not be restored; else NULL */
 	enum owner_state owner;
 	enum restore_stage stage;
 	/* A family is an object and the dependents that the script writes with it or after it. */
@@ -59,8 +61,8 @@ void restore_plan_add(struct restore_plan *plan, const struct change *c);
 /* Adds a put that is written as it is, in place of the target's put `replaced`, which may be NULL. */
 void restore_plan_add_put(struct restore_plan *plan, const struct change *put,
 			  const struct change *replaced);
-/* Warns of missing namespaces and CRDs, and leaves out a StatefulSet that would delete claims.
- * `target` is the store that the items will be written to, as far as it is known. */
+/* Warns of missing namespaces and CRDs.  `target` is the store that the items will be written to, as
+ * far as it is known. */
 void restore_plan_check(struct restore_plan *plan, const struct store *target);
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text);
 /* Warns if some values are encrypted, so that their owners are unknown. */
@@ -74,15 +76,19 @@ const struct change *restore_termination_start(const struct store *s,
 bool restore_precedes(const struct store *s, const struct change *a, const struct change *b);
 /* The caller frees the object.  NULL: c is NULL, or its value is not a readable object. */
 cJSON *restore_read_object(const struct store *s, const struct change *c);
-/* Returns true if `set`, a StatefulSet that the target lacks, would adopt a Pod beyond its replicas, and
- * delete it with its claims.  `set` may be NULL, or of another kind. */
-bool restore_deletes_claims(const struct store *target, struct bytes key, const cJSON *set);
 /* Appends the key of the namespace of an object. */
 void restore_put_namespace_key(struct buf *out, struct bytes key);
 
+/* restore_claims.c */
+
+/* Returns why the item, a StatefulSet that the target lacks, could delete the target's claims.  The
+ * text is static.  NULL: it cannot, or the item is anything else.  Its `owner` must be set. */
+const char *restore_find_claim_risk(const struct restore_plan *plan, const struct store *target,
+				    const struct restore_item *item, enum restore_format format);
+
 /* restore_order.c */
 
-/* Finds the owners, and sorts the items. */
+/* Finds the owners, leaves out what could delete claims, and sorts the items. */
 void restore_plan_order(struct restore_plan *plan, const struct store *target,
 			enum restore_format format);
 /* Returns true if the value is neither a Kubernetes object nor encrypted, so it has no family. */

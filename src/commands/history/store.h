@@ -32,7 +32,7 @@ struct store;
 struct store_ops {
 	/* Returns the next change in order of revision, and advances the cursor. */
 	const struct change *(*next)(const struct store *s, struct change_cursor *cursor);
-	/* Appends the puts that are current at a readable revision, in order of key. */
+	/* Appends the puts that are current at a readable revision or INT64_MAX, in order of key. */
 	void (*list)(const struct store *s, struct key_range range, int64_t rev, change_list *out);
 	/* Returns the key's last change at or below `rev`, which may be a deletion. */
 	const struct change *(*newest)(const struct store *s, struct bytes key, int64_t rev);

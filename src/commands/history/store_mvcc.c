@@ -26,7 +26,7 @@ static void list(const struct store *s, struct key_range range, int64_t rev, cha
 {
 	struct row_list found = {0};
 
-	mvcc_range(s->data, range, rev, 0, &found);
+	mvcc_range(s->data, range, rev == INT64_MAX ? s->revision : rev, 0, &found);
 	for (size_t i = 0; i < found.rows.n; i++)
 		vec_push(out, change_of(found.rows.v[i]));
 	vec_free(&found.rows);

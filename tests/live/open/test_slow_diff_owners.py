@@ -1,5 +1,6 @@
 """The restore scripts give the garbage collector no reason to delete an object.  live/real/kube_rollback.py has the real one."""
 
+import base64
 import json
 import re
 import subprocess
@@ -13,6 +14,8 @@ CLAIM = "PersistentVolumeClaim"
 TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 NO_DELETION, UID, OWNERS = "the script deletes no Kubernetes object", "its UID would change", "its owners would change"
 UNREADABLE, BLOCKED = "one of its values is encrypted or cannot be decoded", "an object of its transaction has changed"
+SCALES_DOWN, KEEPS_OWNER, NO_KEY = "it could scale down, and delete claims", "it is encrypted, so it would keep an owner", "it cannot be decrypted"
+AES_KEY = bytes(range(32))
 
 
 def key_of(kind, name):
@@ -40,6 +43,19 @@ def claims(owner, count=2, **fields):
     return objects(*((CLAIM, "data-%d" % n, owner) for n in range(count)), controller=True, **fields)
 
 
+def set_with_policy(owner=None, replicas=2, start=0, **policy):
+    """Its claims are named data-db-N."""
+    return objects(("StatefulSet", "db", owner), spec={"persistentVolumeClaimRetentionPolicy": policy, "replicas": replicas, "ordinals": {"start": start},
+                                                       "volumeClaimTemplates": [{"metadata": {"name": name}} for name in ("logs", "data")]})
+
+
+def encrypted(state):
+    """As the provider aescbc of an API server stores the values."""
+    iv = bytes(16)
+    command = ["openssl", "enc", "-aes-256-cbc", "-K", AES_KEY.hex(), "-iv", iv.hex()]
+    return {key: b"k8s:enc:aescbc:v1:k:" + iv + subprocess.check_output(command, input=value.encode()) for key, value in state.items()}
+
+
 def namespace(**metadata):
     return {NAMESPACE: json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "d", "uid": "ns", **metadata}})}
 
@@ -63,7 +79,7 @@ class Owners(ScriptCase):
         self.client = self.etcd.client()
 
     def state(self, at=0):
-        return {kv[1].decode(): kv[5].decode() for kv in self.client.call("KV/Range", {1: "/", 2: "0", 4: at}).all(2)}
+        return {kv[1].decode(): kv[5].decode("latin-1") for kv in self.client.call("KV/Range", {1: "/", 2: "0", 4: at}).all(2)}
 
     def store(self, state):
         self.client.call("KV/DeleteRange", {1: "/", 2: "0"})
@@ -151,7 +167,7 @@ class Owners(ScriptCase):
 
         for spec in {"replicas": 1}, {"replicas": 2, "ordinals": {"start": 1}}:
             self.write_rollback(scaled("Delete", **spec), scaled("Retain", replicas=2))
-            self.check_skipped({"it would scale down, and delete claims": stateful_set()})
+            self.check_skipped({SCALES_DOWN: stateful_set()})
         self.check_rollback(scaled("Retain", replicas=1), scaled("Delete", replicas=2))
         self.check_rollback(scaled("Delete", replicas=2), scaled("Delete", replicas=1))
 
@@ -254,16 +270,61 @@ class Owners(ScriptCase):
             self.check_skipped({"its volume would no longer be retained": volume(policy)})
             self.check_rollback(volume("Retain"), volume(policy))
 
-    def test_a_stateful_set_adopts_no_pod_whose_claims_it_would_delete(self):
-        for policy, start, pod, returns in ("Delete", 0, 1, False), ("Delete", 1, 0, False), ("Delete", 0, 0, True), ("Retain", 0, 1, True):
-            good = stateful_set(spec={"persistentVolumeClaimRetentionPolicy": {"whenScaled": policy}, "replicas": 1, "ordinals": {"start": start}})
-            for command in "diff end %d --script", "undelete --rev=%d":
-                target = self.store({**good, **objects(("Secret", "s", None))})
-                self.store(objects(("Pod", "db-%d" % pod, None)))
-                self.write_script(*(command % target).split(), "--kind=sts,secrets")
-                state = self.run_script(int(not returns and "diff" in command))[-1]
-                self.assertEqual(key_of("StatefulSet", "db") in state, returns)
-                self.assertEqual("it would scale down" in (self.home / "diff.sh").read_text(), not returns)
+    def check_set_returns(self, good, live, reason, *options):
+        """Deletes the StatefulSet, and restores it by both scripts.  `reason` begins the text with which they leave it out, or is None."""
+        key = key_of("StatefulSet", "db")
+        for command in "diff end %d --script", "undelete --rev=%d":
+            target = self.store({**good, **objects(("Secret", "s", None))})
+            self.store(live)
+            self.write_script(*options, *(command % target).split(), "--kind=sts,secrets")
+            state = self.run_script(int(bool(reason) and "diff" in command))[-1]
+            self.assertEqual(key in state, not reason)
+            if reason:
+                self.assertIn("skip '" + reason if "diff" in command else "/db: left out: " + reason, (self.home / "diff.sh").read_text())
+        return state.get(key)
+
+    def test_a_stateful_set_adopts_no_claim_that_it_would_delete_by_scaling(self):
+        for policy, start, claim, reason in (("Delete", 0, "data-db-2", SCALES_DOWN), ("Delete", 0, "logs-db-17", SCALES_DOWN), ("Delete", 5, "data-db-0", SCALES_DOWN),
+                                             ("Delete", 5, "data-db-6", None), ("Delete", 0, "data-db-old-2", None), ("Delete", 0, "data-my-db-2", None),
+                                             ("Retain", 0, "data-db-2", None)):
+            with self.subTest(policy=policy, start=start, claim=claim):
+                self.check_set_returns(set_with_policy(start=start, whenScaled=policy), objects((CLAIM, claim, None)), reason)
+
+    def test_every_front_end_leaves_out_a_stateful_set_that_would_scale_down(self):
+        good, live = {**set_with_policy(whenScaled="Delete"), **objects(("ConfigMap", "c", None))}, objects((CLAIM, "data-db-2", None))
+        target = self.store(good)
+        self.store(live)
+        self.write_script("undelete", "--rev=%d" % target, "-n", "d", "-o", "yaml")
+        self.assertEqual(re.findall(r"(?m)^kind: (.*)", (self.home / "diff.sh").read_text()), ["ConfigMap"])
+        puts = ["put %s '%s'\n" % pair for pair in (*good.items(), *live.items())]
+        connect = ["connect", endpoints([self.etcd]), "--rev=%d" % target, "--prefix=/registry/st"]  # it does not see the claim
+        for mode, lines in (connect, ""), (["repl"], "".join(puts) + "del /registry/st --prefix\n"):
+            out = subprocess.check_output([ETCDSCOPE, *mode], input=lines + "diff end %d --script\n" % target, env=self.environment, text=True)
+            self.assertIn("skip '%s'" % SCALES_DOWN, out)
+
+    def test_a_stateful_set_that_owns_its_claims_returns_without_its_owner(self):
+        """The owner may be deleted before the script runs."""
+        top = objects(("Widget", "top", None))
+        for policy in "Delete", "Retain":
+            value = self.check_set_returns({**top, **set_with_policy("top", whenDeleted=policy)}, top, None)
+            self.assertEqual("ownerReferences" in json.loads(value)["metadata"], policy == "Retain")
+
+    def test_it_still_shares_the_transaction_of_that_owner(self):
+        top = objects(("Widget", "top", None))
+        self.write_rollback({**top, **set_with_policy("top", whenDeleted="Delete")}, {})
+        state, = self.run_script()
+        self.assertEqual([json.loads(value) for value in state.values()],
+                         [json.loads(value) for value in {**set_with_policy(whenDeleted="Delete"), **top}.values()])
+
+    def test_an_encrypted_stateful_set_adopts_no_claim_that_it_could_delete(self):
+        provider = {"aescbc": {"keys": [{"name": "k", "secret": base64.b64encode(AES_KEY).decode()}]}}
+        (self.home / "keys.json").write_text(json.dumps({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
+                                                         "resources": [{"resources": ["*.*"], "providers": [provider]}]}))
+        own, other, keys = objects((CLAIM, "data-db-0", None)), objects((CLAIM, "other", None)), ["--encryption-provider-config=keys.json"]
+        for owner, policy, live, options, reason in (("top", "Delete", own, keys, KEEPS_OWNER), ("top", "Delete", other, keys, None), ("top", "Retain", own, keys, None),
+                                                     (None, "Delete", own, keys, None), (None, "Retain", own, [], NO_KEY), ("top", "Delete", {}, [], None)):
+            with self.subTest(owner=owner, policy=policy, live=list(live), options=options):
+                self.check_set_returns(encrypted(set_with_policy(owner, whenDeleted=policy)), live, reason, *options)
 
     def test_the_script_of_connect_leaves_out_a_missing_owner_too(self):
         target = self.store(objects(("Widget", "top", None), ("StatefulSet", "db", "top")))

@@ -178,7 +178,7 @@ def namespace(case: Case) -> None:
 def scaled_up(case: Case) -> None:
     revision = case.apply_set(1, "Delete")
     case.apply_set(2, "Delete")
-    case.run(case.rollback(revision, "--kind=sts"), 1, "it would scale down")
+    case.run(case.rollback(revision, "--kind=sts"), 1, "it could scale down")
 
 
 def orphaned_pods(case: Case) -> None:
@@ -186,20 +186,31 @@ def orphaned_pods(case: Case) -> None:
     revision = case.apply_set(1, "Delete")
     case.apply_set(2, "Delete")
     case.kubectl("delete sts db --cascade=orphan")
-    case.run(case.rollback(revision, "--kind=sts"), 1, "it would scale down")
+    case.run(case.rollback(revision, "--kind=sts"), 1, "it could scale down")
     case.wait_until_idle()
     case.check("the claims", case.claims(), case.expected)
     case.apply_set(2, "Delete")
 
 
-def missing_owner(case: Case) -> None:
-    """The StatefulSet returns without the ConfigMap that owned it, and finds live claims."""
+def orphan_claims_of_owned_set(case: Case) -> int:
+    """Deletes a StatefulSet that the ConfigMap `top` owns, and keeps its claims.  Returns a revision from before."""
     case.kubectl("create configmap top")
     uid = case.listed("cm --field-selector=metadata.name=top")[0]["metadata"]["uid"]
     revision = case.apply_set(ownerReferences=[{"apiVersion": "v1", "kind": "ConfigMap", "name": "top", "uid": uid}])
     case.kubectl("delete sts db --cascade=orphan")
+    return revision
+
+
+def missing_owner(case: Case) -> None:
+    revision = orphan_claims_of_owned_set(case)
     case.kubectl("delete configmap top")
     case.run(case.rollback(revision, "--kind=sts"), 0)
+
+
+def owner_deleted_later(case: Case) -> None:
+    script = case.rollback(orphan_claims_of_owned_set(case), "--kind=sts")
+    case.kubectl("delete configmap top")
+    case.run(script, 0)
 
 
 def retained_volume(case: Case) -> None:
@@ -259,7 +270,7 @@ def main() -> None:
     cleanup.enter_context(Kubelet())
     cases = []
     for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  orphaned_pods, missing_owner, retained_volume, new_image, large):
+                  orphaned_pods, missing_owner, owner_deleted_later, retained_volume, new_image, large):
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
         print("%s: the scripts have run" % cases[-1].ns, flush=True)

@@ -48,6 +48,18 @@ static void warn_of_rival(struct restore_plan *plan, const struct restore_item *
 	buf_free(&text);
 }
 
+static bool warn_if_left_out(struct restore_plan *plan, const struct restore_item *item)
+{
+	struct buf text = {0};
+
+	if (!item->left_out)
+		return false;
+	buf_printf(&text, "left out: %s", item->left_out);
+	restore_plan_warn(plan, item->last.key, text.p);
+	buf_free(&text);
+	return true;
+}
+
 static void put_comment(struct buf *out, struct restore_plan *plan, const struct restore_item *item)
 {
 	buf_puts(out, "# ");
@@ -237,12 +249,10 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 	if (item->value && !plan->store->ops->fetch(plan->store, item->value, &kv))
 		item->value = NULL;
 	if (item->terminating && item->encrypted)
-		item->left_out = "left out: only a terminating version is left, and it is "
+		item->left_out = "only a terminating version is left, and it is "
 				 "encrypted; `undelete -o yaml` restores it";
-	if (item->left_out) {
-		restore_plan_warn(plan, item->last.key, item->left_out);
+	if (warn_if_left_out(plan, item))
 		return false;
-	}
 	while (!restore_group_add(&t->group, item, 1, 2 * kv.key.n + kv.value.n))
 		end_transaction(out, t);
 	warn_of_rival(plan, item);
@@ -341,6 +351,8 @@ size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)
 		buf_puts(out, "# Made from a DAMAGED file: values may be old, wrong or missing.\n");
 	for (size_t i = 0; i < plan->items.n; i++) {
 		const struct restore_item *item = &plan->items.v[i];
+		if (warn_if_left_out(plan, item))
+			continue;
 		cJSON *object =
 		    item->value && !is_generated(item) ? read_whole_object(plan, item) : NULL;
 		if (object || !item->value)
