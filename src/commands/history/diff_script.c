@@ -220,8 +220,7 @@ static const char *find_obstacle(const struct difference *d, const cJSON *live, 
 		return "its owners would change";
 	if (differ_in(live, wanted, "spec.claimRef.uid"))
 		return "its claim would change";
-	if (differ_in(live, wanted, "spec.persistentVolumeReclaimPolicy") &&
-	    tree_is(live, "spec.persistentVolumeReclaimPolicy", "Retain"))
+	if (differ_in(live, wanted, RECLAIM_POLICY) && tree_is(live, RECLAIM_POLICY, "Retain"))
 		return "its volume would no longer be retained";
 	if (tree_is(wanted, CLAIM_POLICY "whenScaled", "Delete") &&
 	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||

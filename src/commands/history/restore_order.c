@@ -46,7 +46,7 @@ static struct bytes uid_of(const cJSON *reference)
 	return bytes_of(tree_text(reference, "uid"));
 }
 
-/* Adds the UIDs of the target's objects that have the name of some owner. */
+/* Adds the UIDs of the target's objects that have the name of some owner or claimRef. */
 static void find_existing_owners(const struct restore_plan *plan, const struct store *target,
 				 struct names *uids)
 {
@@ -54,9 +54,13 @@ static void find_existing_owners(const struct restore_plan *plan, const struct s
 	change_list live = {0};
 	uint32_t ignored;
 
-	for (size_t i = 0; i < plan->items.n; i++)
-		tree_each (owner, plan->items.v[i].identity, "ownerReferences")
+	for (size_t i = 0; i < plan->items.n; i++) {
+		const cJSON *identity = plan->items.v[i].identity;
+		tree_each (owner, identity, "ownerReferences")
 			add_name(&wanted, bytes_of(tree_text(owner, "name")));
+		if (tree_get(identity, "claimRef"))
+			add_name(&wanted, bytes_of(tree_text(identity, "claimRef.name")));
+	}
 	if (wanted.ends.n)
 		target->ops->list(target, (struct key_range){BYTES("/"), BYTES("0")},
 				  target->revision, &live);
@@ -94,6 +98,15 @@ static enum owner_state owner_state_of(const struct restore_item *item, const st
 		if (names_find(&owners->uids, uid_of(owner), &ignored))
 			return OWNER_EXISTS;
 	return tree_first(item->identity, "ownerReferences") ? OWNER_MISSING : OWNER_NONE;
+}
+
+/* Returns true if the item is an absent volume that Kubernetes would release, and then erase. */
+static bool would_be_reclaimed(const struct restore_item *item, const struct owners *owners)
+{
+	struct bytes claim = uid_of(tree_get(item->identity, "claimRef"));
+	uint32_t ignored;
+
+	return claim.n && !item->replaced && !names_find(&owners->uids, claim, &ignored);
 }
 
 static struct family own_family(const struct restore_item *item)
@@ -244,6 +257,9 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		struct restore_item *item = &plan->items.v[i];
 		item->owner = owner_state_of(item, &owners);
 		item->left_out = restore_find_claim_risk(plan, target, item, format);
+		if (format == RESTORE_SCRIPT && would_be_reclaimed(item, &owners))
+			item->left_out =
+			    "its claim was not found, so Kubernetes could delete its data";
 		item->family =
 		    format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
 		/* kubectl fails if a controller creates `default` at the same moment. */

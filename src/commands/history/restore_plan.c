@@ -134,6 +134,9 @@ static void add_item(struct restore_plan *plan, struct restore_item item)
 		tree_set(item.identity, "uid", tree_copy(object, "metadata.uid"));
 		tree_set(item.identity, "ownerReferences",
 			 tree_copy(object, "metadata.ownerReferences"));
+		if (tree_is(object, RECLAIM_POLICY, "Delete") ||
+		    tree_is(object, RECLAIM_POLICY, "Recycle"))
+			tree_set(item.identity, "claimRef", tree_copy(object, "spec.claimRef"));
 		item.owns_claims = tree_is(object, CLAIM_POLICY "whenDeleted", "Delete");
 	}
 	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;

@@ -10,6 +10,7 @@
 #define GENERATED_KINDS BYTES("po,rs,job,endpointslices,controllerrevisions")
 
 #define CLAIM_POLICY "spec.persistentVolumeClaimRetentionPolicy."
+#define RECLAIM_POLICY "spec.persistentVolumeReclaimPolicy"
 #define SCALES_DOWN "it could scale down, and delete claims"
 
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
@@ -29,7 +30,9 @@ struct restore_item {
 	struct change_head last;       /* the change by which the key was selected */
 	const struct change *value;    /* NULL: it is compacted */
 	const struct change *replaced; /* the put that the script overwrites; NULL: none */
-	cJSON *identity;  /* uid and ownerReferences; NULL: it is not a readable object */
+	/* uid, ownerReferences, and the claimRef of a volume that is not retained; NULL: it is not a
+	 * readable object */
+	cJSON *identity;
 	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
 	bool owns_claims;     /* a StatefulSet whose deletion deletes its claims */
@@ -88,7 +91,7 @@ const char *restore_find_claim_risk(const struct restore_plan *plan, const struc
 
 /* restore_order.c */
 
-/* Finds the owners, leaves out what could delete claims, and sorts the items. */
+/* Finds the owners, leaves out what could delete claims or data, and sorts the items. */
 void restore_plan_order(struct restore_plan *plan, const struct store *target,
 			enum restore_format format);
 /* Returns true if the value is neither a Kubernetes object nor encrypted, so it has no family. */

@@ -270,6 +270,21 @@ class Owners(ScriptCase):
             self.check_skipped({"its volume would no longer be retained": volume(policy)})
             self.check_rollback(volume("Retain"), volume(policy))
 
+    def test_no_volume_returns_to_be_reclaimed(self):
+        """Its disk may have been retained later, and be in use by a new volume."""
+        old, new, reason = objects((CLAIM, "data@old", None)), objects((CLAIM, "data@new", None)), "its claim was not found"
+        for policy, live, kinds, returns in (("Delete", new, "", False), ("Recycle", {}, "", False), ("Retain", new, "", True),
+                                             ("Delete", old, "", True), ("Delete", {}, ",pvc", True)):
+            volume = objects(("PersistentVolume", "pv", None), spec={"persistentVolumeReclaimPolicy": policy, "claimRef": {"name": "data", "uid": "data@old"}})
+            for command in "diff end %d --script", "undelete --rev=%d --missing-in=new.db":
+                with self.subTest(policy=policy, live=live, command=command):
+                    target = self.store({**old, **volume, **objects(("Secret", "s", None))})
+                    self.store(live)
+                    self.etcd.ctl("snapshot", "save", str(self.home / "new.db"))
+                    self.write_script("new.db", *(command % target).split(), "--kind=pv,secrets" + kinds)
+                    state = self.run_script(int(not returns and "diff" in command))[-1]
+                    self.assertEqual((volume.keys() <= state.keys(), reason in (self.home / "diff.sh").read_text()), (returns, not returns))
+
     def check_set_returns(self, good, live, reason, *options):
         """Deletes the StatefulSet, and restores it by both scripts.  `reason` begins the text with which they leave it out, or is None."""
         key = key_of("StatefulSet", "db")

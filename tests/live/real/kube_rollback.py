@@ -214,10 +214,12 @@ def owner_deleted_later(case: Case) -> None:
 
 
 def retained_volume(case: Case) -> None:
-    """The volume was set to Retain before its claim was deleted."""
+    """The volume was set to Retain before its claim was deleted.  In the end it is deleted too, and its directory stays."""
     def phase():
         return kubectl("get pv data -o jsonpath={.status.phase}")
 
+    os.mkdir("volume")
+    write("volume/data", "")
     spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": "manual"}
     volume = {**spec, "capacity": {"storage": "1Gi"}, "persistentVolumeReclaimPolicy": "Delete", "hostPath": {"path": os.path.abspath("volume")}}
     for kind, fields in ("PersistentVolume", volume), ("PersistentVolumeClaim", {**spec, "resources": {"requests": {"storage": "1Gi"}}}):
@@ -231,6 +233,11 @@ def retained_volume(case: Case) -> None:
     case.run(ours("now.db", "diff end %d --script --kind=pv" % revision), 1, "no longer be retained")
     case.wait_until_idle()
     case.check("the volume's phase", phase(), "Released")
+    case.kubectl("delete pv data")
+    case.member.ctl("snapshot", "save", "now.db")
+    case.run(ours("now.db", "diff end %d --script --kind=pv" % revision), 1, "its claim was not found")
+    case.wait_until_idle()
+    case.check("the volume's files", os.listdir("volume"), ["data"])
 
 
 def new_image(case: Case) -> None:
