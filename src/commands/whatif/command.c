@@ -63,11 +63,8 @@ static struct bytes typed_command(const struct job *j, const struct parsed *p)
 
 static void put_client(struct buf *out, const struct job *j)
 {
-	if (!j->client)
-		return;
-	buf_puts(out, "as ");
-	spelling_put_word(out, bytes_of(j->client));
-	buf_putc(out, ' ');
+	if (j->client)
+		spelling_put_as(out, bytes_of(j->client));
 }
 
 /* The command that follows the word whatif, without whatif's own flags. */

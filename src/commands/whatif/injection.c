@@ -122,11 +122,7 @@ void injected_put_line(struct buf *out, const struct command_line *l, unsigned m
 
 	while (flags_end < l->nargs && !bytes_is(l->args[flags_end], "--"))
 		flags_end++;
-	if (l->client.n) {
-		buf_puts(out, "as ");
-		spelling_put_word(out, l->client);
-		buf_putc(out, ' ');
-	}
+	spelling_put_as(out, l->client);
 	buf_puts(out, l->row->name);
 	put_words(out, l->args, flags_end, !member);
 	if (member)

@@ -79,11 +79,7 @@ static void put_filters(const struct command_line *l, struct buf *out)
 
 static void put_words(struct passwords *p, const struct command_line *l, struct buf *out)
 {
-	if (l->client.n) {
-		buf_puts(out, "as ");
-		spelling_put_word(out, l->client);
-		buf_putc(out, ' ');
-	}
+	spelling_put_as(out, l->client);
 	buf_puts(out, l->row->name);
 	for (size_t i = 0, end = end_of_flags(l); i < l->nargs; i++)
 		put_argument(p, l->args[i], password_at(l, i, end), out);

@@ -239,11 +239,7 @@ static bool put_command(struct buf *out, struct program_memory *m, const struct 
 	struct buf word = {0};
 	bool ok = true;
 
-	if (l->client.n) {
-		buf_puts(out, "as ");
-		spelling_put_word(out, l->client);
-		buf_putc(out, ' ');
-	}
+	spelling_put_as(out, l->client);
 	buf_puts(out, l->row->name);
 	for (size_t i = 0; ok && i < l->nargs; i++) {
 		ok = expand(&word, m, l->args[i]);

@@ -338,3 +338,12 @@ void spelling_put_word(struct buf *out, struct bytes word)
 		words_put_quoted(out, word);
 	}
 }
+
+void spelling_put_as(struct buf *out, struct bytes client)
+{
+	if (!client.n)
+		return;
+	buf_puts(out, "as ");
+	spelling_put_word(out, client);
+	buf_putc(out, ' ');
+}

@@ -45,5 +45,7 @@ value_normalizer normal_lease_id, normal_integer, normal_capitals;
 void spelling_put_flags(struct buf *out, const struct parsed *p);
 /* Appends a word as it must be typed: in quotes, unless it needs none. */
 void spelling_put_word(struct buf *out, struct bytes word);
+/* Appends `as CLIENT` and a space, as they must be typed; nothing if the name is empty. */
+void spelling_put_as(struct buf *out, struct bytes client);
 
 #endif
