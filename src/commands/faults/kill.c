@@ -69,7 +69,7 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p,
 	struct named_command named = background_named(s, name);
 	uint64_t n;
 
-	if (!named.count && !background_number(name, &n))
+	if (!named.count && !background_number(name, 'r', &n))
 		return false;
 	if (!named.job) {
 		background_reject(s, j, name);

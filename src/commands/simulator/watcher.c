@@ -1,4 +1,5 @@
 /* watcher: a watch with what etcd's API can do beyond etcdctl; informer, which lists first. */
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/watch_start.h"
 
 enum {
@@ -45,15 +46,6 @@ static bool read_filter(struct shell *s, struct job *j, struct bytes filter,
 			      (int)filter.n, filter.p);
 }
 
-static bool is_number_of_watcher(struct bytes name)
-{
-	size_t i = 1;
-
-	while (i < name.n && name.p[i] >= '0' && name.p[i] <= '9')
-		i++;
-	return name.n > 1 && name.p[0] == 'w' && i == name.n;
-}
-
 static bool read_name(struct shell *s, struct job *j, struct bytes name, struct watch_options *o)
 {
 	bool plain = true;
@@ -62,7 +54,7 @@ static bool read_name(struct shell *s, struct job *j, struct bytes name, struct 
 		return true;
 	for (size_t i = 0; i < name.n; i++)
 		plain = plain && name.p[i] > ' ' && name.p[i] < 0x7f;
-	if (!plain || name.n > 32 || is_number_of_watcher(name))
+	if (!plain || name.n > 32 || background_number(name, 'w', &(uint64_t){0}))
 		return command_refuse(s, j,
 				      "invalid --name \"%.*s\": expected at most 32 ASCII "
 				      "characters without spaces, and not a name such as w1",

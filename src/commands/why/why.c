@@ -251,13 +251,11 @@ static const char *quorum_clause(const struct shell *s, const struct job *j)
 static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
 {
 	uint64_t n = 0;
-	bool is_numbered = name.n > 1 && strchr("wr", name.p[0]) &&
-			   go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL) &&
+	bool is_numbered = (background_number(name, 'w', &n) || background_number(name, 'r', &n)) &&
 			   n && n <= UINT32_MAX;
-	struct named_command named = background_named(s, name);
 	const struct watch_client *k = world_watch(
 	    s->w, is_numbered && name.p[0] == 'w' ? (uint32_t)n : command_find_watcher(s, name));
-	const struct job *j = named.job;
+	const struct job *j = background_named(s, name).job;
 
 	if (!is_numbered && !k && !j)
 		return false;

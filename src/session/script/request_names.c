@@ -18,7 +18,7 @@ static const struct bytes *request_of(const struct command_line *l)
 	uint64_t number;
 
 	for (size_t i = 0; takes_request && i < l->nargs; i++)
-		if (background_number(l->args[i], &number))
+		if (background_number(l->args[i], 'r', &number))
 			return &l->args[i];
 	return NULL;
 }

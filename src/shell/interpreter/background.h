@@ -15,8 +15,8 @@ struct named_command {
 /* Looks up a background command by rN, or a command or watcher by its client's name.  The names of
  * requests, watchers, members, endpoints and Kubernetes components hide those of clients. */
 struct named_command background_named(const struct shell *s, struct bytes name);
-/* Reads a name such as r4.  Returns false if the word has another form. */
-bool background_number(struct bytes name, uint64_t *number);
+/* Reads a name such as r4 or w1, which begins with `letter`.  Returns false if the word has another form. */
+bool background_number(struct bytes name, char letter, uint64_t *number);
 /* Iterates over the unfinished commands that have a number, oldest first.  Start with *position at 0.
  * Returns NULL after the last one. */
 const struct job *background_next(const struct shell *s, size_t *position);

@@ -4,9 +4,9 @@
 #include "shell/interpreter/background.h"
 #include "sim/cluster/client/endpoint.h"
 
-bool background_number(struct bytes name, uint64_t *number)
+bool background_number(struct bytes name, char letter, uint64_t *number)
 {
-	return name.n > 1 && name.p[0] == 'r' &&
+	return name.n > 1 && name.p[0] == letter &&
 	       go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, number, NULL);
 }
 
@@ -38,11 +38,9 @@ static bool hides_client(const struct world *w, struct bytes name)
 {
 	uint64_t number;
 
-	return (bytes_starts(name, BYTES("w")) &&
-		go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &number, NULL)) ||
-	       bytes_is(name, "leader") || bytes_is(name, "follower") ||
-	       world_member_named(w, name) || endpoint_named(w, name) ||
-	       kube_target_named(w, name).index;
+	return background_number(name, 'w', &number) || bytes_is(name, "leader") ||
+	       bytes_is(name, "follower") || world_member_named(w, name) ||
+	       endpoint_named(w, name) || kube_target_named(w, name).index;
 }
 
 /* A helper has no text, and a watch that is still being created counts as its watcher. */
@@ -57,7 +55,7 @@ struct named_command background_named(const struct shell *s, struct bytes name)
 	struct named_command found = {0};
 	uint64_t number;
 
-	if (background_number(name, &number)) {
+	if (background_number(name, 'r', &number)) {
 		found.job = background_find(s, number);
 		found.count = found.job != NULL;
 		return found;

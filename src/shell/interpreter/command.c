@@ -622,11 +622,10 @@ bool command_lease(struct shell *s, struct job *j, struct bytes text, int64_t *i
 /* The watcher wN, also if it has ended; NULL: there was none. */
 static const struct watch_client *numbered_watcher(const struct shell *s, struct bytes name)
 {
-	uint64_t n = 0;
-	bool named = name.n > 1 && name.p[0] == 'w' &&
-		     go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, &n, NULL);
+	uint64_t n;
 
-	return named && n < FIRST_RELAY ? world_watch(s->w, (uint32_t)n) : NULL;
+	return background_number(name, 'w', &n) && n < FIRST_RELAY ? world_watch(s->w, (uint32_t)n)
+								   : NULL;
 }
 
 bool command_watcher_never_was(const struct shell *s, struct bytes name)

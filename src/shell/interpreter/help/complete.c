@@ -130,7 +130,7 @@ static void offer_processes(struct asking *a)
 static void offer_client(struct asking *a, const char *client)
 {
 	if (a->shell && client && is_plain(bytes_of(client)) &&
-	    !background_number(bytes_of(client), &(uint64_t){0}) &&
+	    !background_number(bytes_of(client), 'r', &(uint64_t){0}) &&
 	    background_named(a->shell, bytes_of(client)).count == 1)
 		offer_text(a, client);
 }
