@@ -284,18 +284,15 @@ static void add_to_group(struct diff_script *script, struct restore_group *group
 			 const struct restore_item *item, struct difference d)
 {
 	size_t bytes = 3 * d.new.key.n + d.old.value.n + d.new.value.n;
-	struct buf detached = {0};
+	struct buf edited = {0};
 
 	while (!restore_group_add(group, item, item->replaced ? 2 : 1, bytes)) {
 		put_group(script->call->out, steps);
 		*group = (struct restore_group){0};
 	}
-	if (item->detached) {
-		revive_without_owners(&detached, d.new.value);
-		d.new.value = buf_bytes(&detached);
-	}
+	d.new.value = restore_edit_value(item, d.new.value, &edited);
 	put_step(steps, "$step", &d, false);
-	buf_free(&detached);
+	buf_free(&edited);
 }
 
 static bool put_objects(struct diff_script *script)

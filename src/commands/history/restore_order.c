@@ -12,6 +12,7 @@
  * 6. A StatefulSet whose owner is missing is written without it.  Otherwise it could adopt Pods and
  *    claims just before it is deleted, and they would be deleted with it.  One that owns its claims
  *    loses every owner, because that may be gone when the script runs.
+ * 7. A volume gets the policy Retain, because its claim may be gone too, and its disk in use by another.
  *
  * Manifests have no owners, and kubectl needs the Namespace first.
  */
@@ -46,7 +47,7 @@ static struct bytes uid_of(const cJSON *reference)
 	return bytes_of(tree_text(reference, "uid"));
 }
 
-/* Adds the UIDs of the target's objects that have the name of some owner or claimRef. */
+/* Adds the UIDs of the target's objects that have the name of some owner. */
 static void find_existing_owners(const struct restore_plan *plan, const struct store *target,
 				 struct names *uids)
 {
@@ -54,13 +55,9 @@ static void find_existing_owners(const struct restore_plan *plan, const struct s
 	change_list live = {0};
 	uint32_t ignored;
 
-	for (size_t i = 0; i < plan->items.n; i++) {
-		const cJSON *identity = plan->items.v[i].identity;
-		tree_each (owner, identity, "ownerReferences")
+	for (size_t i = 0; i < plan->items.n; i++)
+		tree_each (owner, plan->items.v[i].identity, "ownerReferences")
 			add_name(&wanted, bytes_of(tree_text(owner, "name")));
-		if (tree_get(identity, "claimRef"))
-			add_name(&wanted, bytes_of(tree_text(identity, "claimRef.name")));
-	}
 	if (wanted.ends.n)
 		target->ops->list(target, (struct key_range){BYTES("/"), BYTES("0")},
 				  target->revision, &live);
@@ -98,15 +95,6 @@ static enum owner_state owner_state_of(const struct restore_item *item, const st
 		if (names_find(&owners->uids, uid_of(owner), &ignored))
 			return OWNER_EXISTS;
 	return tree_first(item->identity, "ownerReferences") ? OWNER_MISSING : OWNER_NONE;
-}
-
-/* Returns true if the item is an absent volume that Kubernetes would release, and then erase. */
-static bool would_be_reclaimed(const struct restore_item *item, const struct owners *owners)
-{
-	struct bytes claim = uid_of(tree_get(item->identity, "claimRef"));
-	uint32_t ignored;
-
-	return claim.n && !item->replaced && !names_find(&owners->uids, claim, &ignored);
 }
 
 static struct family own_family(const struct restore_item *item)
@@ -216,6 +204,24 @@ static void check_absent_claims(struct restore_plan *plan, const struct store *t
 	vec_free(&all);
 }
 
+static void retain_volumes(struct restore_plan *plan)
+{
+	size_t retained = 0;
+
+	for (size_t i = 0; i < plan->items.n; i++) {
+		struct restore_item *item = &plan->items.v[i];
+		if (item->reclaimable && item->encrypted)
+			item->left_out = "it is encrypted, so it cannot get the policy Retain, and "
+					 "Kubernetes could delete its data";
+		retained += item->reclaimable && !item->left_out;
+	}
+	if (retained)
+		buf_printf(&plan->warnings,
+			   "volumes that are restored with the policy Retain, so that Kubernetes "
+			   "keeps their data: %zu\n",
+			   retained);
+}
+
 static int by_family(const void *a, const void *b)
 {
 	const struct restore_item *x = a, *y = b;
@@ -257,9 +263,6 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		struct restore_item *item = &plan->items.v[i];
 		item->owner = owner_state_of(item, &owners);
 		item->left_out = restore_find_claim_risk(plan, target, item, format);
-		if (format == RESTORE_SCRIPT && would_be_reclaimed(item, &owners))
-			item->left_out =
-			    "its claim was not found, so Kubernetes could delete its data";
 		item->family =
 		    format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
 		/* kubectl fails if a controller creates `default` at the same moment. */
@@ -273,6 +276,8 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		    "claims and StatefulSets that are restored without their ownerReferences, "
 		    "so that the garbage collector keeps them: %zu\n",
 		    detached);
+	if (format == RESTORE_SCRIPT)
+		retain_volumes(plan);
 	if (plan->revision)
 		check_absent_claims(plan, target, &owners);
 	else

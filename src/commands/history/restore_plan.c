@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
+#include "kube/object/revive.h"
 
 cJSON *restore_read_object(const struct store *s, const struct change *c)
 {
@@ -134,11 +135,11 @@ static void add_item(struct restore_plan *plan, struct restore_item item)
 		tree_set(item.identity, "uid", tree_copy(object, "metadata.uid"));
 		tree_set(item.identity, "ownerReferences",
 			 tree_copy(object, "metadata.ownerReferences"));
-		if (tree_is(object, RECLAIM_POLICY, "Delete") ||
-		    tree_is(object, RECLAIM_POLICY, "Recycle"))
-			tree_set(item.identity, "claimRef", tree_copy(object, "spec.claimRef"));
 		item.owns_claims = tree_is(object, CLAIM_POLICY "whenDeleted", "Delete");
 	}
+	if (!item.replaced && bytes_is(key_path_of(item.last.key).resource, "persistentvolumes"))
+		item.reclaimable =
+		    object ? !tree_is(object, RECLAIM_POLICY, "Retain") : item.encrypted;
 	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;
 	if (item.stage == STAGE_NAMESPACE && item.replaced) /* it may be terminating until then */
 		item.stage = STAGE_DEFINITION;
@@ -163,6 +164,16 @@ void restore_plan_add_put(struct restore_plan *plan, const struct change *put,
 
 	add_item(plan, (struct restore_item){
 			   .last = s->ops->head(s, put), .value = put, .replaced = replaced});
+}
+
+struct bytes restore_edit_value(const struct restore_item *item, struct bytes value,
+				struct buf *edited)
+{
+	if (item->detached)
+		revive_without_owners(edited, value);
+	else if (item->reclaimable)
+		revive_retained(edited, value);
+	return edited->n ? buf_bytes(edited) : value;
 }
 
 void restore_plan_warn_of_unread(struct restore_plan *plan)

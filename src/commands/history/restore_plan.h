@@ -10,7 +10,6 @@
 #define GENERATED_KINDS BYTES("po,rs,job,endpointslices,controllerrevisions")
 
 #define CLAIM_POLICY "spec.persistentVolumeClaimRetentionPolicy."
-#define RECLAIM_POLICY "spec.persistentVolumeReclaimPolicy"
 #define SCALES_DOWN "it could scale down, and delete claims"
 
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
@@ -30,13 +29,12 @@ struct restore_item {
 	struct change_head last;       /* the change by which the key was selected */
 	const struct change *value;    /* NULL: it is compacted */
 	const struct change *replaced; /* the put that the script overwrites; NULL: none */
-	/* uid, ownerReferences, and the claimRef of a volume that is not retained; NULL: it is not a
-	 * readable object */
-	cJSON *identity;
+	cJSON *identity;  /* uid and ownerReferences; NULL: it is not a readable object */
 	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
-	bool owns_claims;     /* a StatefulSet whose deletion deletes its claims */
-	bool detached;	      /* the script writes it without its ownerReferences */
+	bool owns_claims; /* a StatefulSet whose deletion deletes its claims */
+	bool reclaimable; /* a volume to create, whose policy may let Kubernetes delete its data */
+	bool detached;	  /* the script writes it without its ownerReferences */
 	const char *left_out; /* why it must not be restored; else NULL */
 	enum owner_state owner;
 	enum restore_stage stage;
@@ -79,6 +77,9 @@ const struct change *restore_termination_start(const struct store *s,
 bool restore_precedes(const struct store *s, const struct change *a, const struct change *b);
 /* The caller frees the object.  NULL: c is NULL, or its value is not a readable object. */
 cJSON *restore_read_object(const struct store *s, const struct change *c);
+/* Returns the item's value as a script writes it: `value`, or an edited copy in the empty `edited`. */
+struct bytes restore_edit_value(const struct restore_item *item, struct bytes value,
+				struct buf *edited);
 /* Appends the key of the namespace of an object. */
 void restore_put_namespace_key(struct buf *out, struct bytes key);
 

@@ -3,7 +3,7 @@
 #include "etcd/api/pb.h"
 #include "kube/object/object.h"
 
-enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1 };
+enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1, OBJECT_SPEC = 2, VOLUME_RECLAIM_POLICY = 5 };
 enum { DELETION_TIMESTAMP = 9, DELETION_GRACE_PERIOD = 10, OWNER_REFERENCES = 13, FINALIZERS = 14 };
 
 static bool is_added_by_deletion(struct bytes finalizer)
@@ -35,29 +35,41 @@ static void undo_deletion(cJSON *object)
 	}
 }
 
-static bool is_deletion_field(struct pb_field f)
+/* Returns true if the field is not to be copied.  It may append a replacement to `out`. */
+typedef bool field_editor(struct buf *out, struct pb_field f);
+
+static bool drop_deletion_field(struct buf *out, struct pb_field f)
 {
+	(void)out;
 	return f.number == DELETION_TIMESTAMP || f.number == DELETION_GRACE_PERIOD ||
 	       (f.number == FINALIZERS && is_added_by_deletion(f.bytes));
 }
 
-static bool is_owner_field(struct pb_field f)
+static bool drop_owner_field(struct buf *out, struct pb_field f)
 {
+	(void)out;
 	return f.number == OWNER_REFERENCES;
 }
 
-/* path leads to the metadata, and ends with 0. */
+static bool replace_policy_field(struct buf *out, struct pb_field f)
+{
+	if (f.number == VOLUME_RECLAIM_POLICY)
+		pb_put_bytes(out, VOLUME_RECLAIM_POLICY, BYTES("Retain"));
+	return f.number == VOLUME_RECLAIM_POLICY;
+}
+
+/* path leads to the message to edit, and ends with 0. */
 static void copy_message(struct buf *out, struct bytes message, const unsigned *path,
-			 bool (*is_dropped)(struct pb_field))
+			 field_editor *edit_field)
 {
 	struct pb_field f = {0};
 
 	for (const char *start = message.p; pb_next(&message, &f) == PB_FIELD; start = message.p) {
 		struct buf inner = {0};
 		if (*path && f.number == *path) {
-			copy_message(&inner, f.bytes, path + 1, is_dropped);
+			copy_message(&inner, f.bytes, path + 1, edit_field);
 			pb_put_bytes(out, *path, buf_bytes(&inner));
-		} else if (*path || !is_dropped(f)) {
+		} else if (*path || !edit_field(out, f)) {
 			buf_add(out, start, (size_t)(message.p - start));
 		}
 		buf_free(&inner);
@@ -65,7 +77,7 @@ static void copy_message(struct buf *out, struct bytes message, const unsigned *
 }
 
 /* Protobuf is edited as bytes, so that fields which we do not know survive. */
-static void edit_value(struct buf *out, struct bytes value, bool (*is_dropped)(struct pb_field),
+static void edit_value(struct buf *out, struct bytes value, unsigned part, field_editor *edit_field,
 		       void (*edit)(cJSON *object))
 {
 	struct object_head head = object_head(value);
@@ -74,7 +86,7 @@ static void edit_value(struct buf *out, struct bytes value, bool (*is_dropped)(s
 		buf_put_bytes(out, OBJECT_MAGIC);
 		copy_message(out,
 			     (struct bytes){value.p + OBJECT_MAGIC.n, value.n - OBJECT_MAGIC.n},
-			     (const unsigned[]){ENVELOPE_OBJECT, OBJECT_METADATA, 0}, is_dropped);
+			     (const unsigned[]){ENVELOPE_OBJECT, part, 0}, edit_field);
 		return;
 	}
 	cJSON *object = object_decode(value, 0, NULL);
@@ -85,7 +97,7 @@ static void edit_value(struct buf *out, struct bytes value, bool (*is_dropped)(s
 
 void revive_value(struct buf *out, struct bytes value)
 {
-	edit_value(out, value, is_deletion_field, undo_deletion);
+	edit_value(out, value, OBJECT_METADATA, drop_deletion_field, undo_deletion);
 }
 
 static void remove_owners(cJSON *object)
@@ -95,7 +107,17 @@ static void remove_owners(cJSON *object)
 
 void revive_without_owners(struct buf *out, struct bytes value)
 {
-	edit_value(out, value, is_owner_field, remove_owners);
+	edit_value(out, value, OBJECT_METADATA, drop_owner_field, remove_owners);
+}
+
+static void retain(cJSON *volume)
+{
+	tree_set_text(volume, RECLAIM_POLICY, "Retain");
+}
+
+void revive_retained(struct buf *out, struct bytes value)
+{
+	edit_value(out, value, OBJECT_SPEC, replace_policy_field, retain);
 }
 
 /* ---- manifests ---- */

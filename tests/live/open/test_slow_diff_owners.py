@@ -49,6 +49,10 @@ def set_with_policy(owner=None, replicas=2, start=0, **policy):
                                                        "volumeClaimTemplates": [{"metadata": {"name": name}} for name in ("logs", "data")]})
 
 
+def volume(policy):
+    return objects(("PersistentVolume", "pv", None), spec={"persistentVolumeReclaimPolicy": policy, "claimRef": {"name": "data", "uid": "data@old"}})
+
+
 def encrypted(state):
     """As the provider aescbc of an API server stores the values."""
     iv = bytes(16)
@@ -91,6 +95,13 @@ class Owners(ScriptCase):
         self.etcd.ctl("snapshot", "save", str(self.home / "now.db"))
         script = subprocess.check_output([ETCDSCOPE, "open", "now.db", *command], cwd=self.home, env=self.environment)
         (self.home / "diff.sh").write_bytes(script)
+
+    def write_keys(self):
+        """Returns the options that decrypt the values of `encrypted`."""
+        provider = {"aescbc": {"keys": [{"name": "k", "secret": base64.b64encode(AES_KEY).decode()}]}}
+        (self.home / "keys.json").write_text(json.dumps({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
+                                                         "resources": [{"resources": ["*.*"], "providers": [provider]}]}))
+        return ["--encryption-provider-config=keys.json"]
 
     def write_rollback(self, good, bad, *selection):
         target = self.store(good)
@@ -262,28 +273,49 @@ class Owners(ScriptCase):
             self.check_skipped({reason: [key]})
 
     def test_a_volume_stays_retained(self):
-        def volume(policy):
-            return objects(("PersistentVolume", "pv", None), spec={"persistentVolumeReclaimPolicy": policy})
-
         for policy in "Delete", "Recycle":
             self.write_rollback(volume(policy), volume("Retain"))
             self.check_skipped({"its volume would no longer be retained": volume(policy)})
             self.check_rollback(volume("Retain"), volume(policy))
 
-    def test_no_volume_returns_to_be_reclaimed(self):
-        """Its disk may have been retained later, and be in use by a new volume."""
-        old, new, reason = objects((CLAIM, "data@old", None)), objects((CLAIM, "data@new", None)), "its claim was not found"
-        for policy, live, kinds, returns in (("Delete", new, "", False), ("Recycle", {}, "", False), ("Retain", new, "", True),
-                                             ("Delete", old, "", True), ("Delete", {}, ",pvc", True)):
-            volume = objects(("PersistentVolume", "pv", None), spec={"persistentVolumeReclaimPolicy": policy, "claimRef": {"name": "data", "uid": "data@old"}})
-            for command in "diff end %d --script", "undelete --rev=%d --missing-in=new.db":
+    def test_a_volume_returns_retained(self):
+        """Its claim may be gone when the script runs, whatever the file or the selection has, and another volume may use its disk."""
+        key, old, new = key_of("PersistentVolume", "pv"), objects((CLAIM, "data@old", None)), objects((CLAIM, "data@new", None))
+        for policy, live, kinds in ("Delete", new, "pv,pvc"), ("Delete", old, "pv"), ("Recycle", {}, "pv"), ("Retain", {}, "pv"):
+            for command in "diff end %d --script", "undelete --rev=%d":
                 with self.subTest(policy=policy, live=live, command=command):
-                    target = self.store({**old, **volume, **objects(("Secret", "s", None))})
+                    target = self.store({**old, **volume(policy)})
                     self.store(live)
-                    self.etcd.ctl("snapshot", "save", str(self.home / "new.db"))
-                    self.write_script("new.db", *(command % target).split(), "--kind=pv,secrets" + kinds)
+                    self.write_script(*(command % target).split(), "--kind=" + kinds)
+                    state = self.run_script(int(live == new and "diff" in command))[-1]
+                    self.assertEqual(state[key], volume("Retain")[key])
+        self.assertNotIn("with the policy Retain", (self.home / "diff.sh").read_text())
+
+    def test_a_volume_in_protobuf_changes_only_its_policy(self):
+        def stored(policy):
+            def field(number, data):
+                return bytes([number << 3 | 2, len(data)]) + data
+
+            spec = field(5, policy) + field(6, b"class") + field(15, b"unknown")
+            return b"k8s\0" + field(1, field(1, b"v1") + field(2, b"PersistentVolume")) + field(2, field(1, field(1, b"pv") + field(5, b"uid")) + field(2, spec))
+
+        key = "/registry/persistentvolumes/pv"
+        self.store({key: stored(b"Recycle")})
+        self.store({})
+        self.write_script("undelete", "--kind=pv")
+        self.assertIn("with the policy Retain, so that Kubernetes keeps their data: 1\n", (self.home / "diff.sh").read_text())
+        self.assertEqual(self.run_script(), [{key: stored(b"Retain").decode("latin-1")}])
+
+    def test_an_encrypted_volume_returns_only_if_it_is_known_to_be_retained(self):
+        keys, reason = self.write_keys(), "it is encrypted, so it cannot get the policy Retain"
+        for policy, options, returns in ("Retain", keys, True), ("Delete", keys, False), ("Retain", [], False):
+            for command in "diff end %d --script", "undelete --rev=%d":
+                with self.subTest(policy=policy, options=options, command=command):
+                    target = self.store({**encrypted(volume(policy)), **objects(("Secret", "s", None))})
+                    self.store({})
+                    self.write_script(*options, *(command % target).split(), "--kind=pv,secrets")
                     state = self.run_script(int(not returns and "diff" in command))[-1]
-                    self.assertEqual((volume.keys() <= state.keys(), reason in (self.home / "diff.sh").read_text()), (returns, not returns))
+                    self.assertEqual((volume(policy).keys() <= state.keys(), reason in (self.home / "diff.sh").read_text()), (returns, not returns))
 
     def check_set_returns(self, good, live, reason, *options):
         """Deletes the StatefulSet, and restores it by both scripts.  `reason` begins the text with which they leave it out, or is None."""
@@ -332,10 +364,7 @@ class Owners(ScriptCase):
                          [json.loads(value) for value in {**set_with_policy(whenDeleted="Delete"), **top}.values()])
 
     def test_an_encrypted_stateful_set_adopts_no_claim_that_it_could_delete(self):
-        provider = {"aescbc": {"keys": [{"name": "k", "secret": base64.b64encode(AES_KEY).decode()}]}}
-        (self.home / "keys.json").write_text(json.dumps({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
-                                                         "resources": [{"resources": ["*.*"], "providers": [provider]}]}))
-        own, other, keys = objects((CLAIM, "data-db-0", None)), objects((CLAIM, "other", None)), ["--encryption-provider-config=keys.json"]
+        own, other, keys = objects((CLAIM, "data-db-0", None)), objects((CLAIM, "other", None)), self.write_keys()
         for owner, policy, live, options, reason in (("top", "Delete", own, keys, KEEPS_OWNER), ("top", "Delete", other, keys, None), ("top", "Retain", own, keys, None),
                                                      (None, "Delete", own, keys, None), (None, "Retain", own, [], NO_KEY), ("top", "Delete", {}, [], None)):
             with self.subTest(owner=owner, policy=policy, live=list(live), options=options):

@@ -213,31 +213,62 @@ def owner_deleted_later(case: Case) -> None:
     case.run(script, 0)
 
 
-def retained_volume(case: Case) -> None:
-    """The volume was set to Retain before its claim was deleted.  In the end it is deleted too, and its directory stays."""
-    def phase():
-        return kubectl("get pv data -o jsonpath={.status.phase}")
+def volume_field(name: str, path: str) -> str:
+    return kubectl("get pv %s -o jsonpath={%s}" % (name, path))
 
-    os.mkdir("volume")
-    write("volume/data", "")
-    spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": "manual"}
-    volume = {**spec, "capacity": {"storage": "1Gi"}, "persistentVolumeReclaimPolicy": "Delete", "hostPath": {"path": os.path.abspath("volume")}}
-    for kind, fields in ("PersistentVolume", volume), ("PersistentVolumeClaim", {**spec, "resources": {"requests": {"storage": "1Gi"}}}):
-        case.kubectl("apply --validate=false -f -", input=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": "data"}, "spec": fields}))
-    wait_for(lambda: phase() == "Bound")
-    revision = case.wait_until_idle()
-    case.kubectl('patch pv data -p {"spec":{"persistentVolumeReclaimPolicy":"Retain"}}')
+
+def bind_volume(case: Case, name: str) -> int:
+    """Binds a volume to a new claim `data`.  Its directory has the name of the case, and one file.  Returns the revision."""
+    os.makedirs(case.ns, exist_ok=True)
+    write(case.ns + "/data", "")
+    spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": name}
+    volume = {**spec, "capacity": {"storage": "1Gi"}, "persistentVolumeReclaimPolicy": "Delete", "hostPath": {"path": os.path.abspath(case.ns)}}
+    for kind, own, fields in ("PersistentVolume", name, volume), ("PersistentVolumeClaim", "data", {**spec, "resources": {"requests": {"storage": "1Gi"}}}):
+        case.kubectl("apply --validate=false -f -", input=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": own}, "spec": fields}))
+    wait_for(lambda: volume_field(name, ".status.phase") == "Bound")
+    return case.wait_until_idle()
+
+
+def release_volume(case: Case, name: str) -> None:
+    case.kubectl('patch pv %s -p {"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' % name)
     case.kubectl("delete pvc data")
-    wait_for(lambda: phase() == "Released")
-    case.member.ctl("snapshot", "save", "now.db")
-    case.run(ours("now.db", "diff end %d --script --kind=pv" % revision), 1, "no longer be retained")
+    wait_for(lambda: volume_field(name, ".status.phase") == "Released")
+
+
+def check_disk(case: Case, name: str, phase: str) -> None:
     case.wait_until_idle()
-    case.check("the volume's phase", phase(), "Released")
+    case.check("the volume", [volume_field(name, path) for path in (".status.phase", ".spec.persistentVolumeReclaimPolicy")], [phase, "Retain"])
+    case.check("its file exists", os.path.exists(case.ns + "/data"), True)
+
+
+def retained_volume(case: Case) -> None:
+    """The volume was set to Retain before its claim was deleted.  Then it is deleted too.  It returns first, and the claim last."""
+    revision = bind_volume(case, "data")
+    release_volume(case, "data")
+    rollback = "diff end %d --script --kind=pv" % revision
+    case.member.ctl("snapshot", "save", "now.db")
+    case.run(ours("now.db", rollback), 1, "no longer be retained")
+    check_disk(case, "data", "Released")
     case.kubectl("delete pv data")
     case.member.ctl("snapshot", "save", "now.db")
-    case.run(ours("now.db", "diff end %d --script --kind=pv" % revision), 1, "its claim was not found")
-    case.wait_until_idle()
-    case.check("the volume's files", os.listdir("volume"), ["data"])
+    case.run(ours("now.db", rollback), 0)
+    check_disk(case, "data", "Released")
+    case.run(case.rollback(revision, "--kind=pvc"), 0)
+    wait_for(lambda: volume_field("data", ".status.phase") == "Bound")
+
+
+def moved_disk(case: Case) -> None:
+    """A new volume and claim use the disk.  The scripts select the old claim too, or find it in a backup."""
+    revision = bind_volume(case, "old")
+    case.member.ctl("snapshot", "save", "backup.db")
+    release_volume(case, "old")
+    case.kubectl("delete pv old")
+    bind_volume(case, "new")
+    case.member.ctl("snapshot", "save", "now.db")
+    for path, command in ("now.db", "undelete --rev=%d --kind=pv,pvc" % revision), ("backup.db", "undelete --rev=end --kind=pv"):
+        case.run(ours(path, command + " --contains=" + case.ns), 0)
+        check_disk(case, "old", "Released")
+        case.kubectl("delete pv old --ignore-not-found")
 
 
 def new_image(case: Case) -> None:
@@ -277,7 +308,7 @@ def main() -> None:
     cleanup.enter_context(Kubelet())
     cases = []
     for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  orphaned_pods, missing_owner, owner_deleted_later, retained_volume, new_image, large):
+                  orphaned_pods, missing_owner, owner_deleted_later, retained_volume, moved_disk, new_image, large):
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
         print("%s: the scripts have run" % cases[-1].ns, flush=True)

@@ -218,7 +218,7 @@ static struct buf *comments_of(struct transaction *t)
 static void put_request(struct transaction *t, struct restore_plan *plan,
 			const struct restore_item *item, struct key_value kv)
 {
-	struct buf revived = {0}, detached = {0};
+	struct buf revived = {0}, edited = {0};
 
 	if (item->owner == OWNER_MISSING)
 		restore_plan_warn(plan, kv.key,
@@ -229,15 +229,12 @@ static void put_request(struct transaction *t, struct restore_plan *plan,
 		revive_value(&revived, kv.value);
 		kv.value = buf_bytes(&revived);
 	}
-	if (item->detached) {
-		revive_without_owners(&detached, kv.value);
-		kv.value = buf_bytes(&detached);
-	}
+	kv.value = restore_edit_value(item, kv.value, &edited);
 	plan->leased += kv.lease || kv.inherits_lease;
 	change_put_lease_comment(comments_of(t), &kv);
 	change_put_request(&t->puts, &kv, false);
 	buf_free(&revived);
-	buf_free(&detached);
+	buf_free(&edited);
 }
 
 /* False: the key is left out. */
