@@ -52,6 +52,19 @@ for selection in '/registry/ --prefix' --kind=pods; do
 	has "$work/err" '--since=1 includes them'
 done
 
+# A deleted key that exists again is left out, and undelete says so.
+printf '%s\n' 'put again good' 'del again' 'put again default' 'put gone 1' 'del gone' 'put gone 2' 'del gone' 'lease grant 60' \
+	'put leased 1 --lease=1' 'lease revoke 1' "snapshot save $work/again.db --to-host" | "$ETCDSCOPE" run - >/dev/null
+is 'undelete of a key that exists again' "$(answer "$work/again.db" 'undelete a --prefix')" ''
+has "$work/err" 'no key is left to restore'
+has "$work/err" 'deleted keys that exist again are left out'
+is 'undelete of it and another' "$(answer "$work/again.db" 'undelete "" --prefix' | grep '^put')" 'put -- "gone" "2"'
+has "$work/err" 'deleted keys that exist again are left out'
+answer "$work/again.db" 'undelete g --prefix' >/dev/null
+is 'messages for a key that was deleted twice' "$(grep -c 'exist again' "$work/err")" 0
+answer "$work/again.db" "undelete '' --prefix --out=$work/again.db" >/dev/null
+is 'the error among other messages' "$(grep -c 'name a new file$' "$work/err")" 1
+
 # A snapshot with the stored objects of a real cluster
 values=tests/fixtures/kubernetes
 for file in $values/*.b64; do

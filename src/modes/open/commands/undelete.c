@@ -28,6 +28,7 @@ struct undelete {
 	const struct change
 	    *accident; /* the deletion of a namespace or of many keys; may be NULL */
 	bool is_namespace;
+	bool exists_again; /* a deleted key is left out for that reason */
 	size_t unsearched; /* their values are compacted, so --contains cannot decide */
 };
 
@@ -207,12 +208,17 @@ static void select_deleted(struct undelete *u, bool has_since)
 	if (!has_since && !u->selection.ns.n && !u->selection.contained.n)
 		u->accident = find_largest_deletion(u, &deletions);
 	for (size_t i = 0; i < deletions.n; i++) {
-		if (!file_store_may_be_last(s, deletions.v[i], u->now))
-			continue;
-		if (u->accident && restore_precedes(s, deletions.v[i], u->accident))
-			u->earlier += is_restorable(u, deletions.v[i]);
+		const struct change *c = deletions.v[i];
+		bool is_earlier = u->accident && restore_precedes(s, c, u->accident);
+		if (!file_store_may_be_last(s, c, u->now))
+			u->exists_again =
+			    u->exists_again ||
+			    (!is_earlier && store_has_key(s, s->ops->head(s, c).key) &&
+			     is_restorable(u, c));
+		else if (is_earlier)
+			u->earlier += is_restorable(u, c);
 		else
-			add_if_matching(u, deletions.v[i]);
+			add_if_matching(u, c);
 	}
 	vec_free(&deletions);
 }
@@ -249,7 +255,7 @@ static void deliver(struct query *q, const struct undelete *u, const struct buf 
 	const char *path = u->path;
 
 	if (path && !new_file(path, buf_bytes(text), q->message)) {
-		q->result = INSPECT_REFUSED;
+		query_refuse(q, "\n");
 	} else if (q->json) {
 		report_open(q->out, NULL, '{');
 		report_uint(q->out, "keys", u->written);
@@ -317,6 +323,9 @@ static void tell_what_is_skipped(struct query *q, const struct undelete *u)
 {
 	leased_keys_report(&u->leased, HOW_TO_SELECT_LEASED, q->message);
 	leased_keys_report_permanent(u->plan.leased, q->message);
+	if (u->exists_again)
+		buf_puts(q->message, "deleted keys that exist again are left out: `deleted` marks "
+				     "them, and `history KEY` shows their values\n");
 	if (u->unsearched)
 		buf_printf(
 		    q->message,
@@ -333,7 +342,7 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 		return "a compaction has removed the last value: open an older backup";
 	if (u->plan.items.n)
 		return "none of the keys can be restored in this format";
-	if (leased_keys_left_out(&u->leased) || u->unsearched || u->earlier)
+	if (leased_keys_left_out(&u->leased) || u->unsearched || u->earlier || u->exists_again)
 		return "no key is left to restore";
 	if (u->target.data != u->store.data)
 		return "none of the selected keys is missing from the later file";
