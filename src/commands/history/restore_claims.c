@@ -5,6 +5,7 @@
 
 #include "base/go/number.h"
 #include "kube/object/key_path.h"
+#include "kube/object/revive.h"
 
 /* Appends the live claims of the set's namespace whose names begin with `prefix`. */
 static void list_claims(const struct store *s, struct key_path set, const char *prefix,
@@ -77,4 +78,20 @@ const char *restore_find_claim_risk(const struct restore_plan *plan, const struc
 		risk = SCALES_DOWN;
 	cJSON_Delete(set);
 	return risk;
+}
+
+/* A target that has the StatefulSet may be an old backup, without the claims that were added later. */
+bool restore_needs_retain(const struct restore_plan *plan, const struct store *target,
+			  const struct restore_item *item)
+{
+	struct bytes resource = key_path_of(item->last.key).resource;
+	bool is_set = bytes_is(resource, "statefulsets") && store_has_key(target, item->last.key);
+
+	if (item->replaced || !(is_set || bytes_is(resource, "persistentvolumes")))
+		return false;
+	cJSON *object = restore_read_object(plan->store, item->value);
+	bool needs = is_set ? tree_is(object, CLAIM_POLICY "whenScaled", "Delete")
+			    : !restore_is_plain(item) && !tree_is(object, RECLAIM_POLICY, "Retain");
+	cJSON_Delete(object);
+	return needs;
 }

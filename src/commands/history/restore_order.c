@@ -204,21 +204,23 @@ static void check_absent_claims(struct restore_plan *plan, const struct store *t
 	vec_free(&all);
 }
 
-static void retain_volumes(struct restore_plan *plan)
+static void retain_data(struct restore_plan *plan, const struct store *target,
+			enum restore_format format)
 {
 	size_t retained = 0;
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct restore_item *item = &plan->items.v[i];
-		if (item->reclaimable && item->encrypted)
+		item->retained = restore_needs_retain(plan, target, item);
+		if (item->retained && item->encrypted && format == RESTORE_SCRIPT)
 			item->left_out = "it is encrypted, so it cannot get the policy Retain, and "
 					 "Kubernetes could delete its data";
-		retained += item->reclaimable && !item->left_out;
+		retained += item->retained && item->identity && !item->left_out;
 	}
 	if (retained)
 		buf_printf(&plan->warnings,
-			   "volumes that are restored with the policy Retain, so that Kubernetes "
-			   "keeps their data: %zu\n",
+			   "volumes and StatefulSets that are restored with the policy Retain, so "
+			   "that Kubernetes keeps their data: %zu\n",
 			   retained);
 }
 
@@ -276,8 +278,7 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		    "claims and StatefulSets that are restored without their ownerReferences, "
 		    "so that the garbage collector keeps them: %zu\n",
 		    detached);
-	if (format == RESTORE_SCRIPT)
-		retain_volumes(plan);
+	retain_data(plan, target, format);
 	if (plan->revision)
 		check_absent_claims(plan, target, &owners);
 	else

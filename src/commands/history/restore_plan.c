@@ -137,9 +137,6 @@ static void add_item(struct restore_plan *plan, struct restore_item item)
 			 tree_copy(object, "metadata.ownerReferences"));
 		item.owns_claims = tree_is(object, CLAIM_POLICY "whenDeleted", "Delete");
 	}
-	if (!item.replaced && bytes_is(key_path_of(item.last.key).resource, "persistentvolumes"))
-		item.reclaimable =
-		    object ? !tree_is(object, RECLAIM_POLICY, "Retain") : item.encrypted;
 	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;
 	if (item.stage == STAGE_NAMESPACE && item.replaced) /* it may be terminating until then */
 		item.stage = STAGE_DEFINITION;
@@ -169,10 +166,13 @@ void restore_plan_add_put(struct restore_plan *plan, const struct change *put,
 struct bytes restore_edit_value(const struct restore_item *item, struct bytes value,
 				struct buf *edited)
 {
+	struct buf retained = {0};
+
+	if (item->retained)
+		revive_retained(item->detached ? &retained : edited, value);
 	if (item->detached)
-		revive_without_owners(edited, value);
-	else if (item->reclaimable)
-		revive_retained(edited, value);
+		revive_without_owners(edited, item->retained ? buf_bytes(&retained) : value);
+	buf_free(&retained);
 	return edited->n ? buf_bytes(edited) : value;
 }
 

@@ -9,7 +9,6 @@
 /* Controllers create these from their owners. */
 #define GENERATED_KINDS BYTES("po,rs,job,endpointslices,controllerrevisions")
 
-#define CLAIM_POLICY "spec.persistentVolumeClaimRetentionPolicy."
 #define SCALES_DOWN "it could scale down, and delete claims"
 
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
@@ -32,9 +31,9 @@ struct restore_item {
 	cJSON *identity;  /* uid and ownerReferences; NULL: it is not a readable object */
 	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
-	bool owns_claims; /* a StatefulSet whose deletion deletes its claims */
-	bool reclaimable; /* a volume to create, whose policy may let Kubernetes delete its data */
-	bool detached;	  /* the script writes it without its ownerReferences */
+	bool owns_claims;     /* a StatefulSet whose deletion deletes its claims */
+	bool retained;	      /* it is written with the policy Retain */
+	bool detached;	      /* the script writes it without its ownerReferences */
 	const char *left_out; /* why it must not be restored; else NULL */
 	enum owner_state owner;
 	enum restore_stage stage;
@@ -89,6 +88,9 @@ void restore_put_namespace_key(struct buf *out, struct bytes key);
  * text is static.  NULL: it cannot, or the item is anything else.  Its `owner` must be set. */
 const char *restore_find_claim_risk(const struct restore_plan *plan, const struct store *target,
 				    const struct restore_item *item, enum restore_format format);
+/* Returns true if the item's policy may let Kubernetes delete data that the target does not show. */
+bool restore_needs_retain(const struct restore_plan *plan, const struct store *target,
+			  const struct restore_item *item);
 
 /* restore_order.c */
 

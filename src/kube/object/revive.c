@@ -3,8 +3,13 @@
 #include "etcd/api/pb.h"
 #include "kube/object/object.h"
 
-enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1, OBJECT_SPEC = 2, VOLUME_RECLAIM_POLICY = 5 };
+enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1, OBJECT_SPEC = 2 };
+enum { VOLUME_RECLAIM_POLICY = 5, SET_CLAIM_POLICY = 10, WHEN_SCALED = 2 };
 enum { DELETION_TIMESTAMP = 9, DELETION_GRACE_PERIOD = 10, OWNER_REFERENCES = 13, FINALIZERS = 14 };
+
+static const unsigned metadata_path[] = {ENVELOPE_OBJECT, OBJECT_METADATA, 0};
+static const unsigned spec_path[] = {ENVELOPE_OBJECT, OBJECT_SPEC, 0};
+static const unsigned claim_policy_path[] = {ENVELOPE_OBJECT, OBJECT_SPEC, SET_CLAIM_POLICY, 0};
 
 static bool is_added_by_deletion(struct bytes finalizer)
 {
@@ -51,13 +56,6 @@ static bool drop_owner_field(struct buf *out, struct pb_field f)
 	return f.number == OWNER_REFERENCES;
 }
 
-static bool replace_policy_field(struct buf *out, struct pb_field f)
-{
-	if (f.number == VOLUME_RECLAIM_POLICY)
-		pb_put_bytes(out, VOLUME_RECLAIM_POLICY, BYTES("Retain"));
-	return f.number == VOLUME_RECLAIM_POLICY;
-}
-
 /* path leads to the message to edit, and ends with 0. */
 static void copy_message(struct buf *out, struct bytes message, const unsigned *path,
 			 field_editor *edit_field)
@@ -76,9 +74,26 @@ static void copy_message(struct buf *out, struct bytes message, const unsigned *
 	}
 }
 
+static bool replace_by_retain(struct buf *out, struct pb_field f, unsigned number)
+{
+	if (f.number == number)
+		pb_put_bytes(out, number, BYTES("Retain"));
+	return f.number == number;
+}
+
+static bool replace_reclaim_policy(struct buf *out, struct pb_field f)
+{
+	return replace_by_retain(out, f, VOLUME_RECLAIM_POLICY);
+}
+
+static bool replace_when_scaled(struct buf *out, struct pb_field f)
+{
+	return replace_by_retain(out, f, WHEN_SCALED);
+}
+
 /* Protobuf is edited as bytes, so that fields which we do not know survive. */
-static void edit_value(struct buf *out, struct bytes value, unsigned part, field_editor *edit_field,
-		       void (*edit)(cJSON *object))
+static void edit_value(struct buf *out, struct bytes value, const unsigned *path,
+		       field_editor *edit_field, void (*edit)(cJSON *object))
 {
 	struct object_head head = object_head(value);
 
@@ -86,7 +101,7 @@ static void edit_value(struct buf *out, struct bytes value, unsigned part, field
 		buf_put_bytes(out, OBJECT_MAGIC);
 		copy_message(out,
 			     (struct bytes){value.p + OBJECT_MAGIC.n, value.n - OBJECT_MAGIC.n},
-			     (const unsigned[]){ENVELOPE_OBJECT, part, 0}, edit_field);
+			     path, edit_field);
 		return;
 	}
 	cJSON *object = object_decode(value, 0, NULL);
@@ -97,7 +112,7 @@ static void edit_value(struct buf *out, struct bytes value, unsigned part, field
 
 void revive_value(struct buf *out, struct bytes value)
 {
-	edit_value(out, value, OBJECT_METADATA, drop_deletion_field, undo_deletion);
+	edit_value(out, value, metadata_path, drop_deletion_field, undo_deletion);
 }
 
 static void remove_owners(cJSON *object)
@@ -107,17 +122,22 @@ static void remove_owners(cJSON *object)
 
 void revive_without_owners(struct buf *out, struct bytes value)
 {
-	edit_value(out, value, OBJECT_METADATA, drop_owner_field, remove_owners);
+	edit_value(out, value, metadata_path, drop_owner_field, remove_owners);
 }
 
-static void retain(cJSON *volume)
+void revive_retain(cJSON *object)
 {
-	tree_set_text(volume, RECLAIM_POLICY, "Retain");
+	bool is_set = tree_is(object, "kind", "StatefulSet");
+
+	tree_set_text(object, is_set ? CLAIM_POLICY "whenScaled" : RECLAIM_POLICY, "Retain");
 }
 
 void revive_retained(struct buf *out, struct bytes value)
 {
-	edit_value(out, value, OBJECT_SPEC, replace_policy_field, retain);
+	if (bytes_is(object_head(value).kind, "StatefulSet"))
+		edit_value(out, value, claim_policy_path, replace_when_scaled, revive_retain);
+	else
+		edit_value(out, value, spec_path, replace_reclaim_policy, revive_retain);
 }
 
 /* ---- manifests ---- */

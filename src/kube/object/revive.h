@@ -4,13 +4,16 @@
 
 #include "kube/object/tree.h"
 
+#define CLAIM_POLICY "spec.persistentVolumeClaimRetentionPolicy."
 #define RECLAIM_POLICY "spec.persistentVolumeReclaimPolicy"
 
 /* Appends a stored value without what its deletion has added.  object_decode must accept the value. */
 void revive_value(struct buf *out, struct bytes value);
 /* The same, but it removes the ownerReferences instead. */
 void revive_without_owners(struct buf *out, struct bytes value);
-/* The same, but it gives a PersistentVolume the policy Retain instead. */
+/* Sets the reclaim policy of a PersistentVolume, or whenScaled of a StatefulSet, to Retain. */
+void revive_retain(cJSON *object);
+/* Appends a stored value with that change.  object_decode must accept the value. */
 void revive_retained(struct buf *out, struct bytes value);
 /* Does what the API server does on reading: CRDs and APIServices, which are stored as v1beta1,
  * become v1, a new claim gets its phase, and a claim template its kind.  Other defaults are not applied. */

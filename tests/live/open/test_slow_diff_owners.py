@@ -291,20 +291,40 @@ class Owners(ScriptCase):
                     self.assertEqual(state[key], volume("Retain")[key])
         self.assertNotIn("with the policy Retain", (self.home / "diff.sh").read_text())
 
-    def test_a_volume_in_protobuf_changes_only_its_policy(self):
-        def stored(policy):
-            def field(number, data):
-                return bytes([number << 3 | 2, len(data)]) + data
+    def test_only_the_policy_changes_in_protobuf(self):
+        def field(number, data):
+            return bytes([number << 3 | 2, len(data)]) + data
 
-            spec = field(5, policy) + field(6, b"class") + field(15, b"unknown")
-            return b"k8s\0" + field(1, field(1, b"v1") + field(2, b"PersistentVolume")) + field(2, field(1, field(1, b"pv") + field(5, b"uid")) + field(2, spec))
+        def stored(kind, policy):
+            is_set = kind == "StatefulSet"
+            spec = field(5, b"service") + field(10, field(1, b"Delete") + field(2, policy)) if is_set else field(5, policy)
+            head = field(1, b"apps/v1" if is_set else b"v1") + field(2, kind.encode())
+            return b"k8s\0" + field(1, head) + field(2, field(1, field(1, b"x") + field(5, b"uid")) + field(2, spec + field(15, b"unknown")))
 
-        key = "/registry/persistentvolumes/pv"
-        self.store({key: stored(b"Recycle")})
+        for kind, policy in ("PersistentVolume", b"Recycle"), ("StatefulSet", b"Delete"):
+            self.store({key_of(kind, "x"): stored(kind, policy)})
+            self.write_script("undelete", "--rev=end", "--kind=pv,sts")
+            self.store({})
+            self.assertIn("with the policy Retain, so that Kubernetes keeps their data: 1\n", (self.home / "diff.sh").read_text())
+            self.assertEqual(self.run_script(), [{key_of(kind, "x"): stored(kind, b"Retain").decode("latin-1")}])
+
+    def test_a_stateful_set_from_a_backup_retains_the_claims_that_were_added_later(self):
+        self.store(set_with_policy("top", whenScaled="Delete", whenDeleted="Delete"))
+        self.write_script("undelete", "--rev=end", "--kind=sts")
         self.store({})
-        self.write_script("undelete", "--kind=pv")
-        self.assertIn("with the policy Retain, so that Kubernetes keeps their data: 1\n", (self.home / "diff.sh").read_text())
-        self.assertEqual(self.run_script(), [{key: stored(b"Retain").decode("latin-1")}])
+        self.assertEqual([json.loads(value) for value in self.run_script()[-1].values()],
+                         [json.loads(value) for value in set_with_policy(whenScaled="Retain", whenDeleted="Delete").values()])
+
+    def test_a_stateful_set_keeps_its_policy_if_the_file_shows_no_risk(self):
+        good = set_with_policy(whenScaled="Delete")
+        self.assertEqual([self.check_set_returns(good, {}, None)], list(good.values()))
+
+    def test_manifests_let_no_live_object_delete_data(self):
+        """kubectl applies them to objects that exist."""
+        target = self.store({**volume("Delete"), **set_with_policy(replicas=1, whenScaled="Delete")})
+        self.store({**volume("Retain"), **set_with_policy(replicas=2, whenScaled="Delete")})
+        self.write_script("undelete", "--rev=%d" % target, "--kind=pv,sts", "-o", "yaml")
+        self.assertEqual(re.findall(r"(?:whenScaled|ReclaimPolicy): (.*)", (self.home / "diff.sh").read_text()), ["Retain"] * 2)
 
     def test_an_encrypted_volume_returns_only_if_it_is_known_to_be_retained(self):
         keys, reason = self.write_keys(), "it is encrypted, so it cannot get the policy Retain"

@@ -192,6 +192,23 @@ def orphaned_pods(case: Case) -> None:
     case.apply_set(2, "Delete")
 
 
+def old_backup(case: Case) -> None:
+    """The same from a backup, which does not show the second claim.  Its manifest also applies to a live StatefulSet."""
+    case.apply_set(1, "Delete")
+    manifests, script = (case.script("undelete --rev=end --kind=sts " + form) for form in ("-o yaml", ""))
+    for is_live in True, False:
+        case.apply_set(2, "Delete")
+        if is_live:
+            case.kubectl("apply --validate=false -f -", input=manifests.decode())
+        else:
+            case.kubectl("delete sts db --cascade=orphan")
+            case.run(script, 0)
+        wait_for(lambda: len(case.listed("pods")) == 1)
+        case.wait_until_idle()
+        case.check("the claims", case.claims(), case.expected)
+    case.apply_set(2, "Delete")
+
+
 def orphan_claims_of_owned_set(case: Case) -> int:
     """Deletes a StatefulSet that the ConfigMap `top` owns, and keeps its claims.  Returns a revision from before."""
     case.kubectl("create configmap top")
@@ -248,6 +265,7 @@ def retained_volume(case: Case) -> None:
     rollback = "diff end %d --script --kind=pv" % revision
     case.member.ctl("snapshot", "save", "now.db")
     case.run(ours("now.db", rollback), 1, "no longer be retained")
+    case.kubectl("apply --validate=false -f -", input=ours("now.db", "undelete --rev=%d --kind=pv -o yaml" % revision).decode())
     check_disk(case, "data", "Released")
     case.kubectl("delete pv data")
     case.member.ctl("snapshot", "save", "now.db")
@@ -308,7 +326,7 @@ def main() -> None:
     cleanup.enter_context(Kubelet())
     cases = []
     for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  orphaned_pods, missing_owner, owner_deleted_later, retained_volume, moved_disk, new_image, large):
+                  orphaned_pods, old_backup, missing_owner, owner_deleted_later, retained_volume, moved_disk, new_image, large):
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
         print("%s: the scripts have run" % cases[-1].ns, flush=True)

@@ -360,6 +360,8 @@ size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)
 		}
 		warn_of_manifest(plan, item, object);
 		revive_manifest(object);
+		if (item->retained)
+			revive_retain(object);
 		/* An owner that is created again has another UID, and we cannot know that it was not. */
 		tree_remove(object, "metadata.ownerReferences");
 		buf_puts(out, "---\n");
