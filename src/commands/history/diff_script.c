@@ -225,7 +225,7 @@ static const char *find_obstacle(const struct difference *d, const cJSON *live, 
 	if (tree_is(wanted, CLAIM_POLICY "whenScaled", "Delete") &&
 	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||
 	     differ_in(live, wanted, "spec.ordinals.start")))
-		return SCALES_DOWN;
+		return "it would scale down, and delete claims";
 	return NULL;
 }
 

@@ -1,97 +1,84 @@
-/* A restored StatefulSet adopts the live claims that have its names.  It deletes some of them if it
- * scales down, and all if the garbage collector deletes it for a missing owner.  A script prevents the
- * latter by removing the owners, but cannot edit an encrypted value. */
+/* Keeps restored objects from making Kubernetes delete live claims, or the data of a volume.
+ *
+ * A volume whose claim is gone is erased, although another volume may use its disk by now.  A StatefulSet
+ * adopts live Pods and claims, and deletes those beyond its replicas.  No file shows what will exist when
+ * the script runs, so both get the policy Retain.  An encrypted value cannot be edited. */
 #include "commands/history/restore_plan.h"
 
-#include "base/go/number.h"
 #include "kube/object/key_path.h"
 #include "kube/object/revive.h"
 
-/* Appends the live claims of the set's namespace whose names begin with `prefix`. */
-static void list_claims(const struct store *s, struct key_path set, const char *prefix,
-			change_list *claims)
+/* Appends the key of another object of the same namespace. */
+static void put_key(struct buf *out, struct key_path path, const char *resource, const char *name)
 {
+	buf_printf(out, "%.*s%s/%.*s/%s", (int)path.root.n, path.root.p, resource, (int)path.ns.n,
+		   path.ns.p, name);
+}
+
+static bool namespace_may_have_claims(const struct store *target, struct key_path path)
+{
+	change_list claims = {0};
 	struct buf end = {0};
 
-	buf_printf(&end, "%.*spersistentvolumeclaims/%.*s/%s\xff", (int)set.root.n, set.root.p,
-		   (int)set.ns.n, set.ns.p, prefix);
-	s->ops->list(s, (struct key_range){{end.p, end.n - 1}, buf_bytes(&end)}, INT64_MAX, claims);
-	buf_free(&end);
-}
-
-/* Parses what follows the first `prefix_length` bytes of a claim's name. */
-static bool parse_ordinal(struct bytes key, size_t prefix_length, uint64_t *ordinal)
-{
-	struct bytes name = key_path_of(key).name;
-
-	return name.n > prefix_length &&
-	       go_parse_uint((struct bytes){name.p + prefix_length, name.n - prefix_length}, 10,
-			     ordinal, NULL);
-}
-
-/* Returns true if the set may have a live claim, TEMPLATE-NAME-ORDINAL, other than those of its first
- * `replicas` ordinals.  If the set is unreadable (NULL), any claim of its namespace counts. */
-static bool has_other_claim(const struct store *s, struct key_path path, const cJSON *set,
-			    uint64_t replicas)
-{
-	uint64_t start = (uint64_t)tree_int(set, "spec.ordinals.start"), ordinal;
-	change_list claims = {0};
-	struct buf prefix = {0};
-
-	if (!set)
-		list_claims(s, path, "", &claims);
-	bool found = claims.n || s->observed; /* an observed store may lack the claims */
-	tree_each (template, set, "spec.volumeClaimTemplates") {
-		buf_printf(&prefix, "%s-%.*s-", tree_text(template, "metadata.name"),
-			   (int)path.name.n, path.name.p);
-		list_claims(s, path, prefix.p, &claims);
-		for (size_t i = 0; i < claims.n && !found; i++)
-			found =
-			    parse_ordinal(s->ops->head(s, claims.v[i]).key, prefix.n, &ordinal) &&
-			    (ordinal < start || ordinal - start >= replicas);
-		claims.n = 0;
-		buf_clear(&prefix);
-	}
+	put_key(&end, path, "persistentvolumeclaims", "\xff");
+	target->ops->list(target, (struct key_range){{end.p, end.n - 1}, buf_bytes(&end)},
+			  INT64_MAX, &claims);
+	bool found = claims.n || target->observed;
 	vec_free(&claims);
-	buf_free(&prefix);
+	buf_free(&end);
 	return found;
 }
 
-const char *restore_find_claim_risk(const struct restore_plan *plan, const struct store *target,
-				    const struct restore_item *item, enum restore_format format)
+static bool is_unsafe_without_edit(const struct restore_item *item, const struct store *target)
 {
 	struct key_path path = key_path_of(item->last.key);
-	const char *risk = NULL;
 
-	if (!bytes_is(path.resource, "statefulsets") || item->replaced ||
-	    store_has_key(target, item->last.key))
-		return NULL;
-	cJSON *set = restore_read_object(plan->store, item->value);
-	bool owner_may_delete_claims = !set || (item->owns_claims && item->owner != OWNER_NONE);
-	if (format == RESTORE_SCRIPT && item->encrypted && owner_may_delete_claims &&
-	    has_other_claim(target, path, set, 0))
-		risk = set ? "it is encrypted, so it would keep an owner, whose deletion would "
-			     "delete live claims"
-			   : "it cannot be decrypted, and could delete live claims";
-	else if (tree_is(set, CLAIM_POLICY "whenScaled", "Delete") &&
-		 has_other_claim(target, path, set, (uint64_t)tree_int(set, "spec.replicas")))
-		risk = SCALES_DOWN;
-	cJSON_Delete(set);
-	return risk;
+	if (item->identity && !item->retained && !(item->owns_claims && item->owner != OWNER_NONE))
+		return false;
+	return bytes_is(path.resource, "persistentvolumes") ||
+	       (bytes_is(path.resource, "statefulsets") && namespace_may_have_claims(target, path));
 }
 
-/* A target that has the StatefulSet may be an old backup, without the claims that were added later. */
-bool restore_needs_retain(const struct restore_plan *plan, const struct store *target,
-			  const struct restore_item *item)
+/* Returns true for an absent Pod of a live StatefulSet that deletes the claims of surplus Pods. */
+static bool may_be_surplus_pod(const struct restore_item *item, const struct store *target)
 {
-	struct bytes resource = key_path_of(item->last.key).resource;
-	bool is_set = bytes_is(resource, "statefulsets") && store_has_key(target, item->last.key);
+	const cJSON *owner = tree_find(item->identity, "ownerReferences", "kind", "StatefulSet");
+	struct key_path path = key_path_of(item->last.key);
+	struct buf key = {0};
 
-	if (item->replaced || !(is_set || bytes_is(resource, "persistentvolumes")))
+	if (!owner || !bytes_is(path.resource, "pods") || store_has_key(target, item->last.key))
 		return false;
-	cJSON *object = restore_read_object(plan->store, item->value);
-	bool needs = is_set ? tree_is(object, CLAIM_POLICY "whenScaled", "Delete")
-			    : !restore_is_plain(item) && !tree_is(object, RECLAIM_POLICY, "Retain");
-	cJSON_Delete(object);
-	return needs;
+	put_key(&key, path, "statefulsets", tree_text(owner, "name"));
+	cJSON *set =
+	    restore_read_object(target, target->ops->newest(target, buf_bytes(&key), INT64_MAX));
+	bool deletes = tree_is(set, CLAIM_POLICY "whenScaled", "Delete");
+	cJSON_Delete(set);
+	buf_free(&key);
+	return deletes;
+}
+
+void restore_plan_protect_data(struct restore_plan *plan, const struct store *target,
+			       enum restore_format format)
+{
+	size_t retained = 0;
+
+	for (size_t i = 0; i < plan->items.n; i++) {
+		struct restore_item *item = &plan->items.v[i];
+		bool is_editable = !item->encrypted || format == RESTORE_MANIFESTS;
+
+		if (item->replaced)
+			continue;
+		if (!is_editable && is_unsafe_without_edit(item, target))
+			item->left_out =
+			    "it is encrypted, and could make Kubernetes delete live data";
+		else if (may_be_surplus_pod(item, target))
+			item->left_out = "its StatefulSet could delete it with its claims";
+		item->retained = item->retained && is_editable;
+		retained += item->retained;
+	}
+	if (retained)
+		buf_printf(&plan->warnings,
+			   "volumes and StatefulSets that are restored with the policy Retain, so "
+			   "that Kubernetes keeps their data: %zu\n",
+			   retained);
 }

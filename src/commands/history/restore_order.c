@@ -12,7 +12,6 @@
  * 6. A StatefulSet whose owner is missing is written without it.  Otherwise it could adopt Pods and
  *    claims just before it is deleted, and they would be deleted with it.  One that owns its claims
  *    loses every owner, because that may be gone when the script runs.
- * 7. A volume gets the policy Retain, because its claim may be gone too, and its disk in use by another.
  *
  * Manifests have no owners, and kubectl needs the Namespace first.
  */
@@ -132,8 +131,7 @@ static bool is_racing(const struct restore_item *item, const struct store *targe
 
 static bool detach_if_racing(struct restore_item *item, const struct store *target)
 {
-	item->detached =
-	    !item->replaced && !item->encrypted && !item->left_out && is_racing(item, target);
+	item->detached = !item->replaced && !item->encrypted && is_racing(item, target);
 	if (item->detached && is_claim(item->last.key))
 		item->family = own_family(item);
 	if (item->detached)
@@ -204,26 +202,6 @@ static void check_absent_claims(struct restore_plan *plan, const struct store *t
 	vec_free(&all);
 }
 
-static void retain_data(struct restore_plan *plan, const struct store *target,
-			enum restore_format format)
-{
-	size_t retained = 0;
-
-	for (size_t i = 0; i < plan->items.n; i++) {
-		struct restore_item *item = &plan->items.v[i];
-		item->retained = restore_needs_retain(plan, target, item);
-		if (item->retained && item->encrypted && format == RESTORE_SCRIPT)
-			item->left_out = "it is encrypted, so it cannot get the policy Retain, and "
-					 "Kubernetes could delete its data";
-		retained += item->retained && item->identity && !item->left_out;
-	}
-	if (retained)
-		buf_printf(&plan->warnings,
-			   "volumes and StatefulSets that are restored with the policy Retain, so "
-			   "that Kubernetes keeps their data: %zu\n",
-			   retained);
-}
-
 static int by_family(const void *a, const void *b)
 {
 	const struct restore_item *x = a, *y = b;
@@ -264,7 +242,6 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct restore_item *item = &plan->items.v[i];
 		item->owner = owner_state_of(item, &owners);
-		item->left_out = restore_find_claim_risk(plan, target, item, format);
 		item->family =
 		    format == RESTORE_SCRIPT ? family_of(item, &owners) : own_family(item);
 		/* kubectl fails if a controller creates `default` at the same moment. */
@@ -278,7 +255,7 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		    "claims and StatefulSets that are restored without their ownerReferences, "
 		    "so that the garbage collector keeps them: %zu\n",
 		    detached);
-	retain_data(plan, target, format);
+	restore_plan_protect_data(plan, target, format);
 	if (plan->revision)
 		check_absent_claims(plan, target, &owners);
 	else

@@ -122,6 +122,16 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 		   : STAGE_DATA;
 }
 
+static bool may_delete_data(struct bytes key, const cJSON *object)
+{
+	struct bytes resource = key_path_of(key).resource;
+
+	if (bytes_is(resource, "persistentvolumes"))
+		return !tree_is(object, RECLAIM_POLICY, "Retain");
+	return bytes_is(resource, "statefulsets") &&
+	       tree_is(object, CLAIM_POLICY "whenScaled", "Delete");
+}
+
 static void add_item(struct restore_plan *plan, struct restore_item item)
 {
 	const struct store *s = plan->store;
@@ -136,6 +146,7 @@ static void add_item(struct restore_plan *plan, struct restore_item item)
 		tree_set(item.identity, "ownerReferences",
 			 tree_copy(object, "metadata.ownerReferences"));
 		item.owns_claims = tree_is(object, CLAIM_POLICY "whenDeleted", "Delete");
+		item.retained = !item.replaced && may_delete_data(item.last.key, object);
 	}
 	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;
 	if (item.stage == STAGE_NAMESPACE && item.replaced) /* it may be terminating until then */

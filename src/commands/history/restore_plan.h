@@ -9,8 +9,6 @@
 /* Controllers create these from their owners. */
 #define GENERATED_KINDS BYTES("po,rs,job,endpointslices,controllerrevisions")
 
-#define SCALES_DOWN "it could scale down, and delete claims"
-
 enum owner_state { OWNER_NONE, OWNER_EXISTS, OWNER_RESTORED, OWNER_MISSING };
 
 /* In the order in which a script writes them; restore_order.c gives the reasons. */
@@ -84,17 +82,14 @@ void restore_put_namespace_key(struct buf *out, struct bytes key);
 
 /* restore_claims.c */
 
-/* Returns why the item, a StatefulSet that the target lacks, could delete the target's claims.  The
- * text is static.  NULL: it cannot, or the item is anything else.  Its `owner` must be set. */
-const char *restore_find_claim_risk(const struct restore_plan *plan, const struct store *target,
-				    const struct restore_item *item, enum restore_format format);
-/* Returns true if the item's policy may let Kubernetes delete data that the target does not show. */
-bool restore_needs_retain(const struct restore_plan *plan, const struct store *target,
-			  const struct restore_item *item);
+/* Leaves out the items that could make Kubernetes delete live data and cannot be edited, and reports
+ * those that get the policy Retain.  Each item's `owner` must be set. */
+void restore_plan_protect_data(struct restore_plan *plan, const struct store *target,
+			       enum restore_format format);
 
 /* restore_order.c */
 
-/* Finds the owners, leaves out what could delete claims or data, and sorts the items. */
+/* Finds the owners, calls restore_plan_protect_data, and sorts the items. */
 void restore_plan_order(struct restore_plan *plan, const struct store *target,
 			enum restore_format format);
 /* Returns true if the value is neither a Kubernetes object nor encrypted, so it has no family. */

@@ -14,7 +14,7 @@ CLAIM = "PersistentVolumeClaim"
 TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 NO_DELETION, UID, OWNERS = "the script deletes no Kubernetes object", "its UID would change", "its owners would change"
 UNREADABLE, BLOCKED = "one of its values is encrypted or cannot be decoded", "an object of its transaction has changed"
-SCALES_DOWN, KEEPS_OWNER, NO_KEY = "it could scale down, and delete claims", "it is encrypted, so it would keep an owner", "it cannot be decrypted"
+SCALES_DOWN, ENCRYPTED = "it would scale down, and delete claims", "it is encrypted, and could make Kubernetes delete live data"
 AES_KEY = bytes(range(32))
 
 
@@ -43,10 +43,8 @@ def claims(owner, count=2, **fields):
     return objects(*((CLAIM, "data-%d" % n, owner) for n in range(count)), controller=True, **fields)
 
 
-def set_with_policy(owner=None, replicas=2, start=0, **policy):
-    """Its claims are named data-db-N."""
-    return objects(("StatefulSet", "db", owner), spec={"persistentVolumeClaimRetentionPolicy": policy, "replicas": replicas, "ordinals": {"start": start},
-                                                       "volumeClaimTemplates": [{"metadata": {"name": name}} for name in ("logs", "data")]})
+def set_with_policy(owner=None, replicas=2, **policy):
+    return objects(("StatefulSet", "db", owner), spec={"persistentVolumeClaimRetentionPolicy": policy, "replicas": replicas})
 
 
 def volume(policy):
@@ -315,10 +313,6 @@ class Owners(ScriptCase):
         self.assertEqual([json.loads(value) for value in self.run_script()[-1].values()],
                          [json.loads(value) for value in set_with_policy(whenScaled="Retain", whenDeleted="Delete").values()])
 
-    def test_a_stateful_set_keeps_its_policy_if_the_file_shows_no_risk(self):
-        good = set_with_policy(whenScaled="Delete")
-        self.assertEqual([self.check_set_returns(good, {}, None)], list(good.values()))
-
     def test_manifests_let_no_live_object_delete_data(self):
         """kubectl applies them to objects that exist."""
         target = self.store({**volume("Delete"), **set_with_policy(replicas=1, whenScaled="Delete")})
@@ -327,7 +321,7 @@ class Owners(ScriptCase):
         self.assertEqual(re.findall(r"(?:whenScaled|ReclaimPolicy): (.*)", (self.home / "diff.sh").read_text()), ["Retain"] * 2)
 
     def test_an_encrypted_volume_returns_only_if_it_is_known_to_be_retained(self):
-        keys, reason = self.write_keys(), "it is encrypted, so it cannot get the policy Retain"
+        keys, reason = self.write_keys(), ENCRYPTED
         for policy, options, returns in ("Retain", keys, True), ("Delete", keys, False), ("Retain", [], False):
             for command in "diff end %d --script", "undelete --rev=%d":
                 with self.subTest(policy=policy, options=options, command=command):
@@ -350,24 +344,29 @@ class Owners(ScriptCase):
                 self.assertIn("skip '" + reason if "diff" in command else "/db: left out: " + reason, (self.home / "diff.sh").read_text())
         return state.get(key)
 
-    def test_a_stateful_set_adopts_no_claim_that_it_would_delete_by_scaling(self):
-        for policy, start, claim, reason in (("Delete", 0, "data-db-2", SCALES_DOWN), ("Delete", 0, "logs-db-17", SCALES_DOWN), ("Delete", 5, "data-db-0", SCALES_DOWN),
-                                             ("Delete", 5, "data-db-6", None), ("Delete", 0, "data-db-old-2", None), ("Delete", 0, "data-my-db-2", None),
-                                             ("Retain", 0, "data-db-2", None)):
-            with self.subTest(policy=policy, start=start, claim=claim):
-                self.check_set_returns(set_with_policy(start=start, whenScaled=policy), objects((CLAIM, claim, None)), reason)
+    def test_a_stateful_set_returns_with_the_policy_retain(self):
+        """It may adopt Pods beyond its replicas, also ones that no file shows."""
+        wanted, = set_with_policy(whenScaled="Retain").values()
+        for policy in "Delete", "Retain":
+            self.assertEqual(self.check_set_returns(set_with_policy(whenScaled=policy), {}, None), wanted)
 
-    def test_every_front_end_leaves_out_a_stateful_set_that_would_scale_down(self):
-        good, live = {**set_with_policy(whenScaled="Delete"), **objects(("ConfigMap", "c", None))}, objects((CLAIM, "data-db-2", None))
-        target = self.store(good)
-        self.store(live)
-        self.write_script("undelete", "--rev=%d" % target, "-n", "d", "-o", "yaml")
-        self.assertEqual(re.findall(r"(?m)^kind: (.*)", (self.home / "diff.sh").read_text()), ["ConfigMap"])
-        puts = ["put %s '%s'\n" % pair for pair in (*good.items(), *live.items())]
-        connect = ["connect", endpoints([self.etcd]), "--rev=%d" % target, "--prefix=/registry/st"]  # it does not see the claim
-        for mode, lines in (connect, ""), (["repl"], "".join(puts) + "del /registry/st --prefix\n"):
-            out = subprocess.check_output([ETCDSCOPE, *mode], input=lines + "diff end %d --script\n" % target, env=self.environment, text=True)
-            self.assertIn("skip '%s'" % SCALES_DOWN, out)
+    def test_connect_and_the_simulator_give_it_that_policy_too(self):
+        good = set_with_policy(whenScaled="Delete")
+        self.write_rollback(good, {})
+        lines = "set etcd %s\nput %s '%s'\ndel / --prefix\n" % (self.series, *next(iter(good.items())))
+        for mode, lines in (["connect", endpoints([self.etcd]), "--rev=2"], ""), (["repl"], lines):
+            out = subprocess.check_output([ETCDSCOPE, *mode], input=lines + "diff end 2 --script\n", env=self.environment, text=True)
+            self.assertEqual(out[out.index("#!"):], (self.home / "diff.sh").read_text())
+
+    def test_no_pod_returns_that_its_stateful_set_would_delete_with_its_claims(self):
+        pod = objects(("Pod", "db-2", "db"), controller=True)
+        for policy in "Delete", "Retain":
+            for selection in "--since=%d", "--rev=%d":
+                target = self.store({**set_with_policy(replicas=3, whenScaled="Retain"), **pod, **objects(("Secret", "s", None))})
+                self.store(set_with_policy(whenScaled=policy))
+                self.write_script("undelete", "-n", "d", selection % target)
+                self.assertEqual(pod.keys() <= self.run_script()[-1].keys(), policy == "Retain")
+                self.assertEqual("/db-2: left out: its StatefulSet could delete it" in (self.home / "diff.sh").read_text(), policy == "Delete")
 
     def test_a_stateful_set_that_owns_its_claims_returns_without_its_owner(self):
         """The owner may be deleted before the script runs."""
@@ -384,11 +383,21 @@ class Owners(ScriptCase):
                          [json.loads(value) for value in {**set_with_policy(whenDeleted="Delete"), **top}.values()])
 
     def test_an_encrypted_stateful_set_adopts_no_claim_that_it_could_delete(self):
-        own, other, keys = objects((CLAIM, "data-db-0", None)), objects((CLAIM, "other", None)), self.write_keys()
-        for owner, policy, live, options, reason in (("top", "Delete", own, keys, KEEPS_OWNER), ("top", "Delete", other, keys, None), ("top", "Retain", own, keys, None),
-                                                     (None, "Delete", own, keys, None), (None, "Retain", own, [], NO_KEY), ("top", "Delete", {}, [], None)):
-            with self.subTest(owner=owner, policy=policy, live=list(live), options=options):
-                self.check_set_returns(encrypted(set_with_policy(owner, whenDeleted=policy)), live, reason, *options)
+        keys, live = self.write_keys(), claims(None)
+        for owner, policy, others, options, returns in (("top", {"whenDeleted": "Delete"}, live, keys, False), (None, {"whenScaled": "Delete"}, live, keys, False),
+                                                        (None, {}, live, [], False), ("top", {}, live, keys, True), (None, {"whenDeleted": "Delete"}, live, keys, True),
+                                                        ("top", {"whenDeleted": "Delete", "whenScaled": "Delete"}, {}, keys, True), (None, {}, {}, [], True)):
+            with self.subTest(owner=owner, policy=policy, others=list(others), options=options):
+                good = encrypted(set_with_policy(owner, **policy))
+                value = self.check_set_returns(good, others, None if returns else ENCRYPTED, *options)
+                self.assertEqual(value, good[key_of("StatefulSet", "db")].decode("latin-1") if returns else None)
+
+    def test_connect_may_not_see_the_claims_of_an_encrypted_stateful_set(self):
+        target = self.store(encrypted(stateful_set()))
+        self.store(claims(None))
+        out = subprocess.check_output([ETCDSCOPE, "connect", endpoints([self.etcd]), "--rev=%d" % target, "--prefix=/registry/st", "--show-secrets"],
+                                      input="diff end %d --script\n" % target, env=self.environment, text=True)
+        self.assertIn("skip '%s'" % ENCRYPTED, out)
 
     def test_the_script_of_connect_leaves_out_a_missing_owner_too(self):
         target = self.store(objects(("Widget", "top", None), ("StatefulSet", "db", "top")))

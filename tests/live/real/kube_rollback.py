@@ -178,7 +178,7 @@ def namespace(case: Case) -> None:
 def scaled_up(case: Case) -> None:
     revision = case.apply_set(1, "Delete")
     case.apply_set(2, "Delete")
-    case.run(case.rollback(revision, "--kind=sts"), 1, "it could scale down")
+    case.run(case.rollback(revision, "--kind=sts"), 1, "it would scale down")
 
 
 def orphaned_pods(case: Case) -> None:
@@ -186,10 +186,25 @@ def orphaned_pods(case: Case) -> None:
     revision = case.apply_set(1, "Delete")
     case.apply_set(2, "Delete")
     case.kubectl("delete sts db --cascade=orphan")
-    case.run(case.rollback(revision, "--kind=sts"), 1, "it could scale down")
+    case.run(case.rollback(revision, "--kind=sts"), 0)
+    wait_for(lambda: len(case.listed("pods")) == 1)
     case.wait_until_idle()
     case.check("the claims", case.claims(), case.expected)
     case.apply_set(2, "Delete")
+
+
+def surplus_pod(case: Case) -> None:
+    """The StatefulSet was scaled down while it retained claims, and no longer does so."""
+    revision = case.apply_set(2)
+    case.kubectl("scale sts db --replicas=1")
+    wait_for(lambda: len(case.listed("pods")) == 1)
+    case.kubectl('patch sts db -p {"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}}}')
+    case.kubectl("create configmap other")
+    case.kubectl("delete configmap other")
+    case.wait_until_idle()
+    case.run(case.script("undelete --since=%d" % revision), 0)
+    case.wait_until_idle()
+    case.check("the claims", case.claims(), case.expected)
 
 
 def old_backup(case: Case) -> None:
@@ -326,7 +341,7 @@ def main() -> None:
     cleanup.enter_context(Kubelet())
     cases = []
     for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  orphaned_pods, old_backup, missing_owner, owner_deleted_later, retained_volume, moved_disk, new_image, large):
+                  orphaned_pods, surplus_pod, old_backup, missing_owner, owner_deleted_later, retained_volume, moved_disk, new_image, large):
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
         print("%s: the scripts have run" % cases[-1].ns, flush=True)
