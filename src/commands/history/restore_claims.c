@@ -39,14 +39,14 @@ static bool is_unsafe_without_edit(const struct restore_item *item, const struct
 	       (bytes_is(path.resource, "statefulsets") && namespace_may_have_claims(target, path));
 }
 
-/* Returns true for an absent Pod of a live StatefulSet that deletes the claims of surplus Pods. */
+/* Returns true for a Pod of a StatefulSet of the target that deletes the claims of surplus Pods. */
 static bool may_be_surplus_pod(const struct restore_item *item, const struct store *target)
 {
 	const cJSON *owner = tree_find(item->identity, "ownerReferences", "kind", "StatefulSet");
 	struct key_path path = key_path_of(item->last.key);
 	struct buf key = {0};
 
-	if (!owner || !bytes_is(path.resource, "pods") || store_has_key(target, item->last.key))
+	if (!owner || !bytes_is(path.resource, "pods"))
 		return false;
 	put_key(&key, path, "statefulsets", tree_text(owner, "name"));
 	cJSON *set =
@@ -66,7 +66,7 @@ void restore_plan_protect_data(struct restore_plan *plan, const struct store *ta
 		struct restore_item *item = &plan->items.v[i];
 		bool is_editable = !item->encrypted || format == RESTORE_MANIFESTS;
 
-		if (item->replaced)
+		if (item->replaced || item->left_out)
 			continue;
 		if (!is_editable && is_unsafe_without_edit(item, target))
 			item->left_out =

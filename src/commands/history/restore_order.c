@@ -202,6 +202,16 @@ static void check_absent_claims(struct restore_plan *plan, const struct store *t
 	vec_free(&all);
 }
 
+static void leave_out_dependents(struct restore_plan *plan, const struct owners *owners)
+{
+	for (size_t i = 0; i < plan->items.n; i++) {
+		struct restore_item *item = &plan->items.v[i];
+		const struct restore_item *owner = restored_owner(owners, item->identity);
+		if (owner && owner->left_out && !item->detached && !item->replaced)
+			item->left_out = "its owner is left out, so Kubernetes would delete it";
+	}
+}
+
 static int by_family(const void *a, const void *b)
 {
 	const struct restore_item *x = a, *y = b;
@@ -255,11 +265,13 @@ void restore_plan_order(struct restore_plan *plan, const struct store *target,
 		    "claims and StatefulSets that are restored without their ownerReferences, "
 		    "so that the garbage collector keeps them: %zu\n",
 		    detached);
-	restore_plan_protect_data(plan, target, format);
 	if (plan->revision)
 		check_absent_claims(plan, target, &owners);
 	else
 		check_unselected_claims(plan, &owners);
+	restore_plan_protect_data(plan, target, format);
+	if (format == RESTORE_SCRIPT)
+		leave_out_dependents(plan, &owners);
 	names_free(&owners.uids);
 	vec_free(&owners.items);
 	qsort(plan->items.v, plan->items.n, sizeof *plan->items.v,

@@ -229,12 +229,13 @@ class Owners(ScriptCase):
 
     def test_undelete_leaves_out_the_owner_of_terminating_claims(self):
         other = objects(("Secret", "s", None))
-        self.store({**stateful_set(), **claims("db"), **other})
+        self.store({**set_with_policy(whenScaled="Delete"), **claims("db"), **other})
         self.client.call("KV/DeleteRange", {1: "/registry/s", 2: "0"})
         for key, value in claims("db", metadata=TERMINATING).items():
             self.client.put(key, value)
         self.write_script("undelete", "-n", "d")
         self.assertIn("/db: left out: it would replace its terminating claims", (self.home / "diff.sh").read_text())
+        self.assertNotIn("policy Retain", (self.home / "diff.sh").read_text())
         self.store({})
         self.assertEqual(self.run_script(), [other])
 
@@ -367,6 +368,24 @@ class Owners(ScriptCase):
                 self.write_script("undelete", "-n", "d", selection % target)
                 self.assertEqual(pod.keys() <= self.run_script()[-1].keys(), policy == "Retain")
                 self.assertEqual("/db-2: left out: its StatefulSet could delete it" in (self.home / "diff.sh").read_text(), policy == "Delete")
+
+    def test_no_such_pod_returns_from_a_backup(self):
+        self.store({**set_with_policy(replicas=3, whenScaled="Delete"), **objects(("Pod", "db-2", "db"), controller=True)})
+        self.write_script("undelete", "-n", "d", "--rev=end")
+        self.store(set_with_policy(whenScaled="Delete"))
+        self.assertEqual(self.run_script(), [])
+
+    def test_an_encrypted_stateful_set_is_left_out_with_its_dependents(self):
+        """The claims of a backup may be live, unless a later file shows otherwise."""
+        other = objects(("Secret", "s", None))
+        good = {**encrypted({**set_with_policy(whenScaled="Delete"), **claims("db")}), **other}
+        self.etcd.ctl("snapshot", "save", str(self.home / "empty.db"))
+        for later, selection, wanted in ([], "--rev=end", other), (["empty.db"], "--missing-in=empty.db", good):
+            self.store(good)
+            self.write_script(*later, *self.write_keys(), "undelete", "--kind=sts,pvc,secrets", selection)
+            self.store({})
+            self.assertEqual(self.run_script()[-1].keys(), wanted.keys())
+            self.assertEqual((self.home / "diff.sh").read_text().count("its owner is left out"), 0 if later else 2)
 
     def test_a_stateful_set_that_owns_its_claims_returns_without_its_owner(self):
         """The owner may be deleted before the script runs."""

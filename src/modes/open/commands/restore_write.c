@@ -316,7 +316,7 @@ static cJSON *read_whole_object(struct restore_plan *plan, const struct restore_
 	store_read(plan->store, item->value, &kv);
 	cJSON *object = object_decode(kv.value, 0, &note);
 	if (note.n) {
-		buf_puts(&note, "; the object is left out, but undelete without -o can restore it");
+		buf_puts(&note, "; the object is left out, but undelete without -o may restore it");
 		restore_plan_warn(plan, kv.key, note.p);
 		cJSON_Delete(object);
 		object = NULL;

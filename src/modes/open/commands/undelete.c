@@ -341,7 +341,7 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 	if (u->lost)
 		return "a compaction has removed the last value: open an older backup";
 	if (u->plan.items.n)
-		return "none of the keys can be restored in this format";
+		return "all selected keys are left out";
 	if (leased_keys_left_out(&u->leased) || u->unsearched || u->earlier || u->exists_again)
 		return "no key is left to restore";
 	if (u->target.data != u->store.data)
