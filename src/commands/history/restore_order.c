@@ -208,7 +208,7 @@ static void leave_out_dependents(struct restore_plan *plan, const struct owners 
 		struct restore_item *item = &plan->items.v[i];
 		const struct restore_item *owner = restored_owner(owners, item->identity);
 		if (owner && owner->left_out && !item->detached && !item->replaced)
-			item->left_out = "its owner is left out, so Kubernetes would delete it";
+			item->left_out = "its owner is left out, so Kubernetes could delete it";
 	}
 }
 
