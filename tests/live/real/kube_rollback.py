@@ -88,6 +88,13 @@ class Case:
         self.wait_until_idle()
         return self.script("diff end %d --script %s" % (revision, selection))
 
+    def undelete(self, revision: int) -> bytes:
+        """Deletes a ConfigMap first, so that there is a script even if all else is left out."""
+        self.kubectl("create configmap other")
+        self.kubectl("delete configmap other")
+        self.wait_until_idle()
+        return self.script("undelete --since=%d" % revision)
+
     def run(self, script: bytes, status: int, *reasons: str, **how) -> None:
         done = subprocess.run(["sh", "-s", "--", "--endpoints", self.member.url, "--command-timeout=60s"], input=script, capture_output=True, **how)
         self.check("the status", done.returncode, status)
@@ -146,11 +153,12 @@ def terminating_claims(case: Case) -> None:
 def late_scripts(case: Case) -> None:
     """The first two scripts are out of date when they run, and must leave room for the third."""
     revision = delete_slowly(case)
-    rollback, undelete = case.rollback(revision), case.script("undelete --since=%d" % revision)
+    rollback, undelete = case.rollback(revision), case.undelete(revision)
     release_pods(case)
     wait_for(lambda: not case.listed("pvc,pods"))
     case.run(rollback, 1, "an object of its transaction has changed")
     case.run(undelete, 0)
+    case.kubectl("delete configmap other")
     case.run(case.rollback(revision), 0)
 
 
@@ -199,10 +207,7 @@ def surplus_pod(case: Case) -> None:
     case.kubectl("scale sts db --replicas=1")
     wait_for(lambda: len(case.listed("pods")) == 1)
     case.kubectl('patch sts db -p {"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}}}')
-    case.kubectl("create configmap other")
-    case.kubectl("delete configmap other")
-    case.wait_until_idle()
-    case.run(case.script("undelete --since=%d" % revision), 0)
+    case.run(case.undelete(revision), 0)
     case.wait_until_idle()
     case.check("the claims", case.claims(), case.expected)
 
