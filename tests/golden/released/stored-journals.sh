@@ -4,8 +4,9 @@
 command -v python3 >/dev/null || { echo 'python3 is not installed' && exit 77; }
 released=tests/golden/released
 
-$released/journals.py check "$ETCDSCOPE" $released/744d4d2b/journals.json || complain 'random sessions of 744d4d2b differ'
-$released/journals.py check "$ETCDSCOPE" $released/05fb6727/journals.json || complain 'random sessions of 05fb6727 differ'
+for release in 744d4d2b 05fb6727 55513258; do
+	$released/journals.py check "$ETCDSCOPE" $released/$release/journals.json || complain "random sessions of $release differ"
+done
 
 # The positions in these depend on old rules: the letter case of a Turkish locale, and `stepping` that joined a demo.
 for journal in "$released"/48ee578c/interrupted/*/journal-1 "$released"/1379629d/stepping/journal-1; do
