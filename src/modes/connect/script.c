@@ -91,18 +91,28 @@ static void note_effect(struct script *s)
 	buf_putc(&s->effects, '\n');
 }
 
-/* A recording has no kinds, so only the form of a line can tell: "| Error: " or "| r1: Error: ". */
+/* Returns the line without the "rN: " or "NAME: " of a background command, if it has one. */
+static struct bytes without_label(struct bytes line)
+{
+	const char *space = memchr(line.p, ' ', line.n);
+
+	if (!space || space == line.p || space[-1] != ':')
+		return line;
+	return (struct bytes){space + 1, (size_t)(line.p + line.n - space) - 1};
+}
+
+/* A recording has no kinds, so only the form of a line can tell: "| Error: " or "| A: Error: ". */
 static bool has_recorded_error(struct bytes recorded)
 {
-	for (struct bytes line; scope_next_line(&recorded, &line);) {
-		size_t at = strlen("| ");
+	const struct bytes error = BYTES("Error: ");
+	size_t mark = strlen("| ");
 
-		if (line.n <= at || scope_line_kind(line) != LINE_OUTPUT)
+	for (struct bytes line; scope_next_line(&recorded, &line);) {
+		if (line.n <= mark || scope_line_kind(line) != LINE_OUTPUT)
 			continue;
-		if (line.p[at] == 'r')
-			for (at++; at < line.n && strchr("0123456789: ", line.p[at]);)
-				at++;
-		if (bytes_starts((struct bytes){line.p + at, line.n - at}, BYTES("Error: ")))
+		struct bytes text = {line.p + mark, line.n - mark};
+
+		if (bytes_starts(text, error) || bytes_starts(without_label(text), error))
 			return true;
 	}
 	return false;

@@ -107,7 +107,7 @@ bool differs_in_all_clear(struct bytes recorded, struct bytes actual)
 
 static bool is_note(struct output line)
 {
-	return output_first_kind(line) == OUTPUT_NOTE && !output_request_prefix(line);
+	return output_first_kind(line) == OUTPUT_NOTE && !output_label_length(line);
 }
 
 static size_t count_notes(struct output output)
@@ -131,7 +131,7 @@ static enum output_kind first_result_kind(struct output output)
 static bool lines_agree(struct bytes recorded, struct bytes actual, struct output line)
 {
 	enum output_kind kind = output_first_kind(line);
-	size_t from = output_request_prefix(line) ? strlen("| ") + output_request_prefix(line) : 0;
+	size_t from = output_label_length(line) ? strlen("| ") + output_label_length(line) : 0;
 	bool is_own = kind == OUTPUT_USAGE_ERROR || kind == OUTPUT_NOTICE || kind == OUTPUT_NOTE;
 	const char *colon = is_own ? memchr(actual.p + from, ':', actual.n - from) : NULL;
 

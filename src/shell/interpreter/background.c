@@ -4,9 +4,20 @@
 
 #include "base/text.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/spelling.h"
 #include "shell/output/name.h"
 
 enum { NAMES_IN_ERROR = 4 };
+
+/* Appends `as NAME` and a space, safe for a terminal. */
+static void put_client(struct buf *out, const char *client)
+{
+	struct buf typed = {0};
+
+	spelling_put_as(&typed, bytes_of(client));
+	text_safe(out, buf_bytes(&typed), false);
+	buf_free(&typed);
+}
 
 /* The first line of the command, without its &. */
 static void put_command(struct buf *out, const struct job *j)
@@ -16,6 +27,8 @@ static void put_command(struct buf *out, const struct job *j)
 
 	if (n > 2 && strncmp(text + n - 2, " &", 2) == 0)
 		n -= 2;
+	if (j->is_named)
+		put_client(out, j->client);
 	text_safe(out, (struct bytes){text, n}, false);
 }
 
@@ -50,22 +63,41 @@ static bool is_listed(const struct watch_client *c)
 	return !c->gone && !c->actor;
 }
 
+static void put_job(struct buf *out, const struct job *j)
+{
+	if (j->number)
+		buf_printf(out, "r%-4" PRIu64, j->number);
+	else
+		buf_puts(out, "-    ");
+	buf_printf(out, " %-9s ", job_status(j));
+	put_command(out, j);
+	buf_putc(out, '\n');
+}
+
+/* A set-up's commands have no numbers.  A watch that is being created is listed as its watcher. */
+static bool has_only_name(const struct job *j)
+{
+	return j->is_named && !j->number && j->wait != WAIT_WATCHER;
+}
+
 void background_list(const struct shell *s, struct buf *out)
 {
 	size_t before = out->n, position = 0;
 
-	for (const struct job *j; (j = background_next(s, &position));) {
-		buf_printf(out, "r%-4" PRIu64 " %-9s ", j->number, job_status(j));
-		put_command(out, j);
-		buf_putc(out, '\n');
-	}
+	for (size_t i = 0; i < s->bg.n; i++)
+		if (has_only_name(s->bg.v[i]))
+			put_job(out, s->bg.v[i]);
+	for (const struct job *j; (j = background_next(s, &position));)
+		put_job(out, j);
 	for (size_t i = 0; i < s->w->watches.n; i++) {
 		const struct watch_client *c = &s->w->watches.v[i];
 
 		if (!is_listed(c))
 			continue;
-		buf_printf(out, "w%-4" PRIu32 " %-9s %s ", c->number, watcher_status(c),
-			   c->informer ? "informer" : "watch");
+		buf_printf(out, "w%-4" PRIu32 " %-9s ", c->number, watcher_status(c));
+		if (strcmp(c->client, DEFAULT_CLIENT) != 0)
+			put_client(out, c->client);
+		buf_puts(out, c->informer ? "informer " : "watch ");
 		print_name(out, c->shown);
 		buf_putc(out, '\n');
 	}

@@ -47,6 +47,7 @@ struct job {
 	bool expired;			 /* the lease of its session is gone: ends WAIT_SIGNAL */
 	bool observes;			 /* `elect --listen` */
 	bool background;		 /* typed with & */
+	bool is_named;			 /* `as` has given its client's name */
 	uint32_t command;		 /* the number of its command in the shell */
 	uint64_t number;		 /* rN of its first call; 0: none */
 	uint64_t calls[MEMBERS_MAX + 1]; /* under way, or just answered */

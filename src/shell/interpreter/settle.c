@@ -10,6 +10,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "base/text.h"
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/pipes.h"
@@ -146,7 +147,21 @@ static void resume(struct shell *s, struct job *j)
 		command_end(j);
 }
 
-/* Resumes a job that is not the command under way: what it prints goes below, as "rN: " lines. */
+/* Appends "NAME: " for a client that `as` has named, else "rN: " if the job has a number. */
+static void put_output_label(struct buf *out, const struct job *j)
+{
+	if (j->is_named) {
+		text_safe(out, bytes_of(j->client), false);
+		buf_puts(out, ": ");
+	} else if (j->number) {
+		buf_putc(out, 'r');
+		buf_put_i64(out, (int64_t)j->number);
+		buf_puts(out, ": ");
+	}
+}
+
+/* Resumes a job that is not the current command.  Its output follows that command's, with a label on
+ * each line. */
 static void resume_late(struct shell *s, struct job *j)
 {
 	struct buf *reply = &s->scratch->reply;
@@ -172,11 +187,8 @@ static void resume_late(struct shell *s, struct job *j)
 						.kind = output_first_kind(line),
 						.is_late = true}};
 
-		if (j->number) {
-			buf_putc(&s->late, 'r');
-			buf_put_i64(&s->late, (int64_t)j->number);
-			buf_puts(&s->late, ": ");
-		}
+		put_output_label(&s->late, j);
+		marker.next.label_length = (uint32_t)(s->late.n - marker.next.begin);
 		output_put_line(&s->late, &marker, line, false);
 	}
 }

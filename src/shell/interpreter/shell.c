@@ -38,7 +38,8 @@ static struct job *new_job(struct shell *s, const struct command_line *l)
 	j->row = l->row;
 	j->command = ++s->commands;
 	j->text = l->command;
-	if (l->client.n)
+	j->is_named = l->client.n > 0;
+	if (j->is_named)
 		j->client = command_keep(s, l->client).p;
 	if (s->keeps_results)
 		j->spelling = spelling_of(s, l);

@@ -19,7 +19,8 @@ void output_mark(struct output_parts *parts, struct output_part part)
 
 	if (last && last->end == part.begin && last->kind == part.kind &&
 	    last->request == part.request && last->is_late == part.is_late &&
-	    last->command == part.command && last->field == part.field)
+	    last->command == part.command && last->field == part.field &&
+	    last->label_length == part.label_length)
 		last->end = part.end;
 	else if (part.begin < part.end)
 		vec_push(parts, part);
@@ -248,12 +249,9 @@ struct output output_find_error(struct output o, size_t *from)
 	return output_slice(o, o.text.n, 0);
 }
 
-size_t output_request_prefix(struct output line)
+size_t output_label_length(struct output line)
 {
-	uint64_t request = output_part_at(line, 0).request;
-	size_t length = request ? strlen("r: ") : 0;
+	size_t length = output_part_at(line, 0).label_length;
 
-	for (; request; request /= 10)
-		length++;
 	return length < line.text.n ? length : line.text.n;
 }

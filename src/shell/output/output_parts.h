@@ -34,8 +34,9 @@ enum output_field {
 
 struct output_part {
 	size_t begin, end; /* byte offsets in the text */
-	uint64_t request;  /* N if its lines begin with "rN: ", else 0 */
+	uint64_t request;  /* N if request rN printed it late, else 0 */
 	uint32_t command; /* the number of the command whose job or watcher printed it late; or 0 */
+	uint32_t label_length; /* of the "rN: " or "NAME: " that begins its lines, in bytes; or 0 */
 	enum output_kind kind;
 	uint8_t field; /* enum output_field */
 	bool is_late;  /* it follows the command's own output, and bypasses its filters */
@@ -121,7 +122,7 @@ bool output_next_field(struct output *rest, struct output *field);
 /* Returns the first error in the range, and sets *from to its offset there.  The result is empty if
  * there is none. */
 struct output output_find_error(struct output o, size_t *from);
-/* Returns the length of the "rN: " with which a line begins, or 0 if it has none. */
-size_t output_request_prefix(struct output line);
+/* Returns the length of the "rN: " or "NAME: " with which a line begins, or 0 if it has none. */
+size_t output_label_length(struct output line);
 
 #endif

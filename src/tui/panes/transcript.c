@@ -135,7 +135,7 @@ static void add_output(struct exchange *own, struct exchange *other, struct exch
 
 		if (part.request)
 			origin = origin_of(s, part.request, numbered_call(s->w, part.request));
-		line = output_slice(line, origin.text ? output_request_prefix(line) : 0,
+		line = output_slice(line, origin.text ? output_label_length(line) : 0,
 				    line_limit(part.kind, most));
 		if (origin.text && !line.text.n) /* an empty line needs no origin */
 			continue;

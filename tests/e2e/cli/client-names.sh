@@ -11,11 +11,11 @@ play() # lines; leaves $status, $work/out, $work/err
 for ending in kill 'kill --power' interrupt terminate; do
 	for first in r1:A r2:B; do
 		play 'as A lock m &' 'as B lock m &' "$ending ${first%:*}" 'show locks' 'wait 70' 'show locks'
-		by_number=$(sed 's/^r[0-9]: //' "$work/out")
+		by_number=$(cat "$work/out")
 		for question in '' '#? Who holds the lock?'; do
 			play 'as A lock m &' 'as B lock m &' "$question" "$ending ${first#*:}" 'show locks' \
 				'wait 70' 'show locks'
-			is "$ending $first $question" "$status $(sed 's/^r[0-9]: //' "$work/out")" "0 $by_number"
+			is "$ending $first $question" "$status $(cat "$work/out")" "0 $by_number"
 		done
 	done
 done
@@ -29,6 +29,23 @@ for question in '' '#? Who waits?'; do
 		has "$work/out" "$text"
 	done
 done
+
+# The name labels a command's late output.  Watch events keep their number.
+for question in '' '#? Who holds the lock?'; do
+	play 'as W watch k' 'as A put k v &' 'as "B 2" get k --rev=9 &' "$question" 'stepping on' 'as C del x' 'step command'
+	for line in 'A: OK' 'w1: PUT k v' 'B 2: Error: etcdserver: mvcc' 'C: 0'; do
+		is "the label of $line" "$(grep -c "^$line" "$work/out")" 1
+	done
+done
+play 'as "\x1b[2Jx\n" put k v &'
+is 'the lines of a name with control characters' "$(wc -l <"$work/out") $(grep -c "$(printf '\033')" "$work/out")" '1 0'
+
+play 'as A lock m &' '#? Who waits?' 'as "B 2" lock m &' 'lock m &' 'as W watch k' 'watch k' jobs
+is 'jobs' "$(tail -5 "$work/out")" "-     acquired  as A lock m
+r1    waiting   as 'B 2' lock m
+r2    waiting   lock m
+w1    running   as W watch k
+w2    running   watch k"
 
 # Earlier releases stored --at with a client, so a script still kills it.
 for name in A r1; do
@@ -87,7 +104,7 @@ hides leader ''
 hides scheduler 'kube on'
 hides P1 'grpc-proxy start'
 play 'as r2 lock m &' 'as B lock n &' 'kill r2' 'jobs'
-is 'a number as a name' "$(tail -1 "$work/out")" 'r1    acquired  lock m'
+is 'a number as a name' "$(tail -1 "$work/out")" 'r1    acquired  as r2 lock m'
 play 'as 1 lock m &' 'why 1'
 has "$work/out" 'ease 1'
 

@@ -15,13 +15,20 @@ outcome() # script
 }
 
 for front_end in repl --plain; do
-	rm -rf failover.scope ci
+	rm -rf failover.scope ci asked
 	{ echo 'new --etcd=3.6' && cat scenario; } | "$ETCDSCOPE" $front_end >printed 2>&1 || complain "$(cat printed)"
 	is "the outcome in $front_end" "$(outcome failover.scope)" 'B S2 '
 
-	# A put and a question, each before every command.
-	mkdir ci
+	# A question before any command needs no update.
+	mkdir ci asked
 	lines=$(grep -n '^[a-z]' failover.scope | sed -e 1d -e 's/:.*//')
+	for question in $lines; do
+		awk -v question="$question" 'NR == question { print "#? What happens?" } { print }' \
+			failover.scope >"asked/$question.scope"
+	done
+	verifies 'with a question' asked '0 7 passed, 0 failed'
+
+	# A put and a question, each before every command.
 	for put in $lines; do
 		for question in $lines; do
 			awk -v put="$put" -v question="$question" 'NR == put { print "put k v" }

@@ -2,15 +2,16 @@
 # Recordings of serve with typed commands whose results have been corrected since.  Their output is golden: release 744d4d2b wrote it.
 # shellcheck source=tests/golden/released/restore.inc
 . tests/golden/released/restore.inc
+. tests/golden/released/labels.inc
 
 cp tests/golden/released/744d4d2b/served-faults.scope "$work/old.scope"
 cd "$work" || exit 1
 sed 1d old.scope >script.scope
-try run --verify script.scope
-is 'the status of the same commands as an ordinary script' $status 1
+verify_except_labels script.scope >out
+is 'the status of the same commands as an ordinary script' $? 1
 
-try run --verify old.scope
-is 'the status of the recording' $status 0
+verify_except_labels old.scope
+is 'the status of the recording' $? 0
 
 # The release rejected the YAML, and stored U+FFFD for the byte in the JSON.
 {

@@ -1,6 +1,7 @@
 # The formats that release 50bf0d9f added: indented recordings, `set grpc-retry` in a recording of `serve`, and the gradebook's IDs.
 # That release wrote or updated every file in the directory 50bf0d9f.  unit/released_lesson opens its submitted.json.
 set -eu
+. tests/golden/released/labels.inc
 cp -R tests/golden/released/50bf0d9f/* "$TMPDIR"
 cd "$TMPDIR"
 
@@ -17,7 +18,7 @@ for recording in indented.scope indented-transcript.scope; do
 done
 
 # A client wrote without a quorum.  If the setting were ignored, that write would be sent again, and succeed.
-"$ETCDSCOPE" run --verify serve.scope
+verify_except_labels serve.scope || exit 1
 
 # The errors for invalid numbers.
 "$ETCDSCOPE" run --verify numbers.scope

@@ -1,6 +1,7 @@
 # Work on exercises whose tips have changed.  Release b1c7320e wrote a home whose session was killed in exercise 17 of the course,
 # after a rejected `resume S3`.  It then restored and solved that exercise, and wrote saved.scope, solutions.scope and report.csv.
 . tests/e2e/cli/expect.inc
+. tests/golden/released/labels.inc
 cp -R tests/golden/released/b1c7320e/course "$work"
 cd "$work/course" || exit 1
 export XDG_CONFIG_HOME="$PWD/config" XDG_STATE_HOME="$PWD/state" XDG_DATA_HOME="$PWD/data"
@@ -8,8 +9,8 @@ without_comments() { grep -v '^#' "$1"; }
 
 is 'the grades of the file that was handed in' "$("$ETCDSCOPE" run --grade=csv solutions.scope | tr -d '\r')" "$(cat report.csv)"
 is 'the solved exercises' "$(echo exercise | "$ETCDSCOPE" repl | grep -c ' solved ')" 18
-try run --verify saved.scope data/etcdscope/solutions/*.scope
-is 'the status of --verify' "$status" 0
+verify_except_labels saved.scope data/etcdscope/solutions/*.scope
+is 'the status of --verify' $? 0
 try demo course
 has "$work/out" 'Exercise 17 '
 

@@ -13,9 +13,9 @@ sed 's/^net --delay=x |/net --delay=x 2>\&1 |/' errors.scope >upgraded.scope
 	{ cat serve.scope && printf '%s\n' 'show counters' 'show store'; } | "$ETCDSCOPE" run -
 	printf '%s\n' 'get / --prefix --rev=4 -w json' 'lease list' 'snapshot status' | "$ETCDSCOPE" open host.db
 	printf '%s\n' 'new --from=host.db' 'endpoint hashkv' 'lease timetolive 1 --keys' | "$ETCDSCOPE" run -
-} | grep -v '^note: ' >actual.txt
-# expected.txt is what that release printed.
-diff expected.txt actual.txt || exit 1
+} | sed -e '/^note: /d' -e 's/^c[0-9]-grpc-go: //' >actual.txt
+# expected.txt is what that release printed.  It labelled a named client's output with rN.
+sed 's/^r[0-9]: //' expected.txt | diff - actual.txt || exit 1
 
 # This journal has the records for a setting, a shell variable and a wait that a key made.
 rm "$XDG_STATE_HOME"/etcdscope/* && cp "$released/1f623311/journal-1" "$XDG_STATE_HOME/etcdscope" || exit 1
