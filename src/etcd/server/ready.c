@@ -266,7 +266,7 @@ static void take_ready(struct member *m, struct server_env *env, const struct re
 
 	c->busy = true;
 	c->began_ms = env->now_ms;
-	c->sent = c->synced = false;
+	c->sent = c->synced = c->has_ticked = false;
 	c->must_sync = rd->must_sync || rd->snapshot;
 	if (bug_on(m->bugs, BUG_VOTE_UNSYNCED))
 		c->must_sync = rd->nentries || rd->snapshot;
@@ -363,9 +363,19 @@ void server_sent(struct member *m, struct server_env *env)
 		begin_write(m, env);
 }
 
+/* In etcd, one goroutine takes the ticks and handles each Ready, and Go's ticker keeps one tick for it.
+ * So however long an fsync takes, Raft's timers advance by only one tick. */
+static void tick_raft(struct member *m)
+{
+	if (m->cycle.busy && m->cycle.has_ticked)
+		return;
+	m->cycle.has_ticked = true;
+	raft_tick(m->raft);
+}
+
 void server_tick(struct member *m, struct server_env *env)
 {
-	raft_tick(m->raft);
+	tick_raft(m);
 	if (m->read_context && env->now_ms - m->read_asked_ms >= 500)
 		server_ask_read_index(m, env);
 	if (m->membership.version != server_wanted_version(m))

@@ -224,6 +224,7 @@ struct waiting {
 struct ready_cycle {
 	bool busy;
 	bool must_sync, has_hard_state, sent, synced;
+	bool has_ticked; /* Raft has had a tick since this Ready was taken */
 	/* Set if the leader sends before it writes; the observer clears it. */
 	bool append_is_unrecorded;
 	int64_t began_ms;

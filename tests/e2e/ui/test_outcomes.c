@@ -352,7 +352,7 @@ static void a_former_leader_that_writes_an_entry_has_appended_it(void **state)
 	struct rig rig;
 
 	(void)state;
-	play(&rig, "kill S2 S3; disk S1 --delay=4s; put a 1 &; put b 1");
+	play(&rig, "kill S2 S3; wait 1.9; disk S1 --delay=4s; put a 1 &; put b 1");
 	const struct member *m = world_member(player_world(rig.p), 1);
 
 	assert_int_equal(world_leader(player_world(rig.p)), 0);
@@ -520,7 +520,7 @@ static void the_advice_without_a_leader_names_the_faults(void **state)
 	struct rig rig;
 
 	(void)state;
-	play(&rig, "disk S2 S3 --delay=6s; put k b; wait 60");
+	play(&rig, "disk S2 S3 --delay=6s; put k b; wait 3");
 	assert_int_equal(world_leader(player_world(rig.p)), 0);
 	assert_true(story_has(&rig, "`disk S2 S3 --reset`"));
 	rig_type_each(&rig, "disk S2 S3 --reset; wait leader");

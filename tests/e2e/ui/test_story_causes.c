@@ -125,7 +125,9 @@ static void a_lease_that_a_former_leader_lacks_exists(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-#define BLOCKED_LEADER "lease grant 5; disk S1 --delay=6s; kill S2; put a 1 &; wait 2.5"
+/* The one tick of S1's fsync is that of its quorum check, at 2 s. */
+#define BLOCKED_LEADER                                                                             \
+	"lease grant 5; kill S2 S3; wait 1.9; disk S1 --delay=6s; put a 1 &; wait 0.6"
 
 static void a_leader_that_steps_down_during_an_fsync_still_counts(void **state)
 {
@@ -134,7 +136,8 @@ static void a_leader_that_steps_down_during_an_fsync_still_counts(void **state)
 	     "no lease can expire"},
 	    {"set etcd 3.4; " BLOCKED_LEADER "; wait 3", "Lease 1 expired on S1", NULL,
 	     "no lease can expire"},
-	    {BLOCKED_LEADER "; kill S1", "no lease can expire", "lease 1 is stopped", "not yet"},
+	    {BLOCKED_LEADER "; kill S1; restart S2", "no lease can expire", "lease 1 is stopped",
+	     "not yet"},
 	};
 
 	(void)state;

@@ -94,7 +94,8 @@ static void cycle(struct digest *d, const struct ready_cycle *c)
 	digest_add(d, c->busy);
 	if (!c->busy)
 		return;
-	digest_add(d, c->must_sync | 2u * c->has_hard_state | 4u * c->sent | 8u * c->synced);
+	digest_add(d, c->must_sync | 2u * c->has_hard_state | 4u * c->sent | 8u * c->synced |
+			  16u * c->has_ticked);
 	digest_add(d, c->fsync_ms);
 	digest_add(d, c->apply_after);
 	digest_add(d, c->wait_apply);
