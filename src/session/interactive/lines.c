@@ -16,6 +16,7 @@
 #include "session/interactive/host.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "session/interactive/source.h"
@@ -211,9 +212,11 @@ static enum session_result run_command(struct session *s, bool *names_variables,
 	if (s->screen && (r->count > 1 || l->row == &cmd_source))
 		s->is_reporting = true;
 	s->warned_bytes = err->n;
-	bool rejects = is_misencoded(s, l, err) || needs_endpoints(s, err) ||
-		       (r->is_typed && kill_delays_client(player_shell(s->player), l, err)) ||
-		       !line_reader_check_exit(r, err);
+	bool rejects =
+	    is_misencoded(s, l, err) || needs_endpoints(s, err) ||
+	    (r->is_typed && kill_delays_client(player_shell(s->player), l, err)) ||
+	    (r->is_typed && background_name_is_reserved(player_shell(s->player), l, err)) ||
+	    !line_reader_check_exit(r, err);
 	enum session_result result = rejects ? SESSION_ERROR : session_run_parsed(s, l, out, err);
 
 	if (result == SESSION_ERROR && script_status_is_handled(r)) {

@@ -15,6 +15,10 @@ struct named_command {
 /* Looks up a background command by rN, or a command or watcher by its client's name.  The names of
  * requests, watchers, members, endpoints and Kubernetes components hide those of clients. */
 struct named_command background_named(const struct shell *s, struct bytes name);
+/* Returns true, with an error in `err`, for `as NAME ... &` with a name that is hidden in that way.
+ * Only a typed line is rejected. */
+bool background_name_is_reserved(const struct shell *s, const struct command_line *l,
+				 struct buf *err);
 /* Reads a name such as r4 or w1, which begins with `letter`.  Returns false if the word has another form. */
 bool background_number(struct bytes name, char letter, uint64_t *number);
 /* Iterates over the unfinished commands that have a number, oldest first.  Start with *position at 0.

@@ -38,9 +38,22 @@ static bool hides_client(const struct world *w, struct bytes name)
 {
 	uint64_t number;
 
-	return background_number(name, 'w', &number) || bytes_is(name, "leader") ||
-	       bytes_is(name, "follower") || world_member_named(w, name) ||
-	       endpoint_named(w, name) || kube_target_named(w, name).index;
+	return background_number(name, 'r', &number) || background_number(name, 'w', &number) ||
+	       bytes_is(name, "leader") || bytes_is(name, "follower") ||
+	       world_member_named(w, name) || endpoint_named(w, name) ||
+	       kube_target_named(w, name).index;
+}
+
+bool background_name_is_reserved(const struct shell *s, const struct command_line *l,
+				 struct buf *err)
+{
+	if (!l->client.n || !l->cut.background || !hides_client(s->w, l->client))
+		return false;
+	buf_printf(err,
+		   "the name \"%.*s\" is reserved, so `kill` could not address this client: "
+		   "expected another name, as in `as A`",
+		   (int)l->client.n, l->client.p);
+	return true;
 }
 
 /* A helper has no text, and a watch that is still being created counts as its watcher. */

@@ -169,8 +169,16 @@ class Others(Lines):
     def test_a_delayed_kill_of_a_client(self):
         lines = ['kill A --at=commit', 'kill --at send r1', 'kill A --power --at=nonsense']
         self.assert_rejected_if_typed(lines, '--at applies only to members', 'as A lock m &')
-        lines = ['as S2 lock m &', 'kill S2 --at=commit', 'kill r1 --term']
+        lines = ['as A lock m &', 'kill S2 --at=commit', 'kill r1 --term']
         self.assertEqual(self.type(*lines)[1], lines)
+
+    def test_a_reserved_name_of_a_background_client(self):
+        lines = ['as leader elect e a &', 'as follower lock m &', 'as S2 lock m &', 'as r1 put k 1 &', 'as w7 watch k &']
+        self.assert_rejected_if_typed(lines, 'is reserved')
+        self.assert_rejected_if_typed(['as scheduler lock m &'], 'is reserved', 'kube on')
+        lines = ['as leader put k 1', 'as scheduler lock m &', 'kill scheduler', 'as r lock n &', 'kill r']
+        self.assertEqual(self.type(*lines)[1], lines)
+        self.assertEqual(self.store('as leader put k1 1 &', 'as r1 put k2 2 &', 'wait 1'), {'k1': '1', 'k2': '2'})
 
     def test_an_operator_in_a_typed_key(self):
         lines = ['txn then del a;echo done', 'lock L del a;echo done', 'watch a -- del a;echo done', 'get /a|strings', 'as p del /a|od',
