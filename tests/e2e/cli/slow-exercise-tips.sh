@@ -93,6 +93,9 @@ for order in AB BA; do
 	shows 'read last, plus 1' "$other get /n; $first; $other put /n 7"
 done
 
+exercise=detached-key
+omits 'Nobody renews the new lease' 'lease grant 5; put /services/web 10.0.0.2 --lease=0'
+
 exercise=lease-expiry
 shows "lease-expiry: That put's lease did not exist, or had expired." 'put /services/web up --lease=1' 'put /services/web up --lease=1; lease grant 5'
 finish
