@@ -135,9 +135,37 @@ void player_pass_set_up(struct player *p)
 		player_run_to(p, player_floor(p));
 }
 
+static bool has_question_text(const struct branch *b, size_t step)
+{
+	const struct input *in = b->inputs.v[branch_step_begin(b, step).input];
+
+	return in->kind == ITEM_QUESTION && in->ntext;
+}
+
+static bool is_commentary(const struct input *in)
+{
+	return in->kind == ITEM_NARRATION || in->kind == ITEM_ANSWER ||
+	       scope_item_is_say(&(struct scope_item){.kind = in->kind, .text = input_text(in)});
+}
+
+/* A set-up that was typed is saved after a bare `#?`, so that its requests keep their numbers.  A step
+ * that the author introduces or explains is a real one.  The title may precede the set-up. */
+static bool first_step_is_set_up(const struct branch *b)
+{
+	if (b->starts.n < 2 || has_question_text(b, 1) || !has_question_text(b, 2))
+		return false;
+	size_t titles = 0;
+
+	for (size_t i = 0; i < branch_step_end(b, 1).input; i++)
+		if (is_commentary(b->inputs.v[i]) &&
+		    (i > branch_step_begin(b, 1).input || ++titles > 1))
+			return false;
+	return true;
+}
+
 size_t player_inputs_after_set_up(const struct player *p)
 {
-	return p->b->inputs.n - branch_step_end(p->b, 0).input;
+	return p->b->inputs.n - branch_step_end(p->b, first_step_is_set_up(p->b) ? 1 : 0).input;
 }
 
 const char *player_lesson_title(const struct player *p)

@@ -49,7 +49,8 @@ void player_without_resting(struct player *p, void (*read)(struct player *p));
 void player_resume_free_play(struct player *p);
 /* In free play, runs the set-up if the position is before its end. */
 void player_pass_set_up(struct player *p);
-/* Returns the number of inputs from the start of step 1 to the end of the current branch. */
+/* Returns the number of inputs from the end of a lesson's set-up to the end of the current branch.
+ * The set-up includes step 1 if that has only commands, and step 2 has a question. */
 size_t player_inputs_after_set_up(const struct player *p);
 /* Returns the title of the loaded script, even in a branch that has left it; else player_title. */
 const char *player_lesson_title(const struct player *p);

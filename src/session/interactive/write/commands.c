@@ -375,10 +375,10 @@ static bool can_hand_out(const struct player *p, const struct to_write *w, const
 	else if (!player_is_lesson(p) && player_exercise(p))
 		buf_printf(err, "%s is not for exercises: hand one out with --no-answers", flag);
 	else if (!player_is_lesson(p))
-		buf_printf(
-		    err,
-		    "%s needs a script with #? questions: open one with `demo N` or `demo FILE`",
-		    flag);
+		buf_printf(err,
+			   "%s needs a demo with #? questions. If you have typed them, type "
+			   "`save FILE`, then `demo FILE`. Otherwise, open one with `demo N`",
+			   flag);
 	else
 		return true;
 	return false;
