@@ -4,7 +4,7 @@
 #include "modes/web/parts.h"
 #include "modes/web/state.h"
 #include "modes/web/web.h"
-#include "session/attempt/pattern.h"
+#include "session/attempt/rows.h"
 #include "session/interactive/course.h"
 #include "session/player/whatif.h"
 #include "tui/screen/keys.h"
@@ -168,7 +168,7 @@ static const char *label_of(const struct button *b, const struct app *a)
 	if (a->v.playing && strcmp(b->name, "play") == 0)
 		return "Pause";
 	if (player_replays_whatif_run(a->p) && strcmp(b->name, "to-lesson") == 0)
-		return "To table";
+		return "Leave run";
 	return b->label_in_exercise && player_exercise(a->p) ? b->label_in_exercise : b->label;
 }
 
@@ -201,36 +201,55 @@ static void close_all(struct app *a)
 		app_key(a, K_ESC);
 }
 
-/* Whether the text asks for a hint or undoes an answer.  Other commands' names are valid answers. */
-static bool is_help_with_answer(struct bytes typed)
+/* Runs the text in place of the prompt's, as ENTER would. */
+static void enter_line(struct app *a, const char *prefix, const char *typed)
 {
-	struct bytes word = pattern_next_word(&typed);
-
-	return bytes_is(word, "hint") || bytes_is(word, "=") || bytes_is(word, "undo");
-}
-
-/* It first enters the text in the prompt: as a line of the program, or as the answer. */
-static void submit(struct app *a)
-{
-	bool is_prediction = player_exercise(a->p)->kind == EXERCISE_PREDICT;
-	const char *typed = line_page_text(a->loop.line);
 	struct buf text = {0};
 
-	if (is_prediction && !typed[0]) {
-		app_type(a, "submit ");
-		return;
-	}
-	bool has_submit = command_row_of(bytes_of(typed)) == command_row_of(BYTES("submit"));
-
-	if (is_prediction)
-		buf_printf(&text, "%s%s\n",
-			   has_submit || is_help_with_answer(bytes_of(typed)) ? "" : "submit ",
-			   typed);
-	else
-		buf_printf(&text, "%s\n%s", typed, has_submit ? "" : "submit\n");
+	buf_printf(&text, "%s%s", prefix, typed);
 	line_set(a->loop.line, "");
-	tty_page_add_paste(a->loop.tty, buf_bytes(&text));
+	a->loop.ops->line(a->loop.arg, LINE_READ, buf_str(&text));
 	buf_free(&text);
+}
+
+static bool begins_with_submit(const char *typed)
+{
+	return command_row_of(bytes_of(typed)) == &cmd_submit;
+}
+
+static void submit_answer(struct app *a, const char *typed)
+{
+	if (typed[0])
+		enter_line(a, begins_with_submit(typed) ? "" : "submit ", typed);
+	else
+		app_type(a, "submit ");
+}
+
+/* Returns true if the line has changed the program, and none of its commands was rejected. */
+static bool enter_program_line(struct app *a, const char *typed)
+{
+	size_t typed_before = player_typed(a->p);
+
+	enter_line(a, "", typed);
+	return player_typed(a->p) > typed_before && !session_report(a->session)->errors.n &&
+	       attempt_takes_program(player_attempt(a->p));
+}
+
+/* `submit` is pasted, so that it waits for a line that is still running. */
+static void submit_program(struct app *a, const char *typed)
+{
+	bool has_line = typed[strspn(typed, " \t")] || session_asks(a->session)[0];
+
+	if (!has_line || enter_program_line(a, typed))
+		tty_page_add_paste(a->loop.tty, BYTES("submit\n"));
+}
+
+static void submit(struct app *a)
+{
+	if (player_exercise(a->p)->kind == EXERCISE_PREDICT)
+		submit_answer(a, line_page_text(a->loop.line));
+	else
+		submit_program(a, line_page_text(a->loop.line));
 }
 
 static void run_cluster_command(struct app *a, const char *name)

@@ -78,11 +78,11 @@ function onClick(event) {
 }
 
 // After a pointer's click the button gives up the focus, so that SPACE steps instead of pressing it again.
-// The second click of a double click may hit a button that the first has brought to that place.
+// The second click of a double click may hit a button that the first has brought to that place, or submit after a rejected line.
 function onButton(event) {
   const button = event.target.closest("button");
   if (event.detail) button?.blur();
-  if (event.detail > 1 && button?.matches("#context > *, [name=rewind]")) return;
+  if (event.detail > 1 && button?.matches("#context > *, [name=rewind], [name=submit]")) return;
   if (calls && button?.name && !calls.web_is_busy()) act(() => callWith(button.name, calls.web_press));
 }
 

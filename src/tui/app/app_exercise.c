@@ -1,4 +1,6 @@
 /* The prompt in an exercise, where typing is input and not a series of keys. */
+#include "session/attempt/pattern.h"
+#include "session/attempt/rows.h"
 #include "shell/interpreter/table.h"
 #include "tui/app/app.h"
 
@@ -38,13 +40,58 @@ void app_follow_exercise(struct app *a)
 	}
 }
 
+/* Compares as a prediction does, so "Help!" is "help". */
+static bool is_same_word(struct bytes word, struct bytes typed)
+{
+	return pattern_matches(BYTES("$ANSWER"), word, typed);
+}
+
+static bool is_listed_answer(const struct exercise *e, struct bytes typed)
+{
+	for (size_t i = 0; i < e->conditions.n; i++) {
+		const struct exercise_condition *c = &e->conditions.v[i];
+
+		if (c->kind == CONDITION_ANSWER && is_same_word(c->subject, typed))
+			return true;
+	}
+	return false;
+}
+
+/* Returns the command that a student means by such an answer, or NULL if it is a real answer.  Other
+ * commands' names, such as "back" and "new", can be answers. */
+static const char *help_command(const struct exercise *e, struct bytes typed)
+{
+	static const char *const commands[] = {"hint", "=", "undo", "help", "?", "why"};
+
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+		if (is_same_word(bytes_of(commands[i]), typed) && !is_listed_answer(e, typed))
+			return commands[i];
+	return NULL;
+}
+
+/* Returns the words after `submit`, or a lone word that is no command.  Else the result is empty. */
+static struct bytes answer_in(const char *line)
+{
+	const struct command_row *row = command_row_of(bytes_of(line));
+	struct bytes rest = bytes_of(line), first = pattern_next_word(&rest);
+
+	if (row == &cmd_submit)
+		return rest;
+	return row || pattern_next_word(&rest).n ? BYTES("") : first;
+}
+
 void app_put_meant_line(const struct app *a, const char *line, struct buf *out)
 {
-	size_t length = strcspn(line, " \t");
-	bool is_one_word = length && !line[length + strspn(line + length, " \t")];
+	const struct attempt *attempt = player_attempt(a->p);
+	bool can_answer = attempt_awaits_answer(attempt) && !session_asks(a->session)[0];
+	struct bytes rest = can_answer ? answer_in(line) : BYTES("");
+	struct bytes word = pattern_next_word(&rest);
+	const char *command = word.n ? help_command(attempt->exercise, word) : NULL;
 
-	if (is_one_word && attempt_awaits_answer(player_attempt(a->p)) &&
-	    !session_asks(a->session)[0] && !command_row_of(bytes_of(line)))
-		buf_puts(out, "submit ");
-	buf_puts(out, line);
+	if (command)
+		buf_printf(out, "%s%.*s", command, (int)rest.n, rest.p);
+	else if (word.n && !command_row_of(bytes_of(line)))
+		buf_printf(out, "submit %s", line);
+	else
+		buf_puts(out, line);
 }

@@ -102,6 +102,65 @@ static void the_menu_opens_a_prediction(void **state)
 	stop(s);
 }
 
+/* SPACE fills in "submit ". */
+static void a_request_for_help_is_no_answer(void **state)
+{
+	static const char *const requests[] = {" hint\r", " =\r",	 " Hint!\r",
+					       " why\r",  " help put\r", " ?\r"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
+		struct seen *s = start_with("demo", "e1");
+
+		press(s, requests[i]);
+		press(s, "\033");
+		press(s, ":\0253\r");
+		assert_shows(s, "√ Right: 3.");
+		assert_shows(s, "GOALS question 2 of 5");
+		stop(s);
+	}
+}
+
+static void undo_is_no_answer_but_back_is(void **state)
+{
+	struct seen *s = start_with("demo", "e1");
+
+	(void)state;
+	press(s, " back\r");
+	assert_shows(s, "× Not back, but 3.");
+	press(s, " undo\r");
+	assert_shows(s, "GOALS question 1 of 5");
+	stop(s);
+}
+
+static void a_listed_answer_is_no_request_for_help(void **state)
+{
+	struct buf path = {0};
+
+	(void)state;
+	buf_printf(&path, "%s/words.scope", state_dir);
+	create_file(path.p, "# Words\n#! exercise words predict\n#? Which word?\nput a 1\n"
+			    "#! goal The word is right.\n#!   answer undo\n");
+	struct seen *s = start_with("demo", path.p);
+
+	press(s, " undo\r");
+	assert_shows(s, "GOALS solved");
+	stop(s);
+	buf_free(&path);
+}
+
+static void a_lease_of_zero_meets_no_goal(void **state)
+{
+	struct seen *s = start_with("demo", "e26");
+
+	(void)state;
+	press(s, "put /services/web up --lease=0\r");
+	assert_shows(s, "GOALS 0 of 2");
+	press(s, "lease grant 5\rput /services/web up --lease=01\r");
+	assert_shows(s, "GOALS 1 of 2");
+	stop(s);
+}
+
 static void a_counterexample_is_stepped_through(void **state)
 {
 	struct seen *s = start_with("demo", "e4");
@@ -234,6 +293,10 @@ int main(void)
 	    cmocka_unit_test(goals_says_that_a_solution_is_not_kept),
 	    cmocka_unit_test(space_names_the_keys_after_a_failure),
 	    cmocka_unit_test(the_menu_opens_a_prediction),
+	    cmocka_unit_test(a_request_for_help_is_no_answer),
+	    cmocka_unit_test(undo_is_no_answer_but_back_is),
+	    cmocka_unit_test(a_listed_answer_is_no_request_for_help),
+	    cmocka_unit_test(a_lease_of_zero_meets_no_goal),
 	    cmocka_unit_test(a_counterexample_is_stepped_through),
 	    cmocka_unit_test(typing_is_input_before_and_after_a_counterexample),
 	    cmocka_unit_test(an_exercise_has_the_clock),

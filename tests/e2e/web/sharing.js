@@ -33,11 +33,9 @@ async function everyStudentStartsAtTheFirstQuestion() {
   for (const lines of places) {
     await newTab();
     await openLesson();
-    await run(...lines, "export handout.html --no-answers");
-    fs.copyFileSync(await download("handout.html"), handout);
+    await run(...lines);
+    await handOut();
     assert.doesNotMatch(JSON.stringify(lessonIn(handout)) + scriptsOf(lessonIn(handout)), /SECRET|annotations/);
-    await newTab();
-    await open(handout);
     screens.push(await screen());
   }
   assert.match(screens[0], /step 0 of 3[^]*\/color +red[^]*First question\?/);
@@ -45,6 +43,44 @@ async function everyStudentStartsAtTheFirstQuestion() {
   for (const each of screens) assert.strictEqual(each, screens[0]);
   assert.match(undone, /step 0 of 2/);
   assert.deepStrictEqual(undone.split("\n").slice(1), screens[0].split("\n").slice(1));
+}
+
+// Exports the open lesson, and opens it as a student.
+async function handOut() {
+  await run("export handout.html --no-answers");
+  fs.copyFileSync(await download("handout.html"), handout);
+  await newTab();
+  await open(handout);
+}
+
+async function aTypedLessonOpensAfterItsSetUp() {
+  for (const setUp of [["put /cfg base"], ["# Settings", "new --members=5", "put /cfg base", "as A lock m &"]]) {
+    await newTab();
+    await open(page);
+    await run(...setUp, "#? First?", "put a 1", "export handout.html --no-answers");
+    await shows("`save FILE`, then `demo FILE`");
+    await run("save typed.scope");
+    await download("typed.scope");
+    await run("demo typed.scope");
+    await handOut();
+    assert.match(await screen(), /\/cfg +base[^]*First\?/);
+    await lacks("put a 1");
+    await click("Next");
+    await shows("> put a 1");
+  }
+}
+
+async function aRealFirstStepIsNotSkipped() {
+  const starts = ["#?\n# Look.\nput /cfg base", "#?\nput /cfg base\nsay Look.", "# Title\n# Look.\n#?\nput /cfg base", "#?\n#= Yes.\nput /cfg base",
+    "#?\nput /cfg base\n#?\nget /cfg", "#? Really?\nput /cfg base"];
+  for (const start of starts) {
+    await newTab();
+    await open(page);
+    await drop(write("real.scope", start + "\n#? First?\nput a 1\n"));
+    await shows("step 0 of");
+    await handOut();
+    await shows("step 0 of");
+  }
 }
 
 async function studentHasNoDemosAndNoTypedAnswers() {
@@ -118,7 +154,7 @@ async function aRunSurvivesAReload() {
   await run("put a 1", "whatif --open=1,1", "goto 1");
   await reload();
   await shows("What happens?");
-  await click("To table");
+  await click("Leave run");
   await lacks("What happens?");
   await shows("> put a 1");
 }
@@ -143,6 +179,45 @@ async function submitRunsHintAndUndo() {
   assert.deepStrictEqual(await answers(), ["submit new"]);
   await submit("undo");
   assert.deepStrictEqual(await answers(), []);
+}
+
+async function helpAfterNextIsNoAnswer() {
+  for (const send of [() => key("Enter"), () => click("Submit")])
+    for (const word of ["hint", "=", "undo", "help", "?", "why"]) {
+      await open(page + "#demo=e1");
+      await click("Next");
+      await type(word);
+      assert.strictEqual(await value("$('line').value"), "submit " + word);
+      await send();
+      await idle();
+      assert.strictEqual(scriptsOf(await value("openWork()")), "exercise revisions\n");
+    }
+}
+
+async function submitNeedsAnAcceptedLine() {
+  const lines = [["pt /n 1", click], ["del /n", click], ["put /n", click], ["put /n 1; put /n", click], ["hint", click], ["pt /n 1", doubleClick]];
+  for (const [line, press] of lines) {
+    await newTab();
+    await open(page + "#demo=e4");
+    await run("get /n");
+    await type(line);
+    await press("Submit");
+    await shows("not submitted");
+  }
+  await click("Submit");
+  await shows("fails in");
+}
+
+async function submitWaitsForTheEndOfABlock() {
+  await open(page + "#demo=e4");
+  await run("get /n");
+  for (const line of ["txn", "", "put /n 6", ""]) {
+    await type(line);
+    await click("Submit");
+    await shows("not submitted");
+  }
+  await click("Submit"); // the third empty line ends the txn
+  await shows("fails in");
 }
 
 async function doubleClick(label) {
@@ -202,6 +277,8 @@ async function savedFileIsADemo() {
   }
 }
 
-check(everyStudentStartsAtTheFirstQuestion, studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
+check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp, aRealFirstStepIsNotSkipped,
+  studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
   variablesSurviveAReload, variablesOfAScriptSurviveAReload, aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
+  helpAfterNextIsNoAnswer, submitNeedsAnAcceptedLine, submitWaitsForTheEndOfABlock,
   doubleClickRevealsNoAnswer, doubleClickKeepsTheLastAnswer, solvedProgramIsHandedInAfterAReload, savedFileIsADemo);
