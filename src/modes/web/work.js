@@ -61,7 +61,8 @@ function storeLast(place) {
 function keepWork() {
   current.course = calls.web_follows_course();
   storeRecord(openWork(), calls.web_has_typed());
-  const place = current.id === "free" && !current.key ? {} : current; // without work, the start page returns
+  // The start page returns unless there is work.  A run of whatif has no typed command, but is a branch other than the first.
+  const place = current.id === "free" && !current.key && !current.work.here ? {} : current;
   storeLast(place);
   try {
     sessionStorage.setItem(TAB, JSON.stringify({ ...place, hash: location.hash, page: ownId, variables: engine.get(calls.web_variables()) }));

@@ -10,6 +10,7 @@
 #include "session/interactive/demos.h"
 #include "session/player/exercises.h"
 #include "session/player/forecast.h"
+#include "session/player/whatif.h"
 #include "tui/panes/story/commentary.h"
 
 static void move(struct app *a, bool (*how)(struct player *), const char *at_end)
@@ -248,6 +249,17 @@ static void do_slower(struct app *a, const char *arg)
 	a->v.speed -= a->v.speed > -2;
 }
 
+/* Returns to the program or script that the branch has left; false if there is none.  After a run of
+ * whatif, a zoomed or focused pane would hide the table. */
+static bool leave_branch(struct app *a)
+{
+	if (player_replays_whatif_run(a->p)) {
+		a->v.zoom = false;
+		a->v.focus = PANE_STAGE;
+	}
+	return player_leave_counterexample(a->p) || player_back_to_script(a->p);
+}
+
 /* Out of a branch of one's own it leads to the lesson, where it was left. */
 static void do_rewind(struct app *a, const char *arg)
 {
@@ -255,7 +267,7 @@ static void do_rewind(struct app *a, const char *arg)
 
 	(void)arg;
 	a->asked_to_discard = false;
-	if (player_leave_counterexample(a->p) || player_back_to_script(a->p)) {
+	if (leave_branch(a)) {
 		app_moved(a);
 	} else if (!player_attempt(a->p)->nlines) {
 		app_moved(a);
@@ -268,17 +280,11 @@ static void do_rewind(struct app *a, const char *arg)
 	}
 }
 
-static bool return_to_lesson(struct player *p)
-{
-	if (player_leave_counterexample(p) || player_back_to_script(p))
-		return true;
-	return player_missing_steps(p) && player_switch(p, player_branch_at(p, 0));
-}
-
 static void do_lesson(struct app *a, const char *arg)
 {
 	(void)arg;
-	if (return_to_lesson(a->p)) {
+	if (leave_branch(a) ||
+	    (player_missing_steps(a->p) && player_switch(a->p, player_branch_at(a->p, 0)))) {
 		app_moved(a);
 		app_leave_line(a);
 	} else {

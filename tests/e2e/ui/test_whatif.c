@@ -78,6 +78,23 @@ static void a_cell_opens_as_a_branch(void **state)
 	stop(s);
 }
 
+static void the_table_returns_after_a_zoomed_run(void **state)
+{
+	static const char *const keys[] = {"r", F3};
+	struct seen *s = start_with(100, 30, NULL, NULL);
+
+	(void)state;
+	press(s, ":whatif put k new\r");
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		press(s, "\r");
+		press(s, "z");
+		assert_lacks(screen_text(s), "WHAT IF");
+		press(s, keys[i]);
+		assert_shows(s, "WHAT IF");
+	}
+	stop(s);
+}
+
 static void a_cell_of_free_play_is_no_demo(void **state)
 {
 	struct seen *s = start_with(100, 30, NULL, NULL);
@@ -298,6 +315,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_cell_opens_as_a_branch),
+	    cmocka_unit_test(the_table_returns_after_a_zoomed_run),
 	    cmocka_unit_test(f4_shows_the_last_command),
 	    cmocka_unit_test(a_value_keeps_its_case),
 	    cmocka_unit_test(a_cell_of_free_play_is_no_demo),

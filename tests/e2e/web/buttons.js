@@ -38,7 +38,7 @@ async function nextReachesTheEnd() {
 
 async function returnToTable() {
   await lacks("WHAT IF");
-  await click("To table");
+  await click("Leave run");
   await shows("WHAT IF");
 }
 
@@ -79,6 +79,30 @@ async function aButtonLeavesARunInFreePlay() {
   await run("whatif put a 1");
   await click("error, lost");
   await returnToTable();
+}
+
+async function aButtonLeavesAZoomedRun() {
+  await open(page);
+  await run("whatif put a 1");
+  await click("error, lost");
+  await key("z");
+  await returnToTable();
+}
+
+async function aFirstRunSurvivesAReload() {
+  await open(page);
+  await run("whatif put k v");
+  await click("error, lost");
+  await click("Next");
+  for (const restore of [reload, reload, () => open(page)]) {
+    await restore();
+    await shows("> put k v");
+    await shows("What happens?");
+  }
+  await click("Leave run");
+  await lacks("What happens?");
+  await reload();
+  await shows("start or resume the course");
 }
 
 async function answerIsEnabledOnlyWhereItShowsOne() {
@@ -193,5 +217,6 @@ async function anExportKeepsAWorkedSolutionAfterAReload() {
 }
 
 check(noButtonErasesAnAnswer, buttonsLeadOnFromAFailedPrediction, anExportOmitsARestoredAttempt, anExportKeepsAWorkedSolutionAfterAReload,
-  nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, answerIsEnabledOnlyWhereItShowsOne,
+  nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, aButtonLeavesAZoomedRun, aFirstRunSurvivesAReload,
+  answerIsEnabledOnlyWhereItShowsOne,
   aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aWatchStaysOnACutOffMember);
