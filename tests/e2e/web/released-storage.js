@@ -7,7 +7,8 @@
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, key, click, check } = require("./chromium.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b", "05fb6727"].flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
+const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b", "05fb6727", "55513258"]
+  .flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
