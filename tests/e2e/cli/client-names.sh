@@ -108,4 +108,8 @@ is 'a number as a name' "$(tail -1 "$work/out")" 'r1    acquired  as r2 lock m'
 play 'as 1 lock m &' 'why 1'
 has "$work/out" 'ease 1'
 
+play 'help as'
+tr -s ' \n' ' ' <"$work/out" >"$work/help"
+has "$work/help" '`unwatch` that of a watcher'
+
 finish
