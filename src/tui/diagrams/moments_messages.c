@@ -115,12 +115,18 @@ static void put_message_text(struct moment *out, const struct trace_msg *m)
 	snprintf(out->text, MOMENT_TEXT, "%s", message_type_name((enum message_type)m->type) + 3);
 }
 
-/* News of a commit, and an acknowledgement that the commit did not wait for. */
-static bool is_minor(const struct moment_reader *a, const struct trace_msg *m)
+/* An acknowledgement that the commit did not wait for. */
+static bool is_late_ack(const struct moment_reader *a, const struct trace_msg *m)
 {
-	return (m->type == MSG_APP && !has_entries(m)) ||
-	       (m->type == MSG_APP_RESP && !m->reject && m->index <= a->committed &&
-		!tells_term(m));
+	return m->type == MSG_APP_RESP && !m->reject && m->index <= a->committed && !tells_term(m);
+}
+
+/* An empty MsgApp is minor, unless it is a probe for a committed entry: that begins a repair. */
+static bool is_minor(const struct moment_reader *a, const struct trace_msg *m, bool is_probe)
+{
+	if (is_probe)
+		return m->index > m->commit;
+	return (m->type == MSG_APP && !has_entries(m)) || is_late_ack(a, m);
 }
 
 static bool is_routine(const struct trace_msg *m)
@@ -137,11 +143,13 @@ void moments_read_send(struct moment_reader *a)
 	if (!is_quiet(a, r)) {
 		f.moment = a->m->list.n;
 		struct moment *m = moment_add(a, MOMENT_MESSAGE, r->member, r->peer);
-		if (caption_is_probe(a->trace, a->record))
+		bool is_probe = caption_is_probe(a->trace, a->record);
+
+		if (is_probe)
 			snprintf(m->text, MOMENT_TEXT, "probe %" PRIu64, r->msg.index);
 		else
 			put_message_text(m, &r->msg);
-		m->minor = is_minor(a, &r->msg);
+		m->minor = is_minor(a, &r->msg, is_probe);
 		m->rejects = r->msg.reject;
 		m->elects = r->msg.type == MSG_VOTE_RESP && !r->msg.reject;
 		m->routine = is_routine(&r->msg);
@@ -204,7 +212,8 @@ void moments_read_arrival(struct moment_reader *a)
 	a->m->list.v[sent].other = here;
 	a->m->list.v[sent].lost = lost;
 	a->m->list.v[sent].hits_wall = r->msg.link_is_cut;
-	a->m->list.v[sent].minor = is_minor(a, &r->msg);
+	if (r->msg.type == MSG_APP_RESP)
+		a->m->list.v[sent].minor = is_late_ack(a, &r->msg);
 	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost) {
 		a->confirmations++;
 		a->m->list.v[sent].minor = a->confirmations > a->quorum;

@@ -335,7 +335,7 @@ static int leave_out(struct sequence *q, int surplus, bool current, int first)
 			if (row->is_current == current && row->rank == rank) {
 				row->y = -1;
 				surplus--;
-				q->hidden += current;
+				q->omits_rows |= current;
 			}
 	return surplus;
 }

@@ -14,7 +14,8 @@
 #include "tui/diagrams/moments.h"
 #include "tui/layout/scene.h"
 
-/* How far along its way a message is drawn while the simulation stands still. */
+/* The progress of a message in flight while the simulation stands still.  Its head is then in the gap
+ * before its receiver. */
 enum { RESTING_PERCENT = 35 };
 
 /* The position of one moment in the diagram. */
@@ -49,7 +50,7 @@ struct sequence {
 	VEC(struct sequence_row) rows;
 	bool is_all_minor; /* the current step has only minor moments */
 	int shown;	   /* the number of rows that are shown */
-	int hidden;	   /* the number of the current step's rows that are left out */
+	bool omits_rows;   /* of the current step */
 };
 
 /* Returns true if a diagram of that many members fits in that width. */

@@ -167,8 +167,9 @@ static enum style word_style(const struct drawing *d, const struct moment *m)
 
 struct arrow {
 	int y, from, end,
-	    tip;       /* columns: of the sender's line, of the head on arrival, of the head now */
-	int direction; /* 1: to the right; -1 */
+	    tip;	/* columns: of the sender's line, of the head on arrival, of the head now */
+	int direction;	/* 1: to the right; -1 */
+	int first_head; /* columns from the sender to the head of such a message to its neighbour */
 	bool has_ended, is_highlighted;
 	enum style style; /* of the shaft and the head */
 };
@@ -230,6 +231,18 @@ static int end_of_lost(const struct drawing *d, const struct moment *m, int y, i
 	return receiver - direction * (is_down ? 1 : d->q->pitch / 4);
 }
 
+/* Returns the columns from the sender's line to the head of an arrow that will be `length` long.  The head
+ * starts after the label.  At RESTING_PERCENT it is in the last gap, as far in as it would be in the first,
+ * so that it never rests at a line which it only crosses. */
+static int columns_covered(int length, int gap, int label, int percent)
+{
+	int rest = length - gap + label + (gap - label) * RESTING_PERCENT / 100;
+
+	if (percent <= RESTING_PERCENT)
+		return label + (rest - label) * percent / RESTING_PERCENT;
+	return rest + (length - rest) * (percent - RESTING_PERCENT) / (100 - RESTING_PERCENT);
+}
+
 /* Returns false if nothing of it is visible.  The lines and walls must have been drawn. */
 static bool read_arrow(const struct drawing *d, const struct sequence_item *item, struct arrow *a)
 {
@@ -246,14 +259,11 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 	a->end =
 	    m->lost ? end_of_lost(d, m, y, a->direction) : sequence_x(d->q, m->to) - a->direction;
 
-	int length = abs(a->end - a->from), label = min_int((int)strlen(m->text) + 3, length);
+	int length = abs(a->end - a->from), gap = min_int(d->q->pitch - 1, length);
+	int label = min_int((int)strlen(m->text) + 3, gap);
 
-	a->tip = a->from + a->direction * (label + (length - label) * percent / 100);
-	if (!a->has_ended && abs(a->end - a->tip) > 4 &&
-	    (a->tip + 2 * a->direction - d->q->left + 1) % d->q->pitch < 3)
-		a->tip +=
-		    4 *
-		    a->direction; /* it would seem to have arrived at the line that it crosses */
+	a->tip = a->from + a->direction * columns_covered(length, gap, label, percent);
+	a->first_head = columns_covered(gap, gap, label, percent);
 	a->is_highlighted = is_arrow_highlighted(d, m, a->has_ended);
 	a->style = arrow_style(d, m, a);
 	return true;
@@ -294,13 +304,15 @@ static void put_label(struct buf *out, const struct drawing *d, const struct mom
 }
 
 /* The label follows the head to the middle of one gap: the sender's, or the receiver's if a lost
- * message ends in between.  One that is too long for a gap is centred on the whole arrow. */
+ * message ends in between.  One that is too long for a gap is centred on the whole arrow, except on a
+ * Raft message in flight, where it would cover the other heads of its broadcast. */
 static void draw_label(const struct drawing *d, const struct sequence_item *item,
 		       const struct arrow *a)
 {
 	const struct moment *m = moment_at(d, item->moment);
 	int length = abs(a->end - a->from) - 1, gap = d->q->pitch - 2;
-	int room = (int)strlen(m->text) <= gap ? min_int(gap, length) : length;
+	bool is_in_one_gap = (int)strlen(m->text) <= gap || (!a->has_ended && m->from && m->to);
+	int room = is_in_one_gap ? min_int(gap, length) : length;
 	int start = d->q->rows.v[item->row].has_loss && !m->lost ? length - room : 0;
 	struct buf text = {0};
 
@@ -308,8 +320,8 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 	int width = canvas_width(d->c, buf_bytes(&text)), pad = width + 2 <= room;
 
 	width += 2 * pad;
-	int offset =
-	    max_int(min_int(start + (room - width) / 2, abs(a->tip - a->from) - 1 - width), 0);
+	int head = is_in_one_gap && !start ? a->first_head : abs(a->tip - a->from);
+	int offset = max_int(min_int(start + (room - width) / 2, head - 1 - width), 0);
 	enum style st = a->is_highlighted ? highlight_style(m) : a->style;
 
 	int x = a->direction > 0 ? a->from + 1 + offset : a->from - offset - width;

@@ -292,8 +292,8 @@ static void draw_diagram(const struct scene *s, struct canvas *c, struct rect r,
 		members_read_sequence(s, &own);
 	draw_heading(s, c, r.y, q);
 	sequence_draw(q, s, c, (struct rect){r.x, r.y + 1, r.w, diagram_rows(s)}, 0, true);
-	if (q->hidden && !s->l.start_page)
-		buf_printf(news, MARK_OMITTED " %d more%s", q->hidden, key_hint(s, "t").text);
+	if (q->omits_rows && !s->l.start_page)
+		buf_printf(news, MARK_OMITTED " more%s", key_hint(s, "t").text);
 	sequence_free(&own);
 }
 

@@ -266,7 +266,7 @@ static bool check_timeline(struct session_under_test *t)
 	if (!t->r.s.l.part[PART_SEQUENCE].h)
 		return false;
 	members_read_sequence(&t->r.s, &q);
-	if (q.hidden) {
+	if (q.omits_rows) {
 		assert_true(q.shown >= 2);
 		sequence_free(&q);
 		return false;
