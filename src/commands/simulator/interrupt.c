@@ -21,8 +21,10 @@ void note_ended_client(struct shell *s, const struct job *j, const struct job *e
 		active_faults_add_client(
 		    &s->account.faults,
 		    (struct ended_client){.command = command_keep(s, j->text).p,
+					  .name = ended->client ? ended->client : DEFAULT_CLIENT,
 					  .lease = job_renewed_lease(ended),
 					  .ms = s->w->now_ms,
+					  .event = s->w->events,
 					  .key = recipe(ended) ? recipe(ended)->key : BYTES("")});
 }
 

@@ -119,21 +119,6 @@ static bool put_denied_keep_alive(struct buf *out, const struct account *a,
 	return true;
 }
 
-/* The end of the last client that renewed a lease; NULL if none was ended, or one renewed it later. */
-static const struct ended_client *last_renewer(const struct account *a, int64_t lease)
-{
-	const struct ended_client *c = a->faults.clients;
-
-	while (c->lease != lease)
-		if (++c == a->faults.clients + ENDED_CLIENTS)
-			return NULL;
-	for (const struct lease_change *change = a->leases.newest; change && change->ms > c->ms;
-	     change = change->previous)
-		if (change->lease == lease && change->kind == LEASE_CHANGE_KEEP_ALIVE)
-			return NULL;
-	return c;
-}
-
 /* The job that sends the keep-alives of a `lock` or `elect` outlives its command, so it does not count. */
 static bool is_renewing_command(const struct job *j, int64_t lease)
 {
@@ -165,7 +150,7 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 	const struct lease *lease = c->lease ? lessor_find(&m->lessor, c->lease) : NULL;
 	const struct row *key = c->key.n ? mvcc_get(&m->store, c->key, 0) : NULL;
 
-	if (!lease || last_renewer(&s->account, c->lease) != c ||
+	if (!lease || account_last_renewer(&s->account, c->lease) != c ||
 	    why_lease_is_renewed(s, c->lease) || (c->key.n && (!key || row_lease(key) != c->lease)))
 		return false;
 	int64_t left_ms = lease_left_ms(lease, server_clock_ms(m, s->w->now_ms));
@@ -189,7 +174,7 @@ bool why_put_ended_client(struct buf *out, const struct shell *s, const struct e
 
 bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct lease_end *end)
 {
-	const struct ended_client *client = last_renewer(a, end->revoke->lease);
+	const struct ended_client *client = account_last_renewer(a, end->revoke->lease);
 
 	if (end->renewal->kind == LEASE_CHANGE_KEEP_ALIVE &&
 	    end->renewal->member != end->expiry->member) {

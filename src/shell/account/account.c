@@ -474,3 +474,19 @@ const struct call *account_lock_check(const struct account *a)
 	}
 	return NULL;
 }
+
+const struct ended_client *account_last_renewer(const struct account *a, int64_t lease)
+{
+	const struct ended_client *c = a->faults.clients;
+
+	while (c->lease != lease)
+		if (++c == a->faults.clients + ENDED_CLIENTS)
+			return NULL;
+	/* Commands take no time, so only the events' numbers give the order. */
+	for (const struct lease_change *change = a->leases.newest;
+	     change && change->event > c->event; change = change->previous)
+		if (change->lease == lease &&
+		    (change->kind == LEASE_CHANGE_KEEP_ALIVE || change->kind == LEASE_CHANGE_GRANT))
+			return NULL;
+	return c;
+}

@@ -211,5 +211,8 @@ const struct client_result *client_result_find(const struct client_result *from,
 const struct call *account_failure_of(const struct account *a, const struct client_result *failed);
 /* Returns that request for the last background command that failed during this command, or NULL. */
 const struct call *account_background_failure(const struct account *a);
+/* Returns the ended client that last renewed a lease.  Returns NULL if no such client was ended, or if the
+ * lease has been renewed or granted again since then. */
+const struct ended_client *account_last_renewer(const struct account *a, int64_t lease);
 
 #endif

@@ -34,7 +34,9 @@ struct active_fault {
 /* A background command that renewed a lease until another command ended it. */
 struct ended_client {
 	const char *command; /* "kill r1", in the world's heap */
+	const char *name;    /* of its client, such as "A" after `as A` */
 	int64_t lease, ms;   /* its lease (0: the slot is unused), and when it was ended */
+	uint64_t event;	     /* the last simulation event before that */
 	struct bytes key;    /* the key of a `lock` or `elect`, in the world's heap; else empty */
 };
 

@@ -67,6 +67,18 @@ static int64_t seconds_unrenewed(const struct lease_life *life)
 	return 2 * ms > life->ttl * 1000 ? ms / 1000 : 0;
 }
 
+/* Whether a command has ended the owner's client, and nobody has renewed or revoked the lease since. */
+static bool has_owner_stopped(const struct scene *s, const struct lease_life *life,
+			      const char *owner)
+{
+	const struct ended_client *ended =
+	    account_last_renewer(&player_shell(s->p)->account, life->id);
+
+	if (!ended || lease_stream_of(s->w, life->id) || (life->end && life->end->client))
+		return false;
+	return owner && strcmp(owner, ended->name) == 0;
+}
+
 static bool has_just_moved(const struct scene *s, const struct lease_stream *stream)
 {
 	return stream && stream->connection.moved.from &&
@@ -121,7 +133,7 @@ static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 	const char *name = buf_str(&member);
 
 	if (member.n && !title_add(&label, r.w - 2, " keep-alive %s ", name) &&
-	    !title_add(&label, r.w - 2, " %s ", name))
+	    !title_add(&label, r.w - 2, " %s ", is_moving ? "keep-alive" : name))
 		title_add(&label, r.w - 1, "%s", name);
 	if (!member.n && is_renewed && !title_add(&label, r.w - 2, " keep-alive "))
 		title_add(&label, r.w - 1, "keep-alive");
@@ -149,7 +161,8 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 	enum { WIRE = sizeof "no renewal", SHORT_WIRE = sizeof "S1>" - 1, ROLE = sizeof "holds" };
 	const char *owner = role.lock && role.own->owner ? role.own->owner : owner_of(life);
 	bool has_no_wire = role.is_former || role.has_given_up;
-	bool is_silent = seconds_unrenewed(life) && !has_no_wire;
+	bool has_stopped = has_owner_stopped(s, life, owner);
+	bool is_silent = (has_stopped || seconds_unrenewed(life)) && !has_no_wire;
 	int end = r.x + r.w, wire = s->v->clients || (role.lock && !is_silent) ? SHORT_WIRE : WIRE;
 	wire += has_just_moved(s, life->stream) && wire == SHORT_WIRE ? SHORT_WIRE : 0;
 	int room = r.w - 1 - wire - (role.lock && !is_silent ? ROLE : 0);
@@ -171,7 +184,10 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 	if (text.n)
 		x = canvas_puts(c, x, r.y, has_no_wire ? STYLE_ERROR_TEXT : STYLE_CHANGED, text.p) +
 		    1;
-	if (!has_no_wire)
+	if (is_silent && has_stopped)
+		draw_bytes(c, x, r.y, end - x, STYLE_ERROR_TEXT, BYTES(MARK_LOST " stopped"),
+			   false);
+	else if (!has_no_wire)
 		draw_wire(s, c, (struct rect){x, r.y, end - x, 1}, life);
 	buf_free(&text);
 }
