@@ -59,9 +59,8 @@ struct app {
 		size_t input;
 		uint32_t world;
 		unsigned loads;
-	} pictured;		       /* where the player was at the last app_update_view */
-	int64_t second_digit_until_ms; /* a digit until then extends the demo number just typed */
-	const char *motion_option;     /* --motion, until `set motion`; NULL: none */
+	} pictured;		   /* where the player was at the last app_update_view */
+	const char *motion_option; /* --motion, until `set motion`; NULL: none */
 	bool ascii, mouse;
 	int64_t due_ms;		      /* next step while playing */
 	struct {		      /* see app_clock.c */

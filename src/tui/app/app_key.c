@@ -20,9 +20,6 @@ enum {
 	QUICK_MS = 250	   /* the same after q and r, which should not seem slow */
 };
 
-/* `d 3` opened Demo 3 at once before there was a Demo 30, and must still do so. */
-enum { IMMEDIATE_DEMO = 3, SECOND_DIGIT_MS = 1000 };
-
 /* ---- the line under edit ---- */
 
 static unsigned where(const struct app *a)
@@ -39,8 +36,8 @@ static unsigned where(const struct app *a)
 	return a->v.focus == PANE_STAGE ? ON_STAGE : IN_PANE;
 }
 
-/* A number starts its demo at once, unless a longer number can begin with it: then ENTER decides,
- * or the next digit. */
+/* Selects the lesson with the typed number, which the next digit may extend.  Returns false if no
+ * lesson's number begins like that. */
 static bool menu_digit(struct app *a, uint32_t key)
 {
 	const struct demo *demos;
@@ -61,35 +58,9 @@ static bool menu_digit(struct app *a, uint32_t key)
 		a->v.over.selected = i;
 		there = true;
 	}
-	bool immediate = shelf == SHELF_DEMOS && number == IMMEDIATE_DEMO;
-	if (longer && !immediate) {
+	if (longer)
 		a->v.menu_number = number;
-		return true;
-	}
-	if (there)
-		app_run_binding(a, "choose");
-	if (immediate)
-		a->second_digit_until_ms = monotonic_ms() + SECOND_DIGIT_MS;
-	return there;
-}
-
-/* Switches from Demo 3 to Demo 3x.  Returns false if the key has its usual meaning. */
-static bool second_digit(struct app *a, uint32_t key)
-{
-	int64_t until_ms = a->second_digit_until_ms;
-	const struct demo *demos;
-
-	a->second_digit_until_ms = 0;
-	if (key < '0' || key > '9' || monotonic_ms() >= until_ms)
-		return false;
-	for (size_t i = 0, n = session_demos(a->session, &demos); i < n; i++) {
-		if (demos[i].number != IMMEDIATE_DEMO * 10 + (int)(key - '0'))
-			continue;
-		tty_work(a->loop.tty);
-		app_start_demo(a, (const char[]){'0' + IMMEDIATE_DEMO, (char)key, 0});
-		return true;
-	}
-	return false;
+	return there || longer;
 }
 
 static bool is_menu_digit(const struct app *a, uint32_t key)
@@ -279,7 +250,7 @@ void app_key(struct app *a, uint32_t key)
 
 	a->panes = PANES_CHANGED;
 	buf_clear(&a->report);
-	if (is_used_up || second_digit(a, key))
+	if (is_used_up)
 		return;
 	if (key == (KEY_ALT | K_BACKSPACE) && where(a) & ON_EMPTY_LINE)
 		return; /* one word too many was deleted */
@@ -310,7 +281,6 @@ void app_key(struct app *a, uint32_t key)
 		key = K_ESC;
 	if (is_menu_digit(a, key)) {
 		a->letters.text[0] = 0;
-		tty_work(a->loop.tty);
 		if (!menu_digit(a, key))
 			tty_beep(a->loop.tty);
 		return;

@@ -251,16 +251,15 @@ static void put_instructions(struct buf *out, const struct scene *s, enum shelf 
 	if (s->v->menu_number)
 		buf_printf(out, "%d_  ENTER, or one more digit", s->v->menu_number);
 	else if (shelf == SHELF_EXERCISES)
-		buf_printf(out, "%zu of %zu solved; a number opens one, or ↑ ↓ and ENTER", solved,
-			   entries);
+		buf_printf(out, "%zu of %zu solved; a number or ↑ ↓, then ENTER", solved, entries);
 	else if (shelf == SHELF_COURSE && s->is_at_lesson_end && s->lesson == s->lessons)
 		buf_printf(out, "%zu of %zu done; the course is over, and TAB lists more", solved,
 			   entries);
 	else if (shelf == SHELF_COURSE)
-		buf_printf(out, "%zu of %zu done; ↑ ↓ and ENTER, or a demo's number", solved,
+		buf_printf(out, "%zu of %zu done; ↑ ↓ or a demo's number, then ENTER", solved,
 			   entries);
 	else
-		buf_puts(out, "a number opens a demo; or ↑ ↓ and ENTER");
+		buf_puts(out, "a number or ↑ ↓, then ENTER");
 }
 
 /* Below the list: a picture of the selected demo, or the task of the selected exercise. */

@@ -111,7 +111,7 @@ static void incidents_follow_the_demos(void **state)
 	sync_screen(s);
 	press(s, "d\t\t");
 	assert_shows(s, ">  1  Missed update");
-	press(s, "8   ");
+	press(s, "8\r   ");
 	assert_shows(s, "Incident 8");
 	assert_shows(s, "What to do:");
 	press(s, ":demo i15\r");

@@ -388,10 +388,10 @@ static void overlays_open_and_close(void **state)
 	press(s, "\033");
 	assert_shows(s, "S3 follower");
 	press(s, "d");
-	assert_shows(s, "↑ ↓ and ENTER, or a demo's number");
-	press(s, "3");
+	assert_shows(s, "↑ ↓ or a demo's number, then ENTER");
+	press(s, "3\r");
 	assert_shows(s, "Demo 3 Compaction");
-	press(s, " "); /* else 4 would select Demo 34 */
+	press(s, " ");
 	press(s, "4z");
 	assert_shows(s, "ZOOMED");
 	press(s, "\033\033");
@@ -592,18 +592,21 @@ static void demos_by_number(void **state)
 	press(s, "1");
 	assert_shows(s, "1_  ENTER, or one more digit");
 	press(s, "2");
+	assert_shows(s, "> 12  ");
+	press(s, "\r");
 	assert_shows(s, "Demo 12 ");
-	press(s, "d20");
+	press(s, "d20\r");
 	assert_shows(s, "Demo 20 ");
-	press(s, "d32");
+	assert_shows(s, "step 0 of");
+	press(s, "d32\r");
 	assert_shows(s, "Demo 32 ");
-	press(s, "d1\r");
-	assert_shows(s, "Demo 1 ");
-	press(s, "d4"); /* no longer number begins with it */
-	assert_shows(s, "Demo 4 ");
-	press(s, "d\t19");
+	press(s, "d3\r");
+	assert_shows(s, "Demo 3 ");
+	press(s, "d8 ");
+	assert_shows(s, "Demo 8 Leader crash   step 0 of");
+	press(s, "d\t19\r");
 	assert_shows(s, "Incident 19 ");
-	press(s, "di1\033[B4"); /* an arrow drops the first digit */
+	press(s, "di1\033[B4\r"); /* an arrow drops the first digit */
 	assert_shows(s, "Demo 4 ");
 	stop(s);
 }
