@@ -166,3 +166,23 @@ bool player_is_in_empty_branch(const struct player *p)
 {
 	return p->b->began_empty && player_shared_inputs(p, p->b) == p->b->inputs.n;
 }
+
+bool player_describes_cut_step(const struct player *p, size_t i)
+{
+	const struct branch *origin = p->b, *parent;
+	enum item_kind kind = p->b->inputs.v[i]->kind;
+
+	if (kind != ITEM_ANSWER && kind != ITEM_NARRATION)
+		return false;
+	while ((parent = player_parent_of(p, origin)) && branch_shares_input(p->b, parent, i))
+		origin = parent;
+	size_t step = branch_step(origin, (struct player_position){i + 1, 0});
+
+	while (step && ++i < branch_step_end(origin, step).input) {
+		const struct input *in = origin->inputs.v[i];
+
+		if (in->kind == ITEM_COMMAND && in->line && !branch_shares_input(origin, p->b, i))
+			return true;
+	}
+	return false;
+}

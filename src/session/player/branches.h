@@ -17,5 +17,8 @@ const struct branch *player_script_ancestor(const struct player *p);
 /* Returns the number of inputs that b shares with its parent.  It is less than from_input if
  * player_branch_off_undone has taken some from the parent. */
 size_t player_shared_inputs(const struct player *p, const struct branch *b);
+/* Returns true if input i of the current branch is the answer or narration of a step that the branch has
+ * left before its end. */
+bool player_describes_cut_step(const struct player *p, size_t i);
 
 #endif

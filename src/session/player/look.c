@@ -177,7 +177,7 @@ void player_put_said(struct buf *out, struct bytes command)
 }
 
 /* The texts of one kind from input i to input end, a line each.  Narration includes the text of each
- * `say` and `ask`. */
+ * `say` and `ask`.  The texts of a step that the branch has cut short are left out. */
 static const char *collect(const struct player *p, struct buf *out, enum item_kind kind, size_t i,
 			   size_t end)
 {
@@ -186,7 +186,7 @@ static const char *collect(const struct player *p, struct buf *out, enum item_ki
 		const struct input *in = p->b->inputs.v[i];
 		bool is_said = kind == ITEM_NARRATION && in->row && in->row->annotates;
 
-		if (in->kind != kind && !is_said)
+		if ((in->kind != kind && !is_said) || player_describes_cut_step(p, i))
 			continue;
 		if (out->n)
 			buf_putc(out, '\n');

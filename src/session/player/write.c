@@ -238,27 +238,6 @@ static size_t write_merged(struct writer *w, size_t i)
 	return last + 1;
 }
 
-/* Whether input i is the answer or narration of a step that the branch has left before its end. */
-static bool describes_cut_step(const struct player *p, size_t i)
-{
-	const struct branch *origin = p->b, *parent;
-	enum item_kind kind = p->b->inputs.v[i]->kind;
-
-	if (kind != ITEM_ANSWER && kind != ITEM_NARRATION)
-		return false;
-	while ((parent = player_parent_of(p, origin)) && branch_shares_input(p->b, parent, i))
-		origin = parent;
-	size_t step = branch_step(origin, (struct player_position){i + 1, 0});
-
-	while (step && ++i < branch_step_end(origin, step).input) {
-		const struct input *in = origin->inputs.v[i];
-
-		if (in->kind == ITEM_COMMAND && in->line && !branch_shares_input(origin, p->b, i))
-			return true;
-	}
-	return false;
-}
-
 static void write_until(const struct player *p, size_t end, struct buf *out, bool with_output)
 {
 	struct writer w = {.p = p, .out = out, .end = end, .with_output = with_output};
@@ -277,7 +256,8 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 		if (i == question_at && !detour_begins_step(p, i))
 			buf_puts(out, "#?\n");
 		/* A `quit` would keep the commands that were added after it from running. */
-		if ((input_quits(p->b->inputs.v[i]) && i + 1 < end) || describes_cut_step(p, i))
+		if ((input_quits(p->b->inputs.v[i]) && i + 1 < end) ||
+		    player_describes_cut_step(p, i))
 			write_after(&w, i++);
 		else
 			i = write_merged(&w, i);

@@ -3,6 +3,7 @@
 
 #include "session/interactive/builtin.h"
 #include "session/player/forecast.h"
+#include "session/player/live.h"
 #include "tui/model/observation.h"
 #include "tui/panes/pane.h"
 #include "tui/screen/keys.h"
@@ -67,7 +68,7 @@ static const char *meaning_of_space(const struct scene *s)
 		return NULL;
 	if (!attempt_lets_time_pass(attempt) && !player_next_text(s->p)[0])
 		return meaning_at_end(s);
-	if (player_end_text(s->p)[0] && !player_is_held(s->p))
+	if (player_is_at_end(s->p) && !player_is_held(s->p))
 		return meaning_at_end(s);
 	return v->quiz && !player_is_inside_step(s->p) ? "next question" : "next";
 }
