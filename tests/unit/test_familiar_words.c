@@ -73,10 +73,10 @@ static void help_knows_the_names_of_the_raft_paper(void **state)
 	static const struct {
 		const char *paper, *entry;
 	} commands[] = {
-	    {"help RequestVote", "help election"},  {"help InstallSnapshot", "help MsgSnap"},
-	    {"help currentTerm", "help term"},	    {"help votedFor", "help hard state"},
-	    {"help commitIndex", "help commit"},    {"help lastApplied", "help applied"},
-	    {"help nextIndex", "help match index"}, {"help matchIndex", "help match index"},
+	    {"help RequestVote", "help words election"}, {"help InstallSnapshot", "help MsgSnap"},
+	    {"help currentTerm", "help term"},		 {"help votedFor", "help hard state"},
+	    {"help commitIndex", "help commit"},	 {"help lastApplied", "help applied"},
+	    {"help nextIndex", "help match index"},	 {"help matchIndex", "help match index"},
 	};
 	struct shell *s = shell_with(3);
 	struct buf entry = {0};

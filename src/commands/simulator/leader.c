@@ -22,7 +22,6 @@ static void leader_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_leader = {
     .name = "leader",
     .shortest = NO_ABBREVIATION,
-    .hidden = true,
     .group = GROUP_LOOKING,
     .usage = "leader [--keep]",
     .summary = "Names the leader of the highest term",

@@ -125,7 +125,6 @@ const struct command_row cmd_demo = {
 
 const struct command_row cmd_share = {
     .name = "share",
-    .hidden = true,
     .group = GROUP_SESSION,
     .layer = LAYER_SESSION,
     .unnoted = true,

@@ -193,10 +193,10 @@ const struct command_row cmd_back = {
     .group = GROUP_TIME,
     .layer = LAYER_PLAYER,
     .usage = "back [step | event | command] [N]",
-    .summary = "Goes back N steps, events or commands (default: one step)",
+    .summary = "Goes back N steps, events or commands; `undo` drops them",
     .description =
-	"The simulation returns to its earlier state. The later commands run again if you go "
-	"forward. "
+	"The simulation returns to its earlier state, by default one step back. "
+	"The later commands run again if you go forward. "
 	"If you type a command instead, they are kept in another branch; the `branch` command "
 	"returns to them. "
 	"Typed as `undo`, it takes them out of this branch at once, so `save` omits them; "

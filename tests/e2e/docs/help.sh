@@ -80,6 +80,12 @@ say 'help lease' | grep -q 'time to live' || fail 'help lease does not define th
 for command in put txn 'lease grant' lease kill new save theme; do
 	[ "$(say "$command --help")" = "$(say "help $command")" ] || fail "$command --help differs from help $command"
 done
-say 'help all' | grep -E '^  (continue|previous|watcher|terminate|share|layout|focus|scroll) ' && fail 'help all lists a hidden command'
+say 'help all' | grep -E '^  (continue|previous|watcher|terminate|layout|focus|scroll) ' && fail 'help all lists a hidden command'
+for word in leader share '`undo`'; do
+	say 'help all' | grep -q -e "^  $word " -e "^  back .*$word" || fail "help all omits $word"
+done
+for name in election-timeout pre-vote; do
+	[ "$(say "help $name" | tail -n 1)" = "$(say "help set $name" | tail -n 1)" ] || fail "help $name omits the setting"
+done
 say 'help terminate' | grep -q SIGTERM || fail 'a hidden command has no help'
 exit $status

@@ -394,6 +394,10 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 			buf_putc(out, '\n');
 			help_command(table, name, out, version);
 		}
+		if (setting) {
+			buf_putc(out, '\n');
+			put_setting(out, setting);
+		}
 	} else if (setting) {
 		put_setting(out, setting);
 	} else if (display) {
