@@ -509,11 +509,10 @@ class Stepping(Case):
         self.assertNotIn('stepping off', commands(saved))
 
     def test_it_ends_with_its_demo(self):
-        for demo in 'demo 1', 'demo 8':
-            lines = demo, 'goto end', 'put a 1'
-            self.assertIn('OK', self.pipe(*lines).stdout.splitlines())
-            for front_end in FRONT_ENDS:
-                self.assertRegex(self.session(front_end, *lines), r'stepping off\n(#\?\n)?put a 1\n\| OK')
+        lines = 'demo 1', 'goto end', 'put a 1'
+        self.assertIn('OK', self.pipe(*lines).stdout.splitlines())
+        for front_end in FRONT_ENDS:
+            self.assertRegex(self.session(front_end, *lines), r'stepping off\n(#\?\n)?put a 1\n\| OK')
 
     def test_it_joins_a_demo_in_a_pipe(self):
         self.pipe('demo lesson.scope', 'goto 1', 'stepping on', 'save saved.scope', arguments=['--plain'])

@@ -107,7 +107,7 @@ static void space_starts_the_course_during_the_opening_animation(void **state)
 
 static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **state)
 {
-	struct seen *s = start(80, 24, (const char *const[]){"demo", "8", NULL});
+	struct seen *s = start(80, 24, (const char *const[]){"demo", "7", NULL});
 
 	(void)state;
 	sync_screen(s);
@@ -115,7 +115,7 @@ static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **state)
 	assert_shows(s, "WHAT IF");
 	assert_shows(s, "D next lesson");
 	press(s, "D");
-	assert_shows(s, "Demo 9 ");
+	assert_shows(s, "Demo 8 ");
 	stop(s);
 }
 
@@ -125,8 +125,8 @@ static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
 
 	(void)state;
 	sync_screen(s);
-	press(s, " :demo 8\rgoto end\r");
-	assert_shows(s, "Demo 8 Leader crash   step 11 of 11");
+	press(s, " :demo 8\rgoto 11\r");
+	assert_shows(s, "Demo 8 Leader crash   step 11 of 12");
 	assert_shows(s, count_text("Lesson ", position_of("8"), ""));
 	assert_shows(s, "a fault hits `put /registry/pods/default/web-1 v3` and lasts 6 s");
 	assert_shows(s, "whether the write took effect");

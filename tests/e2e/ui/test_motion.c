@@ -35,11 +35,11 @@ static void any_key_ends_it(void **state)
 	(void)state;
 	sync_screen(moves);
 	press(moves, "    \033[D");
-	assert_shows(moves, "step 3 of 11");
+	assert_shows(moves, "step 3 of 12");
 	press(moves, " d");
 	assert_shows(moves, "Leader crash");
 	press(moves, "\033");
-	assert_shows(moves, "step 4 of 11");
+	assert_shows(moves, "step 4 of 12");
 	stop(moves);
 }
 

@@ -60,7 +60,7 @@ static void words_of_the_key_bar(void **state)
 	assert_shows(s, "Demo 3 Compaction");
 	press(s, "   ");
 	press_on(s, 0, "event"); /* ↑ is the left half, ↓ the other one and the word */
-	assert_shows(s, "step 4 of 11");
+	assert_shows(s, "step 4 of 12");
 	press_on(s, 0, "↑ ↓");
 	assert_shows(s, "> del ");
 	type(s, "q");

@@ -501,7 +501,7 @@ static void demos_draw_nothing_that_did_not_happen(void **state)
 		size_t step;
 		const char *text;
 	} cases[] = {
-	    {3, 11, "header.revision"},	     /* a DefragmentResponse has no header */
+	    {3, 12, "header.revision"},	     /* a DefragmentResponse has no header */
 	    {31, 3, "►WATCH◄"},		     /* nobody watches the newest write */
 	    {35, 6, "a direct etcd client"}, /* it created the restored objects */
 	};

@@ -75,7 +75,7 @@ static void enter_goes_through_a_demo(void **state)
 static void a_demo_without_input_is_told(void **state)
 {
 	(void)state;
-	assert_non_null(strstr(said("demo 8", ""), "Step 11 of 11."));
+	assert_non_null(strstr(said("demo 8", ""), "Step 12 of 12."));
 }
 
 static void errors_are_explained(void **state)

@@ -17,7 +17,7 @@ static const struct question {
 	const char *question;
 	const char *answer[3];
 } exam[] = {
-    {3, 11, "Does defrag shrink the file?", {"db file", "25 kB", "123 kB before defrag"}},
+    {3, 12, "Does defrag shrink the file?", {"db file", "25 kB", "123 kB before defrag"}},
     {7, 4, "Does S3 get entry 3?", {"MsgApp 3", "×▒"}},
     {9, 5, "How many failures do five members tolerate?", {"failures tolerated", "2   2"}},
     {10, 2, "How full is the quota?", {"db file", "524 kB of quota 600 kB"}},

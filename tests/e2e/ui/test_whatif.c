@@ -291,8 +291,8 @@ static void a_demo_says_which_faults_have_no_column(void **state)
 		struct rig r;
 
 		rig_open_demo(&r, cases[i].demo);
-		while (player_step(r.p))
-			;
+		while (!player_whatif(r.p))
+			assert_true(player_step(r.p));
 		rig_draw(&r, 80, 24);
 		assert_true(rig_shows(&r, cases[i].ending));
 		rig_close(&r);

@@ -332,12 +332,12 @@ async function motion() {
   await open(page);
   await wish({ "prefers-reduced-motion": "reduce" }); // for later pages
   assert.ok(await value("document.querySelector('[name=next]').click(), calls.web_is_moving()"), "Next starts an animation");
-  await until("its end", (text) => text.includes("step 1 of 11") && text.includes("►WATCH◄"));
+  await until("its end", (text) => text.includes("step 1 of 12") && text.includes("►WATCH◄"));
   await click("Event");
-  await shows("step 2 of 11");
+  await shows("step 2 of 12");
   await type("+++");
   await click("Play");
-  await shows("step 3 of 11");
+  await shows("step 3 of 12");
   await click("Pause");
   await find("Play");
 }

@@ -19,7 +19,7 @@ async function firstUnit() {
   await shows("question 1 of 5");
   await run(..."33414");
   await key("D");
-  await playDemo("Demo 3 Compaction", 11);
+  await playDemo("Demo 3 Compaction", 12);
   await run(...solution("02-old-value").slice(1));
   assert.deepStrictEqual(await handIn(), ["old-value", "revisions"]);
 }

@@ -14,8 +14,20 @@ steps() {
 	esac
 }
 
+# Edits that release's steps where a demo has gained or lost a command since.  Each step keeps its number, because new steps come last.
+revise() {
+	case $1 in
+	demos/03-*) awk '$0 == "defrag" { print "#?" } 1' ;;
+	demos/06-*) awk '/keep-alive 1 --once$/ { sub(/--once/, "\\&"); print; getline; print; $0 = "kill node-a" } 1' ;;
+	demos/07-*) awk '/^put .* v1$/ { print "stepping on"; print; print "step until event"; getline; print; $0 = "stepping off" } 1' ;;
+	demos/08-*) awk '/^txn / { txn = $0 } !/^get /; END { print "#?"; print "stepping off"; print txn }' ;;
+	demos/31-*) sed -e 's/^as kubelet put/as A put/' -e 's/^as scheduler put/as B put/' ;;
+	*) cat ;;
+	esac
+}
+
 for released in "$TMPDIR"/demos/*.scope "$TMPDIR"/demos/incidents/*.scope "$TMPDIR"/demos/exercises/*.scope; do
 	lesson=${released#"$TMPDIR"/}
-	steps "$released" | sed -e 's/^as kubelet put/as A put/' -e 's/^as scheduler put/as B put/' >"$TMPDIR/expected"
+	steps "$released" | revise "$lesson" >"$TMPDIR/expected"
 	steps "$lesson" | diff -u "$TMPDIR/expected" - || { echo "$lesson has other steps than in the release" && exit 1; }
 done

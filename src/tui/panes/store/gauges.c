@@ -106,18 +106,27 @@ static bool quota_matters(const struct scene *s, const struct member *m)
 	       (quota_of(s) <= SMALL || m->file_size > quota_of(s) / 2 || has_space_alarm(m));
 }
 
+static int64_t free_bytes(const struct member *m)
+{
+	int64_t used = server_file_size(m->store.size);
+
+	return m->file_size > used ? m->file_size - used : 0;
+}
+
+/* Kubernetes compacts as a routine, so its compactions do not bring up the gauge. */
 static bool shows_file(const struct scene *s)
 {
 	const struct member *m = scene_store_member(s);
+	bool has_freed_pages = !s->kube && s->touch.removed && free_bytes(m);
 
-	return !m->disk.empty && (quota_matters(s, m) || size_before_defrag(s, m));
+	return !m->disk.empty &&
+	       (quota_matters(s, m) || has_freed_pages || size_before_defrag(s, m));
 }
 
 static void describe_file(const struct scene *s, struct gauge *g)
 {
 	const struct member *m = scene_store_member(s);
-	int64_t before = size_before_defrag(s, m), used = server_file_size(m->store.size);
-	int64_t free = m->file_size > used ? m->file_size - used : 0;
+	int64_t before = size_before_defrag(s, m), free = free_bytes(m);
 	bool quota = quota_matters(s, m);
 	enum style style = has_space_alarm(m) ? STYLE_ERROR_TEXT : STYLE_NORMAL;
 
