@@ -169,7 +169,8 @@ async function firstUnitByTouch() {
   await click("Write path");
   await playDemo("Demo 1");
   await playDemo("Demo 2");
-  for (const text of "33414") await click("Submit"), await answer(text);
+  // Taps at one place follow each other so fast here that they would count as a double tap.
+  for (const [i, text] of [..."33414"].entries()) await click(i % 2 ? "Next" : "Submit"), await answer(text);
   await goOn();
   await playDemo("Demo 3");
   await click("Type");
