@@ -20,7 +20,7 @@ static void assert_step(struct walk *w, size_t step)
 	assert_shows(w->screen, text_format("step %zu of %zu", step, player_steps(w->lesson.p)).s);
 }
 
-/* Only the end of a step has its answer, or else the next question.  A table has neither. */
+/* Only the end of a step has its answer, or else the next question.  A table is checked only by its title. */
 static void assert_end_of(struct walk *w, size_t step)
 {
 	struct player *p = w->lesson.p;
@@ -79,20 +79,28 @@ static int count_stops(struct player *p, size_t step)
 	return stops;
 }
 
+/* A table takes the arrow, but leaves its letter. */
+static const char *down_key_after(struct walk *w, size_t step)
+{
+	player_goto(w->lesson.p, step, 0);
+	return player_whatif(w->lesson.p) ? "j" : DOWN;
+}
+
 static void check_step(struct walk *w, size_t step)
 {
 	int stops = count_stops(w->lesson.p, step);
+	const char *down = down_key_after(w, step - 1);
 
 	go_to(w, step - 1);
 	ask_if_quiz(w, step);
 	for (int i = 0; i < stops; i++)
-		type(w->screen, DOWN);
+		type(w->screen, down);
 	sync_screen(w->screen);
 	assert_space_follows(w, step);
 	if (stops == 1)
 		return;
 	go_to(w, step - 1);
-	press(w->screen, DOWN);
+	press(w->screen, down);
 	assert_space_finishes(w, step);
 	go_to(w, step);
 	press(w->screen, "k"); /* as UP, which a table would take */
@@ -102,7 +110,8 @@ static void check_step(struct walk *w, size_t step)
 static void check_return_to_step(struct walk *w, size_t step)
 {
 	go_to(w, step);
-	press(w->screen, DOWN "k");
+	press(w->screen, down_key_after(w, step));
+	press(w->screen, "k");
 	assert_space_follows(w, step);
 }
 
