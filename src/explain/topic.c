@@ -98,15 +98,16 @@ static const struct topic_text topics[TOPIC_COUNT] = {
 	     "value is checked only if `open` is given --encryption-provider-config=FILE.",
 	 .commands = {"etcdscope open DATA_DIR verify --all-objects  # names the key",
 		      "etcdscope open DATA_DIR history KEY --patch"},
-	 .docs = "Kubernetes documents no repair; for an earlier version, see `diff --script` in "
-		 "etcdscope-open(1). \"Force deletion\" covers deleting the object, since "
+	 .docs = "Kubernetes documents no repair; etcdscope-open(1) has an example that puts an "
+		 "earlier version back. \"Force deletion\" covers deleting the object, since "
 		 "Kubernetes 1.32:",
 	 .url = "https://kubernetes.io/docs/reference/using-api/api-concepts/"},
     [TOPIC_COPY] =
 	{.name = "copy-keys",
 	 .situation = "Nobody can log in as root, but the files still have the keys.",
 	 .risk = "A copy of the keys has no users, roles, leases, keys with a lease, history or "
-		 "later writes.",
+		 "later writes. It omits the Kubernetes objects that controllers generate, such as "
+		 "Pods.",
 	 .limits = "A restore does not help, because a snapshot has the same users and passwords.",
 	 .commands = {"etcdscope open DATA_DIR user list", CHECK_COMPARE},
 	 .docs = "`etcdscope open DATA_DIR undelete '' --prefix --rev=end --out=FILE` writes a "

@@ -169,10 +169,8 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 {
 	struct selection selection = selection_read(call->shell, call->p, KEY_ARGUMENT);
 	bool script = flag_named(call->p, "script").number, found = false, complete = true;
-	struct diff_script writer = {.call = call,
-				     .target = from.store,
-				     .plan = {.store = to.store, .revision = to.revision},
-				     .leased.requested = selection.asks_for_leased};
+	struct diff_script writer = {
+	    .call = call, .from = from, .to = to, .leased.requested = selection.asks_for_leased};
 
 	if (!selection_check(&selection, from.store, to.store, call->message))
 		return false;
@@ -207,7 +205,7 @@ bool history_diff(const struct history_call *call, struct diff_side from, struct
 	}
 	merge_end(&m);
 	if (script && found && complete && history_proceeds(call))
-		complete = diff_script_end(&writer);
+		diff_script_end(&writer);
 	if (!complete)
 		buf_puts(call->message, error_text(ERR_COMPACTED));
 	diff_script_free(&writer);

@@ -5,8 +5,6 @@
 #include "base/text.h"
 #include "commands/history/change.h"
 #include "kube/object/key_path.h"
-#include "kube/object/object.h"
-#include "kube/object/revive.h"
 
 /* etcdctl 3.4 and 3.5 cannot compare leases, so is_applied reads the lease.  Its get also makes the
  * transaction linearizable. */
@@ -51,7 +49,7 @@ static const char script_functions[] =
     "\n"
     "# apply MOD_REVISION LEASE ARGUMENT...: reads a key, its old value and a request.\n"
     "# Runs the request if the key still has that value and mod revision (0: it is absent).\n"
-    "# LEASE is the lease that the key keeps. While $blocked has a reason, it only counts.\n"
+    "# LEASE is the lease that the key keeps.\n"
     "apply() {\n"
     "\trevision=$1 lease=$2\n"
     "\tshift 2\n"
@@ -61,52 +59,24 @@ static const char script_functions[] =
     "\t# A second run begins with applied keys; checking first saves a request for each.\n"
     "\tif [ $written = 0 ] && is_applied \"$@\"; then\n"
     "\t\tapplied=$((applied + 1))\n"
-    "\telif [ -z \"$blocked\" ] && write_if_unchanged \"$@\"; then\n"
+    "\telif write_if_unchanged \"$@\"; then\n"
     "\t\twritten=$((written + 1))\n"
     "\telif [ $written != 0 ] && is_applied \"$@\"; then\n"
     "\t\tapplied=$((applied + 1))\n"
     "\telse\n"
-    "\t\tskip \"${blocked:-it has changed}\"\n"
+    "\t\tskip 'it has changed'\n"
     "\t\tchanged=1\n"
     "\tfi\n"
     "}\n"
     "\n"
-    "written=0 applied=0 skipped=0 changed=0 blocked=\n";
-
-/* The group runs twice, and `collect` takes the place of `apply` the first time. */
-static const char group_functions[] =
-    "\n"
-    "# Takes the arguments and the input of apply, and adds them to a transaction.\n"
-    "collect() {\n"
-    "\tIFS= read -r key\n"
-    "\tIFS= read -r old\n"
-    "\tcompares=$compares\"mod($key) = \\\"$1\\\"\"'\n'\n"
-    "\t[ -z \"$old\" ] || compares=$compares\"value($key) = $old\"'\n'\n"
-    "\trequests=$requests$(cat)'\n'\n"
-    "\tcount=$((count + 1))\n"
-    "}\n"
-    "\n"
-    "# Writes all objects of `group` in one transaction, or none.\n"
-    "apply_group() {\n"
-    "\tcompares='' requests='' count=0 step=collect\n"
-    "\tgroup \"$@\"\n"
-    "\tstep=apply\n"
-    "\tif [ $count != 1 ] && txn \"${compares%?}\" \"${requests%?}\" \"$@\"; then\n"
-    "\t\twritten=$((written + count))\n"
-    "\telse\n"
-    "\t\t[ $count = 1 ] || blocked='an object of its transaction has changed'\n"
-    "\t\tgroup \"$@\"\n"
-    "\t\tblocked=\n"
-    "\tfi\n"
-    "}\n";
+    "written=0 applied=0 skipped=0 changed=0\n";
 
 static const char script_end[] =
     "\n"
     "trap - EXIT\n"
     "echo \"written: $written, already applied: $applied, skipped: $skipped\"\n"
     "[ $skipped = 0 ] && exit\n"
-    "[ $changed = 0 ] || echo 'For the changed keys, make a new script from a new snapshot.' >&2\n"
-    "exit 1\n";
+    "[ $changed = 0 ] || echo 'For the changed keys, make a new script from a new snapshot.' >&2\n";
 
 /* Both states of a key.  A side that lacks the key has a deletion at revision 0. */
 struct difference {
@@ -118,7 +88,7 @@ struct difference {
 static bool fetch_difference(const struct diff_script *script, const struct change *old,
 			     const struct change *new, struct difference *d)
 {
-	const struct store *from = script->target, *to = script->plan.store;
+	const struct store *from = script->from.store, *to = script->to.store;
 	struct bytes key = old ? from->ops->head(from, old).key : to->ops->head(to, new).key;
 
 	d->old = d->new = (struct key_value){.key = key, .deleted = true};
@@ -129,14 +99,12 @@ static bool fetch_difference(const struct diff_script *script, const struct chan
 	return !new || to->ops->fetch(to, new, &d->new);
 }
 
-/* `function` is the shell function that takes the key. */
-static void put_step(struct buf *out, const char *function, const struct difference *d,
-		     bool keeps_lease)
+static void put_step(struct buf *out, const struct difference *d, bool keeps_lease)
 {
 	buf_putc(out, '\n');
 	if (!keeps_lease)
 		change_put_lease_comment(out, &d->new);
-	buf_printf(out, "{ %s %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", function, d->old.rev.main,
+	buf_printf(out, "{ apply %" PRId64 " %" PRId64 " \"$@\" <<'END'\n", d->old.rev.main,
 		   keeps_lease ? d->new.lease : 0);
 	text_quote(out, d->new.key);
 	buf_putc(out, '\n');
@@ -173,184 +141,95 @@ static void put_key(struct diff_script *script, const struct difference *d)
 	else
 		script->leased.permanent += d->new.lease != 0;
 	if (fate != LEASED_KEY_LEFT_OUT)
-		put_step(script->call->out, "apply", d, fate == LEASED_KEY_KEEPS_LEASE);
+		put_step(script->call->out, d, fate == LEASED_KEY_KEEPS_LEASE);
 }
 
-/* The last version before a corrupt value, which is the one that the controllers know.  NULL: there is
- * none, or an opaque value may be a valid later one.  The caller frees it. */
-static cJSON *read_before_corruption(const struct store *s, const struct change *c)
+static void name_object(struct diff_script *script, const struct difference *d)
 {
-	struct key_value kv;
-	cJSON *object = NULL;
+	struct key_path path = key_path_of(d->new.key);
+	struct buf *out = script->call->out;
 
-	while (!object && c && s->ops->fetch(s, c, &kv) && !object_is_opaque(kv.value)) {
-		c = s->ops->before(s, c);
-		object = restore_read_object(s, c);
+	if (d->old.deleted == d->new.deleted && bytes_eq(d->old.value, d->new.value))
+		return;
+	if (key_path_is_kind(&path, BYTES("events,leases,masterleases,peerserverleases"))) {
+		script->ignored++;
+	} else if (d->old.deleted) {
+		script->absent++;
+		put_skip(out, d->new.key, "it is an absent Kubernetes object");
+	} else if (d->new.deleted) {
+		script->surplus++;
+		put_skip(out, d->new.key, "it is a surplus Kubernetes object");
+	} else {
+		script->changed++;
+		put_skip(out, d->new.key, "it is a changed Kubernetes object");
 	}
-	return object;
-}
-
-static bool is_generated(struct bytes key, const cJSON *object)
-{
-	struct key_path path = key_path_of(key);
-
-	tree_each (owner, object, "metadata.ownerReferences")
-		if (tree_bool(owner, "controller"))
-			return key_path_is_kind(&path, GENERATED_KINDS);
-	return false;
-}
-
-static bool differ_in(const cJSON *a, const cJSON *b, const char *path)
-{
-	return !tree_equal(tree_get(a, path), tree_get(b, path));
-}
-
-/* Returns why the script must not make the change, or NULL.  An absent or unreadable object is NULL. */
-static const char *find_obstacle(const struct difference *d, const cJSON *live, const cJSON *wanted)
-{
-	if (d->new.deleted || tree_get(wanted, "metadata.deletionTimestamp"))
-		return "the script deletes no Kubernetes object";
-	if (d->old.deleted)
-		return NULL;
-	if (!live || !wanted)
-		return "one of its values is encrypted or cannot be decoded";
-	if (differ_in(live, wanted, "metadata.uid"))
-		return "its UID would change";
-	if (differ_in(live, wanted, "metadata.ownerReferences"))
-		return "its owners would change";
-	if (differ_in(live, wanted, "spec.claimRef.uid"))
-		return "its claim would change";
-	if (differ_in(live, wanted, RECLAIM_POLICY) && tree_is(live, RECLAIM_POLICY, "Retain"))
-		return "its volume would no longer be retained";
-	if (tree_is(wanted, CLAIM_POLICY "whenScaled", "Delete") &&
-	    (tree_int(wanted, "spec.replicas") < tree_int(live, "spec.replicas") ||
-	     differ_in(live, wanted, "spec.ordinals.start")))
-		return "it would scale down, and delete claims";
-	return NULL;
-}
-
-static void add_object(struct diff_script *script, const struct change *old,
-		       const struct change *new, struct difference *d)
-{
-	const struct store *from = script->target, *to = script->plan.store;
-	struct bytes key = old ? from->ops->head(from, old).key : to->ops->head(to, new).key;
-	cJSON *live = restore_read_object(from, old), *wanted = restore_read_object(to, new);
-	bool generated = is_generated(key, live) || ((live || !old) && is_generated(key, wanted));
-
-	if (!live)
-		live = read_before_corruption(from, old);
-	const char *obstacle = find_obstacle(d, live, wanted);
-	if (generated || d->old.lease) { /* an Event keeps changing, and expires by itself */
-		script->generated++;
-	} else if (obstacle) {
-		put_skip(script->call->out, key, obstacle);
-	} else if (!d->new.lease) {
-		restore_plan_add_put(&script->plan, new, old);
-	} else if (to->ops->fetch(to, new, &d->new)) { /* the reads above have invalidated it */
-		put_key(script, d);
-	}
-	cJSON_Delete(live);
-	cJSON_Delete(wanted);
-}
-
-static bool is_object(struct bytes value)
-{
-	return object_head(value).form != OBJECT_NONE || object_is_opaque(value);
 }
 
 bool diff_script_add(struct diff_script *script, const struct change *old, const struct change *new)
 {
+	bool is_object =
+	    store_is_object(script->from.store, old) || store_is_object(script->to.store, new);
 	struct difference d = {0};
 	bool fetched = fetch_difference(script, old, new, &d);
 
-	if (fetched && !is_object(d.old.value) && !is_object(d.new.value))
-		put_key(script, &d);
+	if (fetched && is_object)
+		name_object(script, &d);
 	else if (fetched)
-		add_object(script, old, new, &d);
+		put_key(script, &d);
 	buf_free(&d.copy);
 	return fetched;
 }
 
-/* Empties `steps`. */
-static void put_group(struct buf *out, struct buf *steps)
+/* With two files, the commands open both, so that `undelete` can check the live objects. */
+static void put_advice(struct buf *out, const struct diff_script *script)
 {
-	if (steps->n)
-		buf_printf(out, "\ngroup() {%s}\napply_group \"$@\"\n", steps->p);
-	buf_clear(steps);
+	bool two_files = script->from.store->data != script->to.store->data;
+	const char *files = two_files ? "WANTED CURRENT" : "SNAPSHOT";
+	size_t named = script->absent + script->changed + script->surplus;
+
+	if (named)
+		buf_printf(out,
+			   "WARNING: Kubernetes objects that differ, which the script names but "
+			   "does not write: %zu\n",
+			   named);
+	if (script->absent)
+		buf_printf(out,
+			   "to create the absent ones, run the script of `etcdscope open %s "
+			   "undelete -n NAMESPACE --rev=%" PRId64
+			   "%s`; a key can replace -n NAMESPACE\n",
+			   files, script->to.revision, two_files ? " --missing-in=CURRENT" : "");
+	if (script->changed)
+		buf_printf(
+		    out,
+		    "to roll back an edit, run `etcdscope open %s undelete KEY --rev=%" PRId64
+		    " -o yaml | kubectl replace -f -`\n",
+		    files, script->to.revision);
 }
 
-/* Appends the item to `steps`, after it has ended a group that the item cannot join. */
-static void add_to_group(struct diff_script *script, struct restore_group *group, struct buf *steps,
-			 const struct restore_item *item, struct difference d)
-{
-	size_t bytes = 3 * d.new.key.n + d.old.value.n + d.new.value.n;
-	struct buf edited = {0};
-
-	while (!restore_group_add(group, item, item->replaced ? 2 : 1, bytes)) {
-		put_group(script->call->out, steps);
-		*group = (struct restore_group){0};
-	}
-	d.new.value = restore_edit_value(item, d.new.value, &edited);
-	put_step(steps, "$step", &d, false);
-	buf_free(&edited);
-}
-
-static bool put_objects(struct diff_script *script)
-{
-	struct restore_plan *plan = &script->plan;
-	struct restore_group group = {0};
-	struct buf steps = {0};
-	bool fetched = true;
-
-	restore_plan_order(plan, script->target, RESTORE_SCRIPT);
-	if (plan->items.n)
-		buf_puts(script->call->out, group_functions);
-	for (size_t i = 0; i < plan->items.n && fetched && history_proceeds(script->call); i++) {
-		const struct restore_item *item = &plan->items.v[i];
-		struct difference d = {0};
-
-		if (item->left_out) {
-			put_skip(script->call->out, item->last.key, item->left_out);
-			continue;
-		}
-		fetched = fetch_difference(script, item->replaced, item->value, &d);
-		if (fetched)
-			add_to_group(script, &group, &steps, item, d);
-		/* An observed store may lack the owner, or its value. */
-		if (item->owner == OWNER_MISSING && !script->target->observed)
-			restore_plan_warn(plan, item->last.key,
-					  "its owner is gone, so Kubernetes will delete it: select "
-					  "the owner too");
-		buf_free(&d.copy);
-	}
-	put_group(script->call->out, &steps);
-	buf_free(&steps);
-	return fetched;
-}
-
-bool diff_script_end(struct diff_script *script)
+void diff_script_end(struct diff_script *script)
 {
 	const struct history_call *call = script->call;
+	struct buf advice = {0};
 
-	if (!put_objects(script))
-		return false;
-	if (script->generated)
-		buf_printf(call->out, "\necho 'generated objects left to Kubernetes: %zu'\n",
-			   script->generated);
-	if (history_proceeds(call))
-		buf_puts(call->out, script_end);
-	restore_plan_warn_of_unread(&script->plan);
-	if (call->warnings)
-		buf_put_bytes(call->warnings, buf_bytes(&script->plan.warnings));
+	put_advice(&advice, script);
+	if (script->ignored)
+		buf_printf(call->out,
+			   "\necho 'Events and Leases that differ, and are ignored: %zu'\n",
+			   script->ignored);
+	buf_puts(call->out, script_end);
+	if (advice.n)
+		buf_printf(call->out, "cat >&2 <<'END'\n%sEND\n", advice.p);
+	buf_puts(call->out, "exit 1\n");
 	leased_keys_put_comments(&script->leased, call->out);
 	leased_keys_report(&script->leased, HOW_TO_SELECT_LEASED, call->message);
-	if (call->warnings) /* the script has its own comment at each such key */
+	if (call->warnings) { /* the script has its own text for these */
+		buf_put_bytes(call->warnings, buf_bytes(&advice));
 		leased_keys_report_permanent(script->leased.permanent, call->warnings);
-	return true;
+	}
+	buf_free(&advice);
 }
 
 void diff_script_free(struct diff_script *script)
 {
-	restore_plan_free(&script->plan);
 	leased_keys_free(&script->leased);
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/go/number.h"
+#include "kube/object/object.h"
 
 bool store_read(const struct store *s, const struct change *c, struct key_value *kv)
 {
@@ -20,6 +21,15 @@ bool store_has_key(const struct store *s, struct bytes key)
 	const struct change *c = s->ops->newest(s, key, INT64_MAX);
 
 	return c && !s->ops->head(s, c).deleted && !s->ops->head(s, c).assumed;
+}
+
+bool store_is_object(const struct store *s, const struct change *put)
+{
+	struct key_value kv;
+
+	return put && (bytes_starts(s->ops->head(s, put).key, BYTES("/registry/")) ||
+		       (s->ops->fetch(s, put, &kv) &&
+			(object_head(kv.value).form != OBJECT_NONE || object_is_opaque(kv.value))));
 }
 
 struct keyed_change {

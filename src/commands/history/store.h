@@ -65,6 +65,9 @@ struct store store_of_mvcc(const struct mvcc *m, uint32_t etcd_version);
 bool store_read(const struct store *s, const struct change *c, struct key_value *kv);
 /* Returns true if the key's last change is a put that certainly succeeded. */
 bool store_has_key(const struct store *s, struct bytes key);
+/* Returns true if the put is that of a Kubernetes object: its key is under /registry/, or its value is
+ * an object, possibly encrypted.  Returns false for NULL.  It invalidates the last fetched bytes. */
+bool store_is_object(const struct store *s, const struct change *put);
 void store_sort_by_key(const struct store *s, change_list *list);
 
 /* Parses a readable revision: a number, `start`, `end` or a time.  Otherwise returns false, with a

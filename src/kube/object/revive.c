@@ -4,7 +4,7 @@
 #include "kube/object/object.h"
 
 enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1, OBJECT_SPEC = 2 };
-enum { VOLUME_RECLAIM_POLICY = 5, SET_CLAIM_POLICY = 10, WHEN_SCALED = 2 };
+enum { VOLUME_RECLAIM_POLICY = 5, SET_CLAIM_POLICY = 10, WHEN_DELETED = 1, WHEN_SCALED = 2 };
 enum { DELETION_TIMESTAMP = 9, DELETION_GRACE_PERIOD = 10, OWNER_REFERENCES = 13, FINALIZERS = 14 };
 
 static const unsigned metadata_path[] = {ENVELOPE_OBJECT, OBJECT_METADATA, 0};
@@ -86,9 +86,9 @@ static bool replace_reclaim_policy(struct buf *out, struct pb_field f)
 	return replace_by_retain(out, f, VOLUME_RECLAIM_POLICY);
 }
 
-static bool replace_when_scaled(struct buf *out, struct pb_field f)
+static bool replace_claim_policies(struct buf *out, struct pb_field f)
 {
-	return replace_by_retain(out, f, WHEN_SCALED);
+	return replace_by_retain(out, f, WHEN_DELETED) || replace_by_retain(out, f, WHEN_SCALED);
 }
 
 /* Protobuf is edited as bytes, so that fields which we do not know survive. */
@@ -127,15 +127,18 @@ void revive_without_owners(struct buf *out, struct bytes value)
 
 void revive_retain(cJSON *object)
 {
-	bool is_set = tree_is(object, "kind", "StatefulSet");
-
-	tree_set_text(object, is_set ? CLAIM_POLICY "whenScaled" : RECLAIM_POLICY, "Retain");
+	if (tree_is(object, "kind", "StatefulSet")) {
+		tree_set_text(object, CLAIM_POLICY "whenDeleted", "Retain");
+		tree_set_text(object, CLAIM_POLICY "whenScaled", "Retain");
+	} else {
+		tree_set_text(object, RECLAIM_POLICY, "Retain");
+	}
 }
 
 void revive_retained(struct buf *out, struct bytes value)
 {
 	if (bytes_is(object_head(value).kind, "StatefulSet"))
-		edit_value(out, value, claim_policy_path, replace_when_scaled, revive_retain);
+		edit_value(out, value, claim_policy_path, replace_claim_policies, revive_retain);
 	else
 		edit_value(out, value, spec_path, replace_reclaim_policy, revive_retain);
 }

@@ -11,7 +11,7 @@
 void revive_value(struct buf *out, struct bytes value);
 /* The same, but it removes the ownerReferences instead. */
 void revive_without_owners(struct buf *out, struct bytes value);
-/* Sets the reclaim policy of a PersistentVolume, or whenScaled of a StatefulSet, to Retain. */
+/* Sets the reclaim policy of a PersistentVolume, or both claim policies of a StatefulSet, to Retain. */
 void revive_retain(cJSON *object);
 /* Appends a stored value with that change.  object_decode must accept the value. */
 void revive_retained(struct buf *out, struct bytes value);

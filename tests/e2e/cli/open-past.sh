@@ -37,14 +37,14 @@ has "$work/out" 'compact 16 would delete 10 old rows with 22 bytes'
 # The largest deletion hides earlier ones only if it has more keys than they have.
 restored() # keys deleted one by one, keys deleted together, and the selection
 {
-	for i in $(seq "$1"); do printf '%s\n' "put /registry/pods/a/$i x" "del /registry/pods/a/$i"; done >"$work/d.scope"
-	for i in $(seq "$2"); do echo "put /registry/pods/a/t$i x"; done >>"$work/d.scope"
-	printf '%s\n' 'del /registry/pods/a/t --prefix' "snapshot save $work/d.db --to-host" >>"$work/d.scope"
+	for i in $(seq "$1"); do printf '%s\n' "put /app/pods/a/$i x" "del /app/pods/a/$i"; done >"$work/d.scope"
+	for i in $(seq "$2"); do echo "put /app/pods/a/t$i x"; done >>"$work/d.scope"
+	printf '%s\n' 'del /app/pods/a/t --prefix' "snapshot save $work/d.db --to-host" >>"$work/d.scope"
 	rm -f "$work/d.db"
 	try run "$work/d.scope"
 	answer "$work/d.db" "undelete $3" | grep -c '^put'
 }
-for selection in '/registry/ --prefix' --kind=pods; do
+for selection in '/app/ --prefix' --kind=pods; do
 	is "3 and 2 keys of $selection" "$(restored 3 2 "$selection")" 5
 	has "$work/err" 'deleted at several revisions'
 	is "2 and 2 keys of $selection" "$(restored 2 2 "$selection")" 4
@@ -128,7 +128,7 @@ has "$work/out" 'needs a name that ends in .db'
 
 # Each answer is one line of JSON
 if command -v python3 >/dev/null; then
-	printf '%s\n' status verify 'get "" --prefix' 'watch --rev=17 --prev-kv' history deleted 'diff 17' 'undelete / --prefix' \
+	printf '%s\n' status verify 'get "" --prefix' 'watch --rev=17 --prev-kv' history deleted 'diff 17' 'undelete / --prefix --rev=end' \
 		'show numbers' 'goto 19' back compare log 'entry 12' step 'use 2' wal replay status 'endpoint hashkv' compare |
 		"$ETCDSCOPE" -w json open tests/fixtures/kubernetes.db tests/fixtures/*.wal >"$work/out" 2>"$work/err"
 	is 'lines of JSON' "$(python3 -c 'import json, sys; print(len([json.loads(l) for l in sys.stdin]))' <"$work/out")" 20

@@ -148,7 +148,7 @@ try open $files/monday.db undelete /registry/namespaces/shop
 has "$work/out" 'the value of revision 2'
 is 'the namespace comes last' "$(restored_keys "$work/compacted" undelete -n shop)" 'ingress/shop/i namespaces/shop '
 has "$work/out" 'from WAL entry 19'
-is 'bytes from the WAL' "$(ask "$work/compacted" undelete --kind=ing | grep ^put)" \
+is 'bytes from the WAL' "$(ask "$work/compacted" undelete --kind=ing --since=1 | grep ^put)" \
 	"$(ask $files/monday.db undelete /registry/ingress/shop/i | grep ^put)"
 has "$work/err" '/registry/namespaces/shop: restored objects need it'
 is 'entries of a key' "$(ask "$work/compacted" log --for=/registry/ingress/shop/i | awk 'NR > 1 { printf "%s ", $1 }')" '19 24 '
@@ -183,11 +183,11 @@ put_widget() # name, more metadata
 	put_widget d ',"ownerReferences":[{"uid":"gone"}]'
 	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/owners.db"
 } | "$ETCDSCOPE" run - >/dev/null
-is 'owners first' "$(restored_keys "$work/owners.db" undelete --kind=widget | sed 's|a.b/widgets/||g')" 'c b a d '
+is 'owners first' "$(restored_keys "$work/owners.db" undelete --kind=widget --since=1 | sed 's|a.b/widgets/||g')" 'c b a '
 has "$work/err" 'widgets/c: only a terminating version is left'
-has "$work/err" 'widgets/d: its owner is gone'
+has "$work/err" 'widgets/d: left out: its owner is gone'
 is 'deletionTimestamps' "$(grep -c '^put.*deletionTimestamp' "$work/out")" 0
-is 'transactions' "$(grep -c '^restore "' "$work/out")" 3
+is 'transactions' "$(grep -c '^restore\(_more\)* "' "$work/out")" 2
 try open $files/monday.db undelete -n shop -o yaml
 is 'the first manifest' "$(grep -m 1 '^kind:' "$work/out")" 'kind: Namespace'
 {
@@ -195,7 +195,7 @@ is 'the first manifest' "$(grep -m 1 '^kind:' "$work/out")" 'kind: Namespace'
 	put_widget c ',"ownerReferences":[{"uid":"s"}]' | sed 's|a.b/widgets|persistentvolumeclaims/n|'
 	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/claim.db"
 } | "$ETCDSCOPE" run - >/dev/null
-try open "$work/claim.db" undelete --kind=sts
+try open "$work/claim.db" undelete --kind=sts --since=1
 has "$work/err" 'persistentvolumeclaims/n/c: it is not selected'
 
 # kubectl and selections

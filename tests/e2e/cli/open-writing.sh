@@ -82,18 +82,19 @@ try open "$work/lock.db" diff 3 2 lock --script
 has "$work/out" ignore-lease
 is 'notes on a key that keeps its lease' "$(cat "$work/err")" ''
 
-# A script warns of an object whose owner it does not write, or cannot read.
+# undelete leaves out an object whose owner it does not write, and warns of one that it cannot read.
 make_snapshot objects.db <<'END'
 put /r/owner '{"apiVersion":"a/v1","kind":"Thing","metadata":{"uid":"1"}}'
 put /r/child '{"apiVersion":"a/v1","kind":"Thing","metadata":{"uid":"2","ownerReferences":[{"name":"owner","uid":"1"}]}}'
 del /r/ --prefix
 put encrypted k8s:enc:aescbc:v1:key1:x
 END
-try open "$work/objects.db" diff 4 3 --script
+try open "$work/objects.db" undelete /r/ --prefix --since=4
 is 'warnings if the owner is written' "$(cat "$work/err")" ''
-try open "$work/objects.db" diff 4 3 /r/child --script
-has "$work/err" '/r/child: its owner is gone'
-try open "$work/objects.db" diff 4 5 --script
+try open "$work/objects.db" undelete /r/child
+is 'status without the owner' $status 2
+has "$work/err" '/r/child: left out: its owner is gone'
+try open "$work/objects.db" undelete encrypted
 has "$work/err" 'encrypted values that were not checked'
 
 # compacted values

@@ -85,6 +85,8 @@ static void test_keys_are_a_tree(void **state)
 	}
 	key_shows(&b, K_ENTER, "+ /registry/");
 	key_shows(&b, 'H', "put /registry/");
+	key_shows(&b, '\033', "+ /registry/");
+	key_shows(&b, 'U', "--since=20");
 	end(&b);
 }
 

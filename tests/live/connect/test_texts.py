@@ -46,12 +46,14 @@ class Texts(Case):
         client.put("/object", '{"apiVersion":"a/v1","kind":"Thing"}')
         member.ctl("del", "/", "--prefix")
         left_out = r"keys with a lease.*: 1 \(/lock\).*\n"
-        for line, warnings, ending in (("diff 4 3 --script", left_out, "# " + left_out),
-                                       ("diff 4 3 /object --script", "", "exit 1\n"),
+        named = "WARNING: Kubernetes objects that differ.*: 1\n"
+        absent = named + ".*undelete -n NAMESPACE --rev=3.*\n"
+        for line, warnings, ending in (("diff 4 3 --script", absent + left_out, "# " + left_out),
+                                       ("diff 4 3 /object --script", absent, "exit 1\n"),
                                        ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "exit 1\n"),
                                        ("diff 4 3 / --script", "no difference.*\n", "# no difference.*\n"),
                                        ("diff 4 3 /", "", "# no difference.*; --prefix selects.*\n"),
-                                       ("diff 3 4 --script", "", "exit 1\n")):
+                                       ("diff 3 4 --script", named, "exit 1\n")):
             with self.subTest(line):
                 done = subprocess.run([ETCDSCOPE, "connect", endpoints([member]), "--rev=3"], input=line + "\n", env=self.environment,
                                       capture_output=True, text=True, timeout=PATIENCE, check=True)

@@ -1,4 +1,4 @@
-"""Runs both restore scripts on random histories of owners and dependents, and checks each revision that they make.
+"""Runs both restore scripts on random histories of owners and dependents, and checks that no revision changes a stored object.
 
 The selection, the changes before each run and the point of an interruption are random too.  TEST_SEED chooses the sample.
 """
@@ -8,13 +8,14 @@ from __future__ import annotations
 import json
 import os
 import random
+import re
 import subprocess
 import unittest
 
 from scripts import SHELLS, ScriptCase, revision
 from harness import ETCDSCOPE, endpoints
 
-HISTORIES = 40
+HISTORIES = 60
 SEED = int(os.environ.get("TEST_SEED") or 0)
 # An object can only own those after it.
 OBJECTS = [("ConfigMap", "top"), ("Deployment", "web"), ("StatefulSet", "db"), ("ReplicaSet", "web-1"), ("Pod", "p"),
@@ -25,8 +26,8 @@ def owners(value: dict) -> list[dict]:
     return value["metadata"].get("ownerReferences", [])
 
 
-def is_generated(value: dict) -> bool:
-    return value["kind"] in ("ReplicaSet", "Pod") and any(owner["controller"] for owner in owners(value))
+def controllers(value: dict) -> list[dict]:
+    return [owner for owner in owners(value) if owner["controller"]]
 
 
 def without_owners(value: dict) -> dict:
@@ -43,12 +44,15 @@ class History:
     def state(self, at: int = 0) -> dict[str, dict]:
         return {kv[1].decode(): json.loads(kv[5]) for kv in self.client.call("KV/Range", {1: "/", 2: "0", 4: at}).all(2)}
 
+    def revisions(self, at: int) -> dict[str, int]:
+        return {kv[1].decode(): kv[3] for kv in self.client.call("KV/Range", {1: "/", 2: "0", 4: at}).all(2)}
+
     def choose_owners(self, key: str, state: dict) -> list[dict]:
         candidates = [state[k] for k in self.keys[:self.keys.index(key)] if k in state]
         candidates += [value for value in candidates if value["kind"] == "StatefulSet"] * 4
         chosen = self.random.sample(candidates, min(len(candidates), self.random.choice([0, 1, 1, 1, 2])))
         return [{"kind": value["kind"], "name": value["metadata"]["name"], "uid": value["metadata"]["uid"],
-                 "controller": self.random.random() < 0.7} for value in chosen]
+                 "controller": value is chosen[0] and self.random.random() < 0.7} for value in chosen]
 
     def create(self, key: str, state: dict) -> None:
         kind, name = OBJECTS[self.keys.index(key)]
@@ -94,32 +98,31 @@ class History:
 
 
 class RandomOwners(ScriptCase):
-    def check_step(self, before: dict, after: dict) -> None:
-        for key, old in before.items():
-            self.assertIn(key, after)
-            self.assertEqual((after[key]["metadata"]["uid"], owners(after[key])), (old["metadata"]["uid"], owners(old)), key)
-        for key, new in after.items():
-            if new != before.get(key):
-                self.assertNotIn("deletionTimestamp", new["metadata"], key)
-            if key not in before and new["kind"] == "PersistentVolumeClaim":
-                self.assertNotIn("StatefulSet", [owner["kind"] for owner in owners(new)], key)
+    def check_creation(self, new: dict, created: list[dict]) -> None:
+        """`created` has all objects that this run has created so far."""
+        self.assertNotIn("deletionTimestamp", new["metadata"])
+        if new["kind"] == "PersistentVolumeClaim":
+            self.assertEqual(owners(new), [])
+        if new["kind"] == "Pod":
+            self.assertEqual(controllers(new), [])
+        if new["kind"] == "ReplicaSet":
+            for owner in controllers(new):
+                self.assertIn(owner["uid"], [value["metadata"]["uid"] for value in created])
 
-    def run_checked(self, history: History, requests: int) -> int:
-        """The script's etcdctl fails after so many requests.  Returns the status."""
+    def run_checked(self, history: History, requests: int) -> tuple[int, str, list[dict]]:
+        """The script's etcdctl fails after so many requests.  Returns the status, the output and the created objects."""
         (self.home / "left").write_text("%d\n" % requests)
-        first = revision(self.etcd)
-        status = self.restore("script.sh", endpoints([self.etcd]), shell=history.random.choice(SHELLS))[0]
+        first, created = revision(self.etcd), []
+        status, out, _ = self.restore("script.sh", endpoints([self.etcd]), shell=history.random.choice(SHELLS))
         for at in range(first, revision(self.etcd)):
-            self.check_step(history.state(at), history.state(at + 1))
-            self.writes += 1
-        return status
-
-    def check_success(self, state: dict, wanted: dict, selected: list[str]) -> None:
-        """After status 0, only generated objects and removed owners differ from the wanted state."""
-        for key in selected:
-            both = [side[key] for side in (state, wanted) if key in side]
-            if both and not any(map(is_generated, both)):
-                self.assertEqual([without_owners(value) for value in both], [without_owners(both[0])] * 2, key)
+            before, after = history.revisions(at), history.revisions(at + 1)
+            self.assertEqual({key: after.get(key) for key in before}, before)
+            new = [value for key, value in history.state(at + 1).items() if key not in before]
+            created += new
+            for value in new:
+                self.check_creation(value, created)
+        self.writes += len(created)
+        return status, out, created
 
     def check_history(self, history: History) -> None:
         history.client.call("KV/DeleteRange", {1: "/", 2: "0"})
@@ -127,22 +130,30 @@ class RandomOwners(ScriptCase):
             history.create(key, history.state())
         history.change(history.random.randrange(3))
         target = revision(self.etcd)
-        history.change(history.random.randrange(1, 8))
+        history.change(history.random.randrange(1, 10))
         arguments, selected = history.choose_selection()
-        is_diff = history.random.random() < 0.7
-        command = ["diff", "end", str(target), "--script"] if is_diff else ["undelete", "--rev=%d" % target]
+        command = history.random.choice(["diff end %d --script", "undelete --rev=%d", "undelete --rev=%d", "undelete --since=%d"]) % target
         self.etcd.ctl("snapshot", "save", str(self.home / "now.db"))
-        done = subprocess.run([ETCDSCOPE, "open", "now.db", *command, *arguments], cwd=self.home, env=self.environment, capture_output=True)
-        self.assertTrue(done.stdout or (not is_diff and not history.state(target).keys() & set(selected)), done.stderr)
-        (self.home / "script.sh").write_bytes(done.stdout)
-        saved = history.state()
+        done = subprocess.run([ETCDSCOPE, "open", "now.db", *command.split(), *arguments], cwd=self.home, env=self.environment, capture_output=True, text=True)
+        self.assertIn((done.returncode, bool(done.stdout)), [(0, True), (2, False)], done.stderr)
+        (self.home / "script.sh").write_text(done.stdout)
+        saved, wanted = history.state(), history.state(target)
         for requests in history.random.choice([[], [history.random.randrange(1, 6)]]) + [1000]:
             history.change(history.random.choice([0, 0, 1, 3]))
-            untouched = [key for key in selected if history.state().get(key) == saved.get(key)]
-            if self.run_checked(history, requests) == 0 and is_diff:
-                self.check_success(history.state(), history.state(target), untouched)
+            status, out, created = self.run_checked(history, requests)
+            if "diff" in command:
+                self.assertEqual(created, [])
+        if "diff" in command:
+            different = [key for key in selected if saved.get(key) != wanted.get(key)]
+            self.assertCountEqual(re.findall('Kubernetes object: "(.*)"', out), different)
+            self.assertEqual(status, int(bool(different)))
+        elif "--rev" in command and done.stdout:
+            absent = (wanted.keys() & set(selected)) - history.state().keys()
+            left_out = re.findall('left out, and absent: "(.*)"', out)
+            generated = re.findall('(?:left to its controller|has not created its owner): "(.*)"', done.stdout + out)
+            self.assertEqual((absent - set(generated), status), (set(left_out), int(bool(left_out))))
 
-    def test_no_script_deletes_an_object_or_changes_its_identity(self):
+    def test_no_script_changes_a_key_that_holds_an_object(self):
         self.etcd, self.writes = self.member(), 0
         client = self.etcd.client()
         self.wrap("etcdctl", 'read -r left <left; [ "$left" != 0 ] || exit 1; echo $((left - 1)) >left')
@@ -150,7 +161,7 @@ class RandomOwners(ScriptCase):
             with self.subTest(history=number):
                 self.check_history(History(client, number))
         if not SEED:
-            self.assertGreater(self.writes, HISTORIES // 2)
+            self.assertGreater(self.writes, HISTORIES // 3)
 
 
 if __name__ == "__main__":

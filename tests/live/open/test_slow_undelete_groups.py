@@ -43,7 +43,7 @@ class Groups(ScriptCase):
         put_all(member, values)
         take_all(member)
         member.ctl("snapshot", "save", str(self.home / "now.db"))
-        return subprocess.run([ETCDSCOPE, "open", "now.db", "undelete", "/", "--prefix"], cwd=self.home, env=self.environment,
+        return subprocess.run([ETCDSCOPE, "open", "now.db", "undelete", "/", "--prefix", "--since=1"], cwd=self.home, env=self.environment,
                               check=True, capture_output=True, text=True).stdout
 
     def run_edited(self, member, script, keys, edit, shell):

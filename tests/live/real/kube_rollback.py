@@ -1,58 +1,83 @@
-"""Runs restore scripts under a real control plane on real etcd, and compares the UIDs of the volume claims.
+"""Runs restore scripts and their advice under a real control plane on real etcd, and compares the objects' UIDs.
 
-    kube_rollback.py --etcdscope=PROGRAM --etcd=DIRECTORY [--keep=DIRECTORY]
+    kube_rollback.py --etcdscope=PROGRAM --etcd=DIRECTORY [--keep=DIRECTORY] [CASE...]
 
-Each case has its own namespace.  The StatefulSet `db` owns its claims, as `whenDeleted: Delete` makes it do.
+Each case has its own namespace.  Whatever is live when a script starts must still have its UID in the end, unless the case
+releases it.  The StatefulSet `db` owns its claims, as `whenDeleted: Delete` makes it do.
 """
 
 from __future__ import annotations
 
 import argparse
+import contextlib
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import time
 import types
+from typing import Callable
 
 from kubelet import Kubelet
-from open_harness import Etcd, cleanup, history_flags, ours, same, tests, workspace
+from open_harness import Etcd, history_flags, options, ours, same, tests, workspace
 
 sys.path.insert(0, tests + "/live/serve")
 from kubernetes import PROGRAMS, kubectl, skip, start_control_plane, wait_for, write
 
 SETTLE_SECONDS = 45  # for the garbage collector to do any harm
 LARGE = 140  # claims, which do not fit into one transaction
+DURABLE = "cm,secret,sa,svc,pvc,deploy,rs,sts,controllerrevisions,hpa"
+KINDS = DURABLE + ",pods,ep,endpointslices"
+
+
+def shell(line: str) -> subprocess.CompletedProcess:
+    """Runs a line as a user would type it."""
+    functions = 'etcdscope() { "$0" "$@"; }; kubectl() { command kubectl --kubeconfig=config --cache-dir=cache "$@"; }; '
+    return subprocess.run(["sh", "-c", functions + line, options.etcdscope], capture_output=True, text=True)
 
 
 class Case:
-    """`expected` has the claims that must exist in the end."""
+    """`expected` has the UIDs of the objects that must exist in the end, and `last_checks` further checks for that time."""
 
     def __init__(self, member: Etcd, ns: str):
-        self.member, self.ns, self.expected, self.faults = member, ns, {}, []
+        self.member, self.ns, self.expected, self.last_checks, self.faults = member, ns, {}, [], []
         self.kubectl("create namespace " + ns)
 
     def kubectl(self, line: str, **how) -> None:
         wait_for(lambda: kubectl("-n %s %s" % (self.ns, line), **how))
 
+    def apply(self, api_version: str, kind: str, metadata: dict, **fields) -> None:
+        self.kubectl("apply --validate=false -f -", input=json.dumps({"apiVersion": api_version, "kind": kind, "metadata": metadata, **fields}))
+
+    def get(self, arguments: str) -> str:
+        """Omits the warning that Endpoints are deprecated."""
+        return re.sub("Warning: .*\n", "", kubectl("get -n %s %s" % (self.ns, arguments)))
+
     def listed(self, kinds: str) -> list[dict]:
-        return json.loads(kubectl("get -o json -n %s %s" % (self.ns, kinds)))["items"]
+        return json.loads(self.get("-o json " + kinds))["items"]
 
-    def claims(self) -> dict[str, str]:
-        return {c["metadata"]["name"]: c["metadata"]["uid"] for c in self.listed("pvc") if "deletionTimestamp" not in c["metadata"]}
+    def field(self, name: str, path: str) -> str:
+        return self.get("%s -o jsonpath={%s}" % (name, path))
 
-    def owners(self) -> list[str]:
-        return [owner["uid"] for c in self.listed("pvc") for owner in c["metadata"].get("ownerReferences", [])]
+    def uids(self, kinds: str = KINDS) -> dict[str, str]:
+        return {"%s/%s" % (o["kind"], o["metadata"]["name"]): o["metadata"]["uid"] for o in self.listed(kinds)
+                if "deletionTimestamp" not in o["metadata"]}
 
-    def is_adopted(self, replicas: int) -> bool:
-        sets = self.listed("sts")
-        return bool(sets) and self.owners() == [sets[0]["metadata"]["uid"]] * replicas
+    def expect(self, kinds: str = KINDS) -> None:
+        self.expected = {**self.uids(kinds), **self.expected}
+
+    def release(self, *prefixes: str) -> None:
+        self.expected = {name: uid for name, uid in self.expected.items() if not name.startswith(prefixes)}
+
+    def images(self) -> list[str]:
+        return [p["spec"]["containers"][0]["image"] if p["status"]["phase"] == "Running" else "" for p in self.listed("pods")]
 
     def wait_until_idle(self) -> int:
         """Returns a revision after which the controllers have written nothing here for two seconds."""
         def versions():
-            return [o["metadata"]["resourceVersion"] for o in self.listed("sts,deploy,rs,pvc,pods")]
+            return [o["metadata"]["resourceVersion"] for o in self.listed(KINDS)]
 
         def is_idle():
             before = versions()
@@ -67,187 +92,294 @@ class Case:
         labels = {"app": "db"}
         pod = {"containers": [{"name": "c", "image": "db"}], **({"nodeName": "node"} if replicas < LARGE else {})}
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-        spec = {"replicas": replicas, "podManagementPolicy": "Parallel", "selector": {"matchLabels": labels},
-                "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": when_scaled},
-                "template": {"metadata": {"labels": labels}, "spec": pod}, "volumeClaimTemplates": [{"metadata": {"name": "d"}, "spec": claim}]}
-        self.kubectl("apply --validate=false -f -", input=json.dumps(
-            {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", **metadata}, "spec": spec}))
-        wait_for(lambda: self.is_adopted(replicas))
-        self.expected = self.claims()
+        self.apply("apps/v1", "StatefulSet", {"name": "db", **metadata}, spec={
+            "replicas": replicas, "podManagementPolicy": "Parallel", "selector": {"matchLabels": labels},
+            "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": when_scaled},
+            "template": {"metadata": {"labels": labels}, "spec": pod}, "volumeClaimTemplates": [{"metadata": {"name": "d"}, "spec": claim}]})
+        wait_for(lambda: sum("ownerReferences" in c["metadata"] for c in self.listed("pvc")) == replicas)
         return self.wait_until_idle()
 
-    def delete_set(self) -> None:
-        self.kubectl("delete sts db")
-        wait_for(lambda: not self.listed("pvc,pods"))
+    def apply_web(self) -> int:
+        """Creates a Deployment, a Service and a ConfigMap.  Returns the revision."""
+        for line in "deployment web --image=web:1 --replicas=2", "service clusterip web --tcp=80", "configmap conf --from-literal=mode=good":
+            self.kubectl("create " + line)
+        wait_for(lambda: self.images().count("web:1") == 2)
+        return self.wait_until_idle()
 
-    def script(self, command: str) -> bytes:
-        self.member.ctl("snapshot", "save", "now.db")
-        return ours("now.db", "decrypt encryption.json\n%s -n %s" % (command, self.ns))
+    def replace_pods(self) -> None:
+        self.kubectl("delete pods -l app=web")
+        wait_for(lambda: self.images().count("web:1") == 2)
 
-    def rollback(self, revision: int, selection: str = "") -> bytes:
+    def save(self, path: str = "now.db") -> None:
         self.wait_until_idle()
-        return self.script("diff end %d --script %s" % (revision, selection))
+        self.member.ctl("snapshot", "save", path)
 
-    def undelete(self, revision: int) -> bytes:
-        """Deletes a ConfigMap first, so that there is a script even if all else is left out."""
-        self.kubectl("create configmap other")
-        self.kubectl("delete configmap other")
-        self.wait_until_idle()
-        return self.script("undelete --since=%d" % revision)
+    def script(self, command: str, path: str = "now.db") -> bytes:
+        return ours(path, "decrypt encryption.json\n%s -n %s" % (command, self.ns))
 
-    def run(self, script: bytes, status: int, *reasons: str, **how) -> None:
+    def undelete(self, flags: str = "") -> bytes:
+        self.save()
+        return self.script("undelete " + flags)
+
+    def undelete_accident(self, *earlier: str) -> bytes:
+        """Follows the rejection of a plain `undelete`, whose list must begin with the `earlier` deletions."""
+        self.save()
+        done = shell("etcdscope open now.db undelete -n " + self.ns)
+        self.check("the rejection", (done.returncode, done.stdout), (2, ""))
+        lines = re.findall(r"(?m)^etcdscope: (--since=\d+) .* /registry/(\S+)$", done.stderr)
+        self.check("the earlier deletions", [key.replace(self.ns + "/", "") for _, key in lines[:len(earlier)]], list(earlier))
+        return self.script("undelete " + lines[len(earlier)][0])
+
+    def run(self, script: bytes, status: int, *texts: str, **how) -> str:
+        """Returns the output, which must have the texts."""
+        self.expect()
         done = subprocess.run(["sh", "-s", "--", "--endpoints", self.member.url, "--command-timeout=60s"], input=script, capture_output=True, **how)
+        output = (done.stdout + done.stderr).decode()
         self.check("the status", done.returncode, status)
-        self.check("missing reasons", [reason for reason in reasons if reason not in done.stdout.decode()], [])
+        self.check("missing output", [text for text in texts if text not in output], [])
+        return output
+
+    def diff(self, revision: int, *texts: str) -> list[str]:
+        """Runs the script of `diff`, and returns the commands that it advises."""
+        self.save()
+        output = self.run(self.script("diff end %d --script" % revision), 1, "written: 0,", *texts)
+        return [line.replace("SNAPSHOT", "now.db").replace("NAMESPACE", self.ns) for line in re.findall("`(.*)`", output)]
+
+    def follow(self, advice: str, key: str, text: str = " replaced") -> None:
+        """Runs an advised command for a key.  Its output must have the text."""
+        done = shell(advice.replace("KEY", "/registry/" + key))
+        self.check("the advice for %s (%s)" % (key, done.stderr), text in done.stdout + done.stderr, True)
 
     def check(self, what: str, got, wanted) -> None:
         if got != wanted:
             self.faults.append("%s: %.300r instead of %r" % (what, got, wanted))
 
+    def check_later(self, what: str, get: Callable, wanted) -> None:
+        self.last_checks.append(lambda: self.check(what, get(), wanted))
 
-def create_again(case: Case) -> int:
-    """A new StatefulSet adopts the claims.  Returns a revision of the old one."""
-    revision = case.apply_set()
-    case.kubectl("delete sts db --cascade=orphan")
-    case.apply_set()
-    return revision
+    def check_service_later(self) -> None:
+        def wrong_addresses():
+            pods = sorted(self.field("pods -l app=web", ".items[*].status.podIP").split())
+            lists = self.field("ep/web", ".subsets[*].addresses[*].ip"), self.field("endpointslices", ".items[*].endpoints[*].addresses[*]")
+            return len(pods), [text for text in lists if sorted(text.split()) != pods]
 
-
-def new_owner(case: Case) -> None:
-    script = case.rollback(create_again(case))
-    case.kubectl("annotate sts db later=yes")
-    case.run(script, 1, "its UID would change", "its owners would change")
+        self.check_later("the Service's Pods, and wrong addresses", wrong_addresses, (2, []))
 
 
-def only_claims(case: Case) -> None:
-    case.run(case.rollback(create_again(case), "--kind=pvc"), 1, "its owners would change")
+# ---- diff --script, and its advice
 
 
-def added_owner(case: Case) -> None:
-    case.apply_set()
-    case.kubectl("delete sts db --cascade=orphan")
-    revision = case.wait_until_idle()
-    case.apply_set()
-    case.run(case.rollback(revision, "--kind=sts"), 1, "deletes no Kubernetes object")
+def spoiled_config(case: Case) -> None:
+    case.kubectl("create secret generic password")
+    revision = case.apply_web()
+    case.expect("secret")
+    case.kubectl('patch configmap conf -p {"data":{"mode":"bad","added":"yes"}}')
+    case.kubectl("delete secret password")
+    case.replace_pods()
+    create, replace = case.diff(revision, 'changed Kubernetes object: "/registry/configmaps/', 'absent Kubernetes object: "/registry/secrets/',
+                                'surplus Kubernetes object: "/registry/pods/')
+    case.run(shell(create).stdout.encode(), 0, "restored: 1,")
+    case.follow(replace, "configmaps/%s/conf" % case.ns)
+    case.follow(replace, "services/endpoints/%s/web" % case.ns, "kubectl edit")
+    case.follow(replace, "replicasets/%s/%s" % (case.ns, case.field("rs", ".items[0].metadata.name")), "kubectl edit")
+    case.follow(replace.replace("KEY", "--kind=svc,ep -n " + case.ns).replace("kubectl replace", "kubectl apply"), "", "service/web configured")
+    case.check("the ConfigMap", case.field("cm/conf", ".data"), '{"mode":"good"}')
+    case.check_service_later()
 
 
-def delete_slowly(case: Case) -> int:
-    """The Pods stay, so the claims stay terminating.  Returns a revision from before."""
-    revision = case.apply_set()
-    case.kubectl('patch pod db-0 db-1 -p {"metadata":{"finalizers":["shop.example/hold"]}}')
-    case.kubectl("delete sts db")
-    wait_for(lambda: not case.claims() and not case.listed("controllerrevisions"))
-    same("the terminating claims", len(case.listed("pvc")), 2)
-    return revision
+def new_image(case: Case) -> None:
+    revision = case.apply_web()
+    case.kubectl("set image deployment/web web=web:2")
+    case.kubectl("set env deployment/web ADDED=yes")
+    wait_for(lambda: case.images() == ["web:2"] * 2)
+    case.follow(case.diff(revision)[-1], "deployments/%s/web" % case.ns)
+    case.release("Pod/")
+    case.check("the added variable", case.field("deploy/web", ".spec.template.spec.containers[0].env"), "")
+    case.check_later("the images", case.images, ["web:1"] * 2)
+    case.check_service_later()
 
 
-def release_pods(case: Case) -> None:
-    case.kubectl('patch pod db-0 db-1 --type=merge -p {"metadata":{"finalizers":null}}')
+def storage_version(case: Case) -> None:
+    def define(*versions):
+        schema = {"openAPIV3Schema": {"type": "object"}}
+        case.apply("apiextensions.k8s.io/v1", "CustomResourceDefinition", {"name": "widgets.shop.example"}, spec={
+            "group": "shop.example", "scope": "Namespaced", "names": {"kind": "Widget", "plural": "widgets"},
+            "versions": [{"name": name, "served": True, "storage": name == versions[-1], "schema": schema} for name in versions]})
+        return case.wait_until_idle()
 
-
-def terminating_claims(case: Case) -> None:
-    case.run(case.rollback(delete_slowly(case)), 0)
-    release_pods(case)
-
-
-def late_scripts(case: Case) -> None:
-    """The first two scripts are out of date when they run, and must leave room for the third."""
-    revision = delete_slowly(case)
-    rollback, undelete = case.rollback(revision), case.undelete(revision)
-    release_pods(case)
-    wait_for(lambda: not case.listed("pvc,pods"))
-    case.run(rollback, 1, "an object of its transaction has changed")
-    case.run(undelete, 0)
-    case.kubectl("delete configmap other")
-    case.run(case.rollback(revision), 0)
-
-
-def edit(case: Case) -> None:
-    case.kubectl("create secret generic encrypted")
-    revision = case.apply_set()
-    case.kubectl("label sts/db pvc/d-db-0 secret/encrypted wrong=yes")
-    case.run(case.rollback(revision), 0)
-    case.check("the labelled objects", case.listed("sts,pvc,secrets -l wrong"), [])
-
-
-def deletion(case: Case) -> None:
-    revision = case.apply_set()
-    case.delete_set()
-    case.run(case.rollback(revision), 0)
-
-
-def namespace(case: Case) -> None:
-    revision = case.apply_set()
-    case.kubectl("delete namespace %s --wait=false" % case.ns)
-    wait_for(lambda: not kubectl("get namespace " + case.ns))
-    case.run(case.rollback(revision), 0)
+    revision = define("v1")
+    define("v1", "v2")
+    case.apply("shop.example/v2", "Widget", {"name": "one"})
+    widgets = case.uids("widgets")
+    case.save()
+    output = case.run(ours("now.db", "diff end %d --script --kind=crd" % revision), 1, "changed Kubernetes object")
+    case.follow(re.findall("`(.*)`", output)[-1].replace("SNAPSHOT", "now.db"),
+                "apiextensions.k8s.io/customresourcedefinitions/widgets.shop.example", "status.storedVersions")
+    case.check_later("the widgets", lambda: case.uids("widgets"), widgets)
 
 
 def scaled_up(case: Case) -> None:
+    """The rollback removes the second Pod, but not its claim."""
     revision = case.apply_set(1, "Delete")
     case.apply_set(2, "Delete")
-    case.run(case.rollback(revision, "--kind=sts"), 1, "it would scale down")
+    case.follow(case.diff(revision)[-1], "statefulsets/%s/db" % case.ns)
+    case.release("Pod/db-1")
+    case.check_later("the images", case.images, ["db"])
 
 
-def orphaned_pods(case: Case) -> None:
-    """The earlier StatefulSet would adopt both Pods, and needs only one."""
-    revision = case.apply_set(1, "Delete")
+def corrupt_set(case: Case) -> None:
+    """The StatefulSet is newer than the revision, and loses its first bytes.  It is repaired as the manual says."""
+    revision = case.wait_until_idle()
+    good = case.apply_set()
+    case.expect()
+    key = "/registry/statefulsets/%s/db" % case.ns
+    case.member.put(key.encode(), case.member.ctl("get", key, "--print-value-only")[4:-1])
+    case.member.ctl("snapshot", "save", "now.db")
+    write("diff.sh", case.script("diff end %d --script" % revision).decode())
+    done = shell("sh diff.sh --endpoints=" + case.member.url)
+    case.check("the script", (done.returncode, 'surplus Kubernetes object: "%s"' % key in done.stdout), (1, True))
+    case.follow("etcdscope open now.db get KEY --rev=%d --print-value-only | head -c -1 | etcdctl --endpoints=%s put KEY" % (good, case.member.url),
+                key.removeprefix("/registry/"), "OK")
+    case.kubectl("scale sts db --replicas=3")
+    case.check_later("the images", case.images, ["db"] * 3)
+
+
+# ---- undelete
+
+
+def replaced_pods(case: Case) -> None:
+    revision = case.apply_web()
+    case.expect("cm")
+    case.replace_pods()
+    case.kubectl("delete configmap conf")
+    scripts = case.undelete_accident(), case.undelete("--since=%d" % revision)
+    case.run(scripts[1], 0, "keys: 1, restored: 1", "left to their controllers: 2")
+    case.run(scripts[0], 0, "keys: 1, restored: 0")
+    case.check_service_later()
+
+
+def delete_autoscaler(case: Case) -> None:
+    """If it returns, it scales the StatefulSet down to one replica, and the second claim is deleted."""
+    case.apply_set(1, "Delete")
+    case.kubectl("autoscale sts db --min=1 --max=1")
+    case.kubectl("delete hpa db")
     case.apply_set(2, "Delete")
-    case.kubectl("delete sts db --cascade=orphan")
-    case.run(case.rollback(revision, "--kind=sts"), 0)
-    wait_for(lambda: len(case.listed("pods")) == 1)
+    case.check_later("the autoscalers", lambda: case.uids("hpa"), {})
+
+
+def old_autoscaler(case: Case) -> None:
+    delete_autoscaler(case)
+    case.kubectl("create configmap conf")
+    case.expect()
+    case.kubectl("delete configmap conf")
+    case.run(case.undelete_accident("horizontalpodautoscalers/db"), 0)
+
+
+def delete_application(case: Case, deletion: str) -> None:
+    """The Deployment is paused, so that it would not create a ReplicaSet."""
+    delete_autoscaler(case)
+    case.apply_web()
+    case.kubectl("rollout pause deployment web")
     case.wait_until_idle()
-    case.check("the claims", case.claims(), case.expected)
+    case.expect(DURABLE)
+    write("app.yaml", case.get("-o yaml cm/conf svc/web deploy/web sts/db"))
+    case.kubectl("delete " + deletion)
+    wait_for(lambda: not case.listed("pods,pvc,rs,controllerrevisions"))
+    case.check_later("the images", case.images, ["db", "db", "web:1", "web:1"])
+    case.check_service_later()
+
+
+def deleted_file(case: Case) -> None:
+    delete_application(case, "-f app.yaml")
+    case.run(case.undelete_accident("horizontalpodautoscalers/db"), 0)
+
+
+def deleted_in_foreground(case: Case) -> None:
+    """The dependents are deleted before their owners."""
+    delete_application(case, "deploy/web sts/db --cascade=foreground")
+    case.run(case.undelete_accident("horizontalpodautoscalers/db"), 0)
+
+
+def deleted_all(case: Case) -> None:
+    delete_application(case, "all --all")
+    case.run(case.undelete_accident("horizontalpodautoscalers/db"), 0)
+
+
+def namespace(case: Case) -> None:
+    delete_application(case, "namespace " + case.ns)
+    case.run(case.undelete(), 0, "sets whenDeleted and whenScaled to Retain", "d-db-1: restoring it removes its ownerReferences")
+
+
+def scaled_down(case: Case) -> None:
+    """The second claim was deleted with the Pod that owned it by then."""
     case.apply_set(2, "Delete")
-
-
-def surplus_pod(case: Case) -> None:
-    """The StatefulSet was scaled down while it retained claims, and no longer does so."""
-    revision = case.apply_set(2)
+    case.expect("pvc")
     case.kubectl("scale sts db --replicas=1")
-    wait_for(lambda: len(case.listed("pods")) == 1)
-    case.kubectl('patch sts db -p {"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}}}')
-    case.run(case.undelete(revision), 0)
+    wait_for(lambda: len(case.listed("pvc")) == 1)
+    case.run(case.undelete_accident(), 0, "keys: 1, restored: 1")
     case.wait_until_idle()
-    case.check("the claims", case.claims(), case.expected)
+    case.apply_set(2, "Delete")
+
+
+def apply_owned_set(case: Case) -> int:
+    """The ConfigMap `top` owns the StatefulSet, as an operator's custom resource would.  Returns the revision."""
+    case.kubectl("create configmap top")
+    return case.apply_set(ownerReferences=[{"apiVersion": "v1", "kind": "ConfigMap", "name": "top", "uid": case.field("cm/top", ".metadata.uid")}])
+
+
+def owned_set(case: Case) -> None:
+    apply_owned_set(case)
+    case.expect(DURABLE)
+    case.kubectl("delete sts db")
+    wait_for(lambda: not case.listed("pvc,pods"))
+    case.run(case.undelete_accident(), 0, "db: restoring it sets whenDeleted to Retain")
+    case.check_later("the owner", lambda: case.field("sts/db", ".metadata.ownerReferences[*].name"), "top")
+
+
+def replaced_owner(case: Case) -> None:
+    """The StatefulSet would adopt the live Pods, and be deleted with them."""
+    revision = apply_owned_set(case)
+    for line in "delete sts db --cascade=orphan", "delete configmap top", "create configmap top":
+        case.kubectl(line)
+    case.run(case.undelete("--rev=%d" % revision), 1, "its owner now has another UID", 'left out, and absent: "/registry/statefulsets/')
+    case.kubectl("apply --validate=false -f -", input=case.script("undelete --rev=%d --kind=sts -o yaml" % revision).decode())
+    case.check_later("the ready Pods", lambda: case.field("sts/db", ".status.readyReplicas"), "2")
+
+
+def terminating_claims(case: Case) -> None:
+    """The Pods stay, so the claims stay terminating.  The first script must leave room for the second."""
+    revision = case.apply_set()
+    case.expect("pvc,sts")
+    case.kubectl('patch pod db-0 db-1 -p {"metadata":{"finalizers":["shop.example/hold"]}}')
+    case.kubectl("delete sts db")
+    wait_for(lambda: not case.uids("pvc,controllerrevisions"))
+    case.run(case.undelete("--rev=%d" % revision), 1, "its terminating claims")
+    case.kubectl('patch pod db-0 db-1 --type=merge -p {"metadata":{"finalizers":null}}')
+    wait_for(lambda: not case.listed("pvc,pods"))
+    case.run(case.undelete_accident(), 0)
+    case.check_later("the images", case.images, ["db"] * 2)
+
+
+def pruned_replica_set(case: Case) -> None:
+    """In the backup it has two replicas."""
+    case.apply_web()
+    case.save("backup.db")
+    case.kubectl('patch deployment web -p {"spec":{"revisionHistoryLimit":0}}')
+    case.kubectl("set image deployment/web web=web:2")
+    wait_for(lambda: case.images() == ["web:2"] * 2 and len(case.listed("rs")) == 1)
+    case.wait_until_idle()
+    case.run(case.script("undelete --rev=end", "backup.db"), 0, "this run has not created its owner", "restored: 0,")
 
 
 def old_backup(case: Case) -> None:
-    """The same from a backup, which does not show the second claim.  Its manifest also applies to a live StatefulSet."""
+    """The StatefulSet of the backup adopts both Pods, and needs only one."""
     case.apply_set(1, "Delete")
-    manifests, script = (case.script("undelete --rev=end --kind=sts " + form) for form in ("-o yaml", ""))
-    for is_live in True, False:
-        case.apply_set(2, "Delete")
-        if is_live:
-            case.kubectl("apply --validate=false -f -", input=manifests.decode())
-        else:
-            case.kubectl("delete sts db --cascade=orphan")
-            case.run(script, 0)
-        wait_for(lambda: len(case.listed("pods")) == 1)
-        case.wait_until_idle()
-        case.check("the claims", case.claims(), case.expected)
+    case.save("backup.db")
     case.apply_set(2, "Delete")
-
-
-def orphan_claims_of_owned_set(case: Case) -> int:
-    """Deletes a StatefulSet that the ConfigMap `top` owns, and keeps its claims.  Returns a revision from before."""
-    case.kubectl("create configmap top")
-    uid = case.listed("cm --field-selector=metadata.name=top")[0]["metadata"]["uid"]
-    revision = case.apply_set(ownerReferences=[{"apiVersion": "v1", "kind": "ConfigMap", "name": "top", "uid": uid}])
     case.kubectl("delete sts db --cascade=orphan")
-    return revision
-
-
-def missing_owner(case: Case) -> None:
-    revision = orphan_claims_of_owned_set(case)
-    case.kubectl("delete configmap top")
-    case.run(case.rollback(revision, "--kind=sts"), 0)
-
-
-def owner_deleted_later(case: Case) -> None:
-    script = case.rollback(orphan_claims_of_owned_set(case), "--kind=sts")
-    case.kubectl("delete configmap top")
-    case.run(script, 0)
+    case.run(case.script("undelete --rev=end", "backup.db"), 0)
+    case.release("Pod/db-1")
+    case.check_later("the images", case.images, ["db"])
 
 
 def volume_field(name: str, path: str) -> str:
@@ -261,7 +393,7 @@ def bind_volume(case: Case, name: str) -> int:
     spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": name}
     volume = {**spec, "capacity": {"storage": "1Gi"}, "persistentVolumeReclaimPolicy": "Delete", "hostPath": {"path": os.path.abspath(case.ns)}}
     for kind, own, fields in ("PersistentVolume", name, volume), ("PersistentVolumeClaim", "data", {**spec, "resources": {"requests": {"storage": "1Gi"}}}):
-        case.kubectl("apply --validate=false -f -", input=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": own}, "spec": fields}))
+        case.apply("v1", kind, {"name": own}, spec=fields)
     wait_for(lambda: volume_field(name, ".status.phase") == "Bound")
     return case.wait_until_idle()
 
@@ -282,16 +414,13 @@ def retained_volume(case: Case) -> None:
     """The volume was set to Retain before its claim was deleted.  Then it is deleted too.  It returns first, and the claim last."""
     revision = bind_volume(case, "data")
     release_volume(case, "data")
-    rollback = "diff end %d --script --kind=pv" % revision
-    case.member.ctl("snapshot", "save", "now.db")
-    case.run(ours("now.db", rollback), 1, "no longer be retained")
-    case.kubectl("apply --validate=false -f -", input=ours("now.db", "undelete --rev=%d --kind=pv -o yaml" % revision).decode())
-    check_disk(case, "data", "Released")
+    case.save()
+    case.follow("etcdscope open now.db undelete KEY --rev=%d -o yaml" % revision, "persistentvolumes/data", "kubectl edit")
     case.kubectl("delete pv data")
-    case.member.ctl("snapshot", "save", "now.db")
-    case.run(ours("now.db", rollback), 0)
+    case.save()
+    case.run(ours("now.db", "undelete --rev=%d --kind=pv" % revision), 0, "sets persistentVolumeReclaimPolicy to Retain")
     check_disk(case, "data", "Released")
-    case.run(case.rollback(revision, "--kind=pvc"), 0)
+    case.run(case.undelete_accident(), 0)
     wait_for(lambda: volume_field("data", ".status.phase") == "Bound")
 
 
@@ -309,28 +438,15 @@ def moved_disk(case: Case) -> None:
         case.kubectl("delete pv old --ignore-not-found")
 
 
-def new_image(case: Case) -> None:
-    def runs_only(image):
-        return [p["spec"]["containers"][0]["image"] for p in case.listed("pods")] == [image] * 2
-
-    case.kubectl("create deployment web --image=web:1 --replicas=2")
-    wait_for(lambda: runs_only("web:1"))
-    revision = case.wait_until_idle()
-    case.kubectl("set image deployment/web web=web:2")
-    wait_for(lambda: runs_only("web:2"))
-    case.run(case.rollback(revision), 0)
-    wait_for(lambda: runs_only("web:1"))
-    case.kubectl("delete deployment web")
-    wait_for(lambda: not case.listed("pods"))
-    case.run(case.rollback(revision), 0)
-    wait_for(lambda: runs_only("web:1"))
-
-
 def large(case: Case) -> None:
     """The first run ends when it has written the StatefulSet, and the second begins when that has made its Pods."""
+    case.apply("v1", "Secret", {"name": "token", "annotations": {"kubernetes.io/service-account.name": "default"}},
+               type="kubernetes.io/service-account-token")  # it is written after the StatefulSet
     revision = case.apply_set(LARGE)
-    case.delete_set()
-    script = case.script("undelete --since=%d" % revision)
+    case.expect("pvc,sts,secret")
+    case.kubectl("delete sts/db secret/token")
+    wait_for(lambda: not case.listed("pvc,pods"))
+    script = case.undelete("--since=%d" % revision)
     os.mkdir("interrupting")
     write("interrupting/etcdctl", '#!/bin/sh\n%s --endpoints=%s get /registry/statefulsets/%s/db --keys-only | grep -q . && exit 1\nexec %s "$@"\n' % (
         shutil.which("etcdctl"), case.member.url, case.ns, shutil.which("etcdctl")))
@@ -340,26 +456,62 @@ def large(case: Case) -> None:
     case.run(script, 0)
 
 
-def main() -> None:
+def encrypted_set(case: Case) -> None:
+    """Without the key, only the claims return.  With it, so does the manifest of the StatefulSet."""
+    revision = case.apply_set()
+    case.expect("pvc")
+    case.kubectl("delete sts db")
+    wait_for(lambda: not case.listed("pvc,pods"))
+    case.save()
+    script = ours("now.db", "undelete -n %s --since=%d" % (case.ns, revision))
+    case.run(script, 1, "db: left out: it is encrypted", 'left out, and absent: "/registry/statefulsets/')
+    case.kubectl("apply --validate=false -f -", input=case.script("undelete --since=%d --kind=sts -o yaml" % revision).decode())
+    case.check_later("the images", case.images, ["db"] * 2)
+
+
+STORIES = {  # by the resource that the API server encrypts
+    "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
+                deleted_all, namespace, scaled_down, owned_set, replaced_owner, terminating_claims, pruned_replica_set, old_backup,
+                retained_volume, moved_disk, large, corrupt_set),
+    "statefulsets.apps": (encrypted_set,)}
+
+
+def run_stories(stack: contextlib.ExitStack, encrypted: str, stories: list[Callable]) -> list[str]:
+    """Starts a control plane in the current directory.  Returns the failed cases."""
     member = Etcd("member").start().ready()
-    start_control_plane(cleanup, types.SimpleNamespace(urls=[member.url]), *history_flags())
-    cleanup.enter_context(Kubelet())
+    start_control_plane(stack, types.SimpleNamespace(urls=[member.url]), *history_flags(encrypted))
+    stack.enter_context(Kubelet())
     cases = []
-    for story in (new_owner, only_claims, added_owner, terminating_claims, late_scripts, edit, deletion, namespace, scaled_up,
-                  orphaned_pods, surplus_pod, old_backup, missing_owner, owner_deleted_later, retained_volume, moved_disk, new_image, large):
+    for story in stories:
         cases.append(Case(member, story.__name__.replace("_", "-")))
         story(cases[-1])
-        print("%s: the scripts have run" % cases[-1].ns, flush=True)
+        print("%s: %s" % (cases[-1].ns, "; ".join(cases[-1].faults) or "the scripts have run"), flush=True)
     time.sleep(SETTLE_SECONDS)
     for case in cases:
-        case.check("the lost claims", sorted(name for name, _ in case.expected.items() - case.claims().items()), [])
-        if case.expected and not case.faults:
-            wait_for(lambda: case.is_adopted(len(case.expected)))
-        print("%s: %s" % (case.ns, "; ".join(case.faults) or "all %d claims have their UIDs" % len(case.expected)), flush=True)
-    same("the failed cases", [case.ns for case in cases if case.faults], [])
+        case.check("the lost objects", sorted(name for name, _ in case.expected.items() - case.uids().items()), [])
+        for check in case.last_checks:
+            check()
+        print("%s: %s" % (case.ns, "; ".join(case.faults) or "all %d objects have their UIDs" % len(case.expected)), flush=True)
+    return [case.ns for case in cases if case.faults]
+
+
+def main() -> None:
+    failed = []
+    same("the unknown cases", set(options.cases) - {story.__name__ for stories in STORIES.values() for story in stories}, set())
+    for encrypted, stories in STORIES.items():
+        chosen = [story for story in stories if not options.cases or story.__name__ in options.cases]
+        if chosen:
+            os.mkdir(encrypted)
+            os.chdir(encrypted)
+            with contextlib.ExitStack() as stack:
+                failed += run_stories(stack, encrypted, chosen)
+            os.chdir("..")
+    same("the failed cases", failed, [])
 
 
 if not all(map(shutil.which, PROGRAMS)):
     skip("KUBERNETES=DIRECTORY must name a directory with " + ", ".join(PROGRAMS))
-with workspace(argparse.ArgumentParser(usage=__doc__)):
+parser = argparse.ArgumentParser(usage=__doc__)
+parser.add_argument("cases", nargs="*")
+with workspace(parser):
     main()

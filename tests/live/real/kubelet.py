@@ -2,6 +2,7 @@
 
 import contextlib
 import http.client
+import ipaddress
 import json
 import ssl
 import threading
@@ -19,6 +20,7 @@ class Kubelet(threading.Thread):
         self.token = config["users"][0]["user"]["token"]
         self.tls = ssl.create_default_context(cafile="apiserver.crt")
         self.stopped = threading.Event()
+        self.pod_addresses = map(str, ipaddress.ip_network("192.0.2.0/24").hosts())
 
     def __enter__(self):
         self.call("POST", "nodes", {"metadata": {"name": "node"}})
@@ -44,7 +46,7 @@ class Kubelet(threading.Thread):
             self.call("PATCH", path + "/status", {"metadata": uid, "status": {"phase": "Failed"}})
         elif pod["status"]["phase"] == "Pending":
             self.call("PATCH", path + "/status", {"metadata": uid, "status": {
-                "phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+                "phase": "Running", "podIP": next(self.pod_addresses), "conditions": [{"type": "Ready", "status": "True"}]}})
 
     def run(self):
         while not self.stopped.wait(1):

@@ -94,12 +94,12 @@ def restored(name, snapshot, *flags, wait=True):
     return member.start().ready() if wait else member.start()
 
 
-def history_flags():
-    """Writes encryption.json, and returns the flags with which an API server encrypts Secrets and never compacts."""
+def history_flags(encrypted="secrets"):
+    """Writes encryption.json, and returns the flags with which an API server encrypts one resource and never compacts."""
     provider = {"aesgcm": {"keys": [{"name": "k", "secret": b64(os.urandom(32))}]}}
     with open("encryption.json", "w") as file:
         json.dump({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
-                   "resources": [{"resources": ["secrets"], "providers": [provider]}]}, file)
+                   "resources": [{"resources": [encrypted], "providers": [provider]}]}, file)
     return "--encryption-provider-config=encryption.json", "--etcd-compaction-interval=0"
 
 

@@ -285,7 +285,7 @@ def undeleting_families():
         for n in range(dependents):
             put_widget("%s-%d" % (owner, n), owner, size)
     m.ctl("del", "/registry/", "--prefix")
-    script = ours(m.name, "undelete /registry/ --prefix")
+    script = ours(m.name, "undelete /registry/ --prefix --since=1")
     put_widget("few-1")
     same("the output", run("sh", "-s", "--", "--endpoints", m.url, text=script),
          b'skipped, because it exists: "/registry/a.b/widgets/few-1"\nkeys: 150, restored: 149, skipped: 1\n')

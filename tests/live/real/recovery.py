@@ -152,7 +152,7 @@ def undelete_applications(m):
     wait_for(lambda: not any(listed(ns, "pvc,sts,deploy") for ns in deletions) and not kubectl("get pv pv-wiki") and
              not kubectl("get namespace shop operated-namespace --ignore-not-found") and not listed("wiki", "pods"))
     compact(m)
-    selections = ["-n " + ns + ("" if "namespace " in deletions[ns] else " --since=" + since) for ns in deletions] + ["--kind=pv"]
+    selections = ["-n " + ns + ("" if "namespace " in deletions[ns] else " --since=" + since) for ns in deletions] + ["--kind=pv --since=" + since]
     for selection in selections:
         output = run("sh", "-s", "--", "--endpoints", m.url, text=undelete(m.name, selection))
         print("undelete %s: %s" % (selection, output.decode()), end="", flush=True)
@@ -183,7 +183,7 @@ def main():
 
     for script in undelete(m.name, "-n scripted"), undelete("terminating.db", "-n late --rev=end"):
         run("sh", "-s", "--", "--endpoints", m.url, text=script)
-    for selection in "-n applied", "--kind=crd":
+    for selection in "-n applied", "--kind=crd --since=1":
         run("kubectl", "--kubeconfig=config", "--cache-dir=cache", "apply", "-f", "-", text=undelete(m.name, selection + " -o yaml"))
     time.sleep(SETTLE_SECONDS)
     same("the namespaces", (state("scripted", True), state("applied", False)), before)

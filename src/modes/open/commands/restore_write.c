@@ -48,16 +48,46 @@ static void warn_of_rival(struct restore_plan *plan, const struct restore_item *
 	buf_free(&text);
 }
 
-static bool warn_if_left_out(struct restore_plan *plan, const struct restore_item *item)
+/* Returns true if the item is generated or left out.  A comment in `out` names a generated item, and
+ * a warning one that is left out. */
+static bool name_if_omitted(struct buf *out, struct restore_plan *plan,
+			    const struct restore_item *item)
 {
 	struct buf text = {0};
 
+	if (item->generated) {
+		buf_puts(out, "# left to its controller: ");
+		text_quote(out, item->last.key);
+		buf_putc(out, '\n');
+		return true;
+	}
 	if (!item->left_out)
 		return false;
 	buf_printf(&text, "left out: %s", item->left_out);
 	restore_plan_warn(plan, item->last.key, text.p);
 	buf_free(&text);
 	return true;
+}
+
+static void count_generated(struct restore_plan *plan)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < plan->items.n; i++)
+		count += plan->items.v[i].generated;
+	if (count)
+		buf_printf(&plan->warnings, "objects that are left to their controllers: %zu\n",
+			   count);
+}
+
+static void warn_of_retained(struct restore_plan *plan, const struct restore_item *item)
+{
+	struct buf text = {0};
+
+	buf_printf(&text, "restoring it sets %s to Retain, so that Kubernetes keeps the data",
+		   item->retained);
+	restore_plan_warn(plan, item->last.key, text.p);
+	buf_free(&text);
 }
 
 static void put_comment(struct buf *out, struct restore_plan *plan, const struct restore_item *item)
@@ -87,13 +117,14 @@ static void put_comment(struct buf *out, struct restore_plan *plan, const struct
  * puts before it sends them, because Ctrl-C can end the command that counts. */
 static const char script_functions[] =
     "\n"
-    "# To leave a key out, delete its put above, or comment it out.\n"
+    "# To leave a key out, delete the line of its put above, or comment it out.\n"
     "read_puts() {\n"
     "\tsed -E 's/^[[:space:]]+//; /^(#|$)/d'\n"
     "}\n"
     "\n"
+    "quoted='\"([^\"\\\\]|\\\\.)*\"'\n"
     "keys_of() {\n"
-    "\tprintf '%s\\n' \"$1\" | sed -E 's/^put -- (\"([^\"\\\\]|\\\\.)*\") .*/\\1/'\n"
+    "\tprintf '%s\\n' \"$1\" | sed -E \"s/^(if-created $quoted )?put -- ($quoted) .*/\\\\3/\"\n"
     "}\n"
     "\n"
     "# if_absent KEYS REQUESTS ARGUMENT...: runs the requests if none of the keys exists.\n"
@@ -115,32 +146,58 @@ static const char script_functions[] =
     "\t[ \"$reply\" = SUCCESS ]\n"
     "}\n"
     "\n"
+    "# skip KEYS [REASON]\n"
     "skip() {\n"
     "\twhile IFS= read -r name; do\n"
-    "\t\tprintf 'skipped, because it exists: %s\\n' \"$name\"\n"
+    "\t\tprintf 'skipped, because %s: %s\\n' \"${2:-it exists}\" \"$name\"\n"
     "\t\tskipped=$((skipped + 1))\n"
     "\tdone <<KEYS\n"
     "$1\n"
     "KEYS\n"
     "}\n"
     "\n"
+    "# Drops each line `if-created OWNER put ...` unless this run has created OWNER, or is about "
+    "to.\n"
+    "drop_if_owner_is_not_new() {\n"
+    "\towners=$(printf '%s\\n' \"$lines\" | sed -nE \"s/^if-created ($quoted) .*/\\\\1/p\" | "
+    "LC_ALL=C sort -u)\n"
+    "\tnew=$created$(keys_of \"$lines\")\n"
+    "\twhile IFS= read -r owner; do\n"
+    "\t\tcase $new in *\"$owner\"*) continue ;; esac\n"
+    "\t\tdropped=$(printf '%s\\n' \"$lines\" | grep -F \"if-created $owner \")\n"
+    "\t\tskip \"$(keys_of \"$dropped\")\" 'this run has not created its owner'\n"
+    "\t\tlines=$(printf '%s\\n' \"$lines\" | grep -vF \"if-created $owner \") || :\n"
+    "\tdone <<OWNERS\n"
+    "$owners\n"
+    "OWNERS\n"
+    "}\n"
+    "\n"
     "# Runs the puts on standard input in one transaction, except those whose keys exist.\n"
-    "restore() {\n"
-    "\tputs=$(read_puts)\n"
-    "\t[ -n \"$puts\" ] || return 0\n"
-    "\tcount=$(printf '%s\\n' \"$puts\" | grep -c ^put)\n"
-    "\tuntil [ -z \"$puts\" ] || if_absent \"$(keys_of \"$puts\")\" \"$puts\" \"$@\"; do\n"
+    "restore_more() {\n"
+    "\tlines=$(read_puts)\n"
+    "\twhile :; do\n"
+    "\t\tcase $lines in *if-created*) drop_if_owner_is_not_new ;; esac\n"
+    "\t\t[ -n \"$lines\" ] || return 0\n"
+    "\t\tputs=$(printf '%s\\n' \"$lines\" | sed -E \"s/^if-created $quoted //\")\n"
+    "\t\tkeys=$(keys_of \"$puts\")\n"
+    "\t\tcount=$(printf '%s\\n' \"$puts\" | grep -c ^put)\n"
+    "\t\tif_absent \"$keys\" \"$puts\" \"$@\" && break\n"
     "\t\twhile IFS= read -r key; do\n"
     "\t\t\t# Without the get, a member could respond from a stale store.\n"
     "\t\t\tif_absent \"$key\" \"get -- $key\" \"$@\" && continue\n"
     "\t\t\tskip \"$key\"\n"
-    "\t\t\tcount=$((count - 1))\n"
-    "\t\t\tputs=$(printf '%s\\n' \"$puts\" | grep -vF \"put -- $key \") || :\n"
+    "\t\t\tlines=$(printf '%s\\n' \"$lines\" | grep -vF \"put -- $key \") || :\n"
     "\t\tdone <<KEYS\n"
-    "$(keys_of \"$puts\")\n"
+    "$keys\n"
     "KEYS\n"
     "\tdone\n"
-    "\trestored=$((restored + count))\n"
+    "\trestored=$((restored + count)) created=$created$keys\n"
+    "}\n"
+    "\n"
+    "# The same for the first transaction of an object and its dependents.\n"
+    "restore() {\n"
+    "\tcreated=\n"
+    "\trestore_more \"$@\"\n"
     "}\n"
     "\n"
     "# Runs the puts on standard input in one transaction, or one by one if that fails.\n"
@@ -191,18 +248,36 @@ static const char script_main[] =
     "restore_all \"$@\"\n"
     "total=$((restored + skipped)) # without any puts that were removed\n";
 
+/* The keys follow as a here-document. */
+static const char check_of_left_out[] =
+    "\n"
+    "# The restore is incomplete while one of these keys is absent.\n"
+    "status=0\n"
+    "while IFS= read -r key; do\n"
+    "\tif_absent \"$key\" \"get --keys-only -- $key\" \"$@\" || continue\n"
+    "\tprintf 'left out, and absent: %s\\n' \"$key\"\n"
+    "\tstatus=1\n"
+    "done <<'END'\n";
+
 struct transaction {
 	struct restore_group group;
 	struct buf comments, puts;
 };
+
+/* Returns the shell function for a transaction that begins with this item. */
+static const char *function_for(const struct restore_item *first)
+{
+	if (restore_is_plain(first))
+		return "restore_unrelated";
+	return first->family.generation ? "restore_more" : "restore";
+}
 
 static void end_transaction(struct buf *out, struct transaction *t)
 {
 	if (t->comments.n)
 		buf_printf(out, "\n%s", t->comments.p);
 	if (t->puts.n)
-		buf_printf(out, "%s \"$@\" <<'END'\n%sEND\n",
-			   restore_is_plain(t->group.first) ? "restore_unrelated" : "restore",
+		buf_printf(out, "%s \"$@\" <<'END'\n%sEND\n", function_for(t->group.first),
 			   t->puts.p);
 	buf_free(&t->comments);
 	buf_free(&t->puts);
@@ -220,24 +295,35 @@ static void put_request(struct transaction *t, struct restore_plan *plan,
 {
 	struct buf revived = {0}, edited = {0};
 
-	if (item->owner == OWNER_MISSING)
-		restore_plan_warn(plan, kv.key,
-				  "its owner is gone, so Kubernetes will delete it again: undelete "
-				  "the owner too, or use -o yaml");
 	if (item->terminating) {
 		restore_plan_warn(plan, kv.key, only_terminating);
 		revive_value(&revived, kv.value);
 		kv.value = buf_bytes(&revived);
 	}
-	kv.value = restore_edit_value(item, kv.value, &edited);
+	if (item->retained) {
+		warn_of_retained(plan, item);
+		revive_retained(&edited, kv.value);
+	} else if (item->detached) {
+		restore_plan_warn(
+		    plan, kv.key,
+		    "restoring it removes its ownerReferences, so that Kubernetes keeps it");
+		revive_without_owners(&edited, kv.value);
+	}
+	if (edited.n)
+		kv.value = buf_bytes(&edited);
 	plan->leased += kv.lease || kv.inherits_lease;
 	change_put_lease_comment(comments_of(t), &kv);
+	if (item->new_owner.n) {
+		buf_puts(&t->puts, "if-created ");
+		text_quote(&t->puts, item->new_owner);
+		buf_putc(&t->puts, ' ');
+	}
 	change_put_request(&t->puts, &kv, false);
 	buf_free(&revived);
 	buf_free(&edited);
 }
 
-/* False: the key is left out. */
+/* False: the value is compacted. */
 static bool add_item(struct buf *out, struct transaction *t, struct restore_plan *plan,
 		     struct restore_item *item)
 {
@@ -245,12 +331,7 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 
 	if (item->value && !plan->store->ops->fetch(plan->store, item->value, &kv))
 		item->value = NULL;
-	if (item->terminating && item->encrypted)
-		item->left_out = "only a terminating version is left, and it is "
-				 "encrypted; `undelete -o yaml` restores it";
-	if (warn_if_left_out(plan, item))
-		return false;
-	while (!restore_group_add(&t->group, item, 1, 2 * kv.key.n + kv.value.n))
+	while (!restore_group_add(&t->group, item, 2 * kv.key.n + kv.value.n))
 		end_transaction(out, t);
 	warn_of_rival(plan, item);
 	put_comment(comments_of(t), plan, item);
@@ -261,19 +342,36 @@ static bool add_item(struct buf *out, struct transaction *t, struct restore_plan
 	return true;
 }
 
+static void put_check_of_left_out(struct buf *out, const struct restore_plan *plan)
+{
+	struct buf keys = {0};
+
+	for (size_t i = 0; i < plan->items.n; i++) {
+		const struct restore_item *item = &plan->items.v[i];
+		if (item->left_out && !item->generated) {
+			text_quote(&keys, item->last.key);
+			buf_putc(&keys, '\n');
+		}
+	}
+	if (keys.n)
+		buf_printf(out, "%s%sEND\nexit $status\n", check_of_left_out, keys.p);
+	buf_free(&keys);
+}
+
 size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 {
 	struct transaction t = {0};
 	struct buf body = {0};
 	size_t written = 0;
 
-	for (size_t i = 0; i < plan->items.n; i++)
-		written += add_item(&body, &t, plan, &plan->items.v[i]);
-	end_transaction(&body, &t);
 	change_begin_script(out, plan->store,
 			    "Restores keys. A key that exists is named and left unchanged.\n"
 			    "# etcdctl cannot prompt for a password here: give "
 			    "--user=NAME:PASSWORD, or set ETCDCTL_USER.");
+	for (size_t i = 0; i < plan->items.n; i++)
+		if (!name_if_omitted(out, plan, &plan->items.v[i]))
+			written += add_item(&body, &t, plan, &plan->items.v[i]);
+	end_transaction(&body, &t);
 	buf_printf(out, "total=%zu\n\nrestore_all() {", written);
 	buf_put_bytes(out, buf_bytes(&body));
 	buf_printf(out, "}\n%s", script_functions);
@@ -281,21 +379,30 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 	buf_puts(out, script_main);
 	buf_free(&body);
 	restore_plan_warn_of_unread(plan);
+	count_generated(plan);
 	if (plan->warnings.n) /* for whoever runs the script */
 		buf_printf(out, "\ncat >&2 <<'END'\n%sEND\n", plan->warnings.p);
+	put_check_of_left_out(out, plan);
 	return written;
 }
 
 /* ---- manifests ---- */
 
-/* Controllers make these again, and would not adopt ours. */
-static bool is_generated(const struct restore_item *item)
+/* The control plane creates these without an owner. */
+static bool is_automatic(const struct restore_item *item)
 {
 	struct key_path path = key_path_of(item->last.key);
 
-	return (item->owner == OWNER_RESTORED && key_path_is_kind(&path, GENERATED_KINDS)) ||
-	       bytes_is(path.resource, "ipaddresses") ||
+	return bytes_is(path.resource, "ipaddresses") ||
 	       (bytes_is(path.resource, "configmaps") && bytes_is(path.name, "kube-root-ca.crt"));
+}
+
+/* kubectl would give live Endpoints the addresses of earlier Pods, and no controller corrects that. */
+static bool lists_pods(const cJSON *object)
+{
+	return tree_is(object, "kind", "Endpoints") &&
+	       (tree_is(object, "subsets.0.addresses.0.targetRef.kind", "Pod") ||
+		tree_is(object, "subsets.0.notReadyAddresses.0.targetRef.kind", "Pod"));
 }
 
 static bool is_plain_default_account(const cJSON *object)
@@ -330,6 +437,10 @@ static void warn_of_manifest(struct restore_plan *plan, const struct restore_ite
 {
 	if (item->terminating)
 		restore_plan_warn(plan, item->last.key, only_terminating);
+	if (item->retained)
+		warn_of_retained(plan, item);
+	if (plan->replaces)
+		return;
 	if (tree_is(object, "kind", "CustomResourceDefinition"))
 		restore_plan_warn(plan, item->last.key,
 				  "this CRD must exist before kubectl can create its custom "
@@ -348,13 +459,13 @@ size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)
 		buf_puts(out, "# Made from a DAMAGED file: values may be old, wrong or missing.\n");
 	for (size_t i = 0; i < plan->items.n; i++) {
 		const struct restore_item *item = &plan->items.v[i];
-		if (warn_if_left_out(plan, item))
+		if (name_if_omitted(out, plan, item))
 			continue;
 		cJSON *object =
-		    item->value && !is_generated(item) ? read_whole_object(plan, item) : NULL;
+		    item->value && !is_automatic(item) ? read_whole_object(plan, item) : NULL;
 		if (object || !item->value)
 			warn_of_rival(plan, item);
-		if (!object || is_plain_default_account(object)) {
+		if (!object || lists_pods(object) || is_plain_default_account(object)) {
 			cJSON_Delete(object);
 			continue;
 		}
@@ -370,5 +481,6 @@ size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)
 		cJSON_Delete(object);
 		written++;
 	}
+	count_generated(plan);
 	return written;
 }

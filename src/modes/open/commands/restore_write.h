@@ -2,7 +2,7 @@
 #ifndef INSPECT_RESTORE_WRITE_H
 #define INSPECT_RESTORE_WRITE_H
 
-#include "commands/history/restore_plan.h"
+#include "modes/open/commands/restore_plan.h"
 
 /* Both append to out, may add warnings, and return the number of keys written. */
 size_t restore_put_script(struct buf *out, struct restore_plan *plan);

@@ -1,36 +1,18 @@
-/* undelete: selects the keys to put back, and delivers the script or the manifests.
- *
- * A key may have been deleted before the file was saved, or afterwards: then the file still has it.
- */
+/* undelete: reads the options, and delivers the script or the manifests, or says why there are none. */
+#include "modes/open/commands/undelete.h"
 
 #include "base/os/new_file.h"
 #include "base/path.h"
-#include "commands/history/change.h"
 #include "commands/history/history.h"
-#include "datadir/member/leased_keys.h"
+#include "datadir/member/entry_text.h"
 #include "kube/object/key_path.h"
-#include "kube/object/object.h"
 #include "modes/open/commands/query.h"
 #include "modes/open/commands/restore_write.h"
 
-struct undelete {
-	struct store store, target; /* target: the later file of --missing-in, else the same */
-	struct selection selection;
-	int64_t rev; /* not 0: the keys that existed then; else those that are deleted at: */
-	int64_t now;
-	int64_t since; /* deletions before it do not count */
-	bool as_yaml;
-	struct leased_keys leased;
-	const char *path; /* of the file to write; NULL: standard output */
-	struct restore_plan plan;
-	size_t written, lost;
-	size_t earlier; /* deleted before the accident, and so left out */
-	const struct change
-	    *accident; /* the deletion of a namespace or of many keys; may be NULL */
-	bool is_namespace;
-	bool exists_again; /* a deleted key is left out for that reason */
-	size_t unsearched; /* their values are compacted, so --contains cannot decide */
-};
+static bool as_yaml(const struct undelete *u)
+{
+	return u->plan.format == RESTORE_MANIFESTS;
+}
 
 static bool read_revisions(struct query *q, struct undelete *u)
 {
@@ -45,6 +27,7 @@ static bool read_revisions(struct query *q, struct undelete *u)
 		return false;
 	else if (!rev.set && query_flag(q, "missing-in").set)
 		u->rev = u->now;
+	u->has_since = since.set;
 	return !since.set || store_parse_since(&u->store, since.text, &u->since, q->message);
 }
 
@@ -82,172 +65,69 @@ static bool read_options(struct query *q, struct undelete *u)
 	if (!selection_check(&u->selection, &u->store, &u->target, q->message))
 		return false;
 	u->leased.requested = u->selection.asks_for_leased;
-	u->as_yaml = output.set;
+	u->plan.format = output.set ? RESTORE_MANIFESTS : RESTORE_SCRIPT;
 	return read_revisions(q, u);
 }
 
-/* ---- selecting ---- */
+/* ---- replacing ---- */
 
-/* Did the key have a lease?  The path decides for the Kubernetes keys whose value is compacted.
- * `value` may be NULL. */
-static bool is_expiring(const struct store *s, struct bytes key, const struct change *value)
+/* Returns the harm of replacing a live object by the manifest of an earlier version, or NULL.  A claim
+ * may lose its owners: that saves it from being deleted with them. */
+static const char *find_harm_of_replacing(struct bytes key, const cJSON *live)
 {
-	struct key_path path = key_path_of(key);
-	struct key_value kv;
-
-	return (value && s->ops->fetch(s, value, &kv) && (kv.lease || kv.inherits_lease)) ||
-	       (bytes_is(path.root, "/registry/") &&
-		key_path_is_kind(&path, BYTES("events,masterleases,peerserverleases")));
+	if (tree_first(live, "metadata.ownerReferences") && !restore_is_claim(key))
+		return "the object would lose its owners";
+	if (tree_get(live, "spec.claimRef"))
+		return "the volume would lose its claim";
+	if (bytes_is(key_path_of(key).resource, "services/endpoints"))
+		return "the Endpoints would get the addresses of earlier Pods";
+	return NULL;
 }
 
-static void add_if_matching(struct undelete *u, const struct change *c)
+/* `undelete KEY --rev=N -o yaml` is how an edit is rolled back.  Any open file may be the one that has
+ * the live object.  False: the command is rejected. */
+static bool check_replacement(struct query *q, struct undelete *u)
 {
-	const struct store *s = &u->store;
-	struct change_head head = s->ops->head(s, c);
-	const struct change *value = head.deleted ? s->ops->before(s, c) : c;
+	struct bytes key = u->selection.range.key;
 
-	if (value && !selection_has_value(&u->selection, s, value))
-		return;
-	/* The script cannot grant a lease.  If the cluster still has it, its holder may have deleted the
-	 * key to release a lock, and would keep the restored key alive. */
-	if (is_expiring(s, head.key, value) &&
-	    leased_keys_decide(&u->leased, head.key, false) == LEASED_KEY_LEFT_OUT)
-		return;
-	if (!value && u->selection.contained.n)
-		u->unsearched++;
-	else
-		restore_plan_add(&u->plan, c);
-}
-
-static void warn_of_assumed_deletion(struct undelete *u, struct bytes key)
-{
-	const struct store *s = &u->store;
-	struct change_head last = s->ops->head(s, s->ops->newest(s, key, u->rev));
-	struct buf text = {0};
-
-	if (!last.deleted || !last.assumed || u->rev <= s->revision)
-		return;
-	change_put_origin(&text, "it is included, although it is deleted in ", &last);
-	restore_plan_warn(&u->plan, key, text.p);
-	buf_free(&text);
-}
-
-static void select_existing(struct undelete *u)
-{
-	const struct store *s = &u->store;
-	change_list live = {0};
-
-	s->ops->list(s, u->selection.range, u->rev, &live);
-	for (size_t i = 0; i < live.n; i++) {
-		struct bytes key = s->ops->head(s, live.v[i]).key;
-		size_t selected = u->plan.items.n;
-		if (selection_has(&u->selection, key) &&
-		    (u->target.data == s->data || !store_has_key(&u->target, key)))
-			add_if_matching(u, live.v[i]);
-		if (u->plan.items.n > selected)
-			warn_of_assumed_deletion(u, key);
-	}
-	vec_free(&live);
-}
-
-static bool was_expiring(const struct store *s, const struct change *deletion)
-{
-	return is_expiring(s, s->ops->head(s, deletion).key, s->ops->before(s, deletion));
-}
-
-/* Would `--since=1` restore the deleted key? */
-static bool is_restorable(const struct undelete *u, const struct change *deletion)
-{
-	return (u->leased.requested || !was_expiring(&u->store, deletion)) &&
-	       selection_has_value(&u->selection, &u->store, deletion);
-}
-
-/* The first of the most deletions that share a revision, unless all those keys had leases.  NULL:
- * each key was deleted alone, or it would leave out at least as many keys as it has. */
-static const struct change *find_largest_deletion(const struct undelete *u, const change_list *list)
-{
-	const struct store *s = &u->store;
-	const struct change *largest = NULL;
-	size_t most = 2, earlier = 0, left_out = 0;
-
-	for (size_t first = 0, end = 0; first < list->n; first = end) {
-		bool all_expire = true;
-		for (; end < list->n && !restore_precedes(s, list->v[first], list->v[end]); end++)
-			all_expire = all_expire && was_expiring(s, list->v[end]);
-		if (!all_expire && end - first >= most) {
-			most = end - first;
-			largest = list->v[first];
-			left_out = earlier;
-		}
-		for (size_t i = first; i < end; i++)
-			earlier += file_store_may_be_last(s, list->v[i], u->now) &&
-				   is_restorable(u, list->v[i]);
-	}
-	return most > left_out ? largest : NULL;
-}
-
-/* Without --since, keys that were gone before the accident stay deleted, also if its own keys exist
- * again. */
-static void select_deleted(struct undelete *u, bool has_since)
-{
-	const struct store *s = &u->store;
-	struct change_cursor cursor = {.from = u->since};
-	change_list deletions = {0};
-
-	for (const struct change *c; (c = s->ops->next(s, &cursor));) {
-		struct change_head head = s->ops->head(s, c);
-		if (!head.deleted || !selection_has(&u->selection, head.key) ||
-		    head.rev.main > u->now)
+	if (!as_yaml(u) || u->selection.range.end.n || !u->rev || u->target.data != u->store.data)
+		return true;
+	for (size_t i = 0; i < q->in->n; i++) {
+		if (!query_read_store(q, i))
+			return false;
+		struct store s = query_store_with_wal(q, i);
+		if (!store_has_key(&s, key))
 			continue;
-		vec_push(&deletions, c);
-		if (!has_since && u->selection.ns.n && file_store_may_be_last(s, c, u->now) &&
-		    bytes_is(key_path_of(head.key).resource, "namespaces"))
-			u->accident = restore_termination_start(s, c);
+		cJSON *live = restore_read_object(&s, s.ops->newest(&s, key, INT64_MAX));
+		const char *harm = find_harm_of_replacing(key, live);
+		cJSON_Delete(live);
+		if (harm)
+			return query_refuse(
+			    q,
+			    "cannot roll back with this manifest, because %s: use `kubectl edit`; "
+			    "`get KEY --rev=N -o yaml` shows the old version. If the object was "
+			    "deleted after the file was saved, omit --rev",
+			    harm);
+		u->plan.replaces = true;
 	}
-	u->is_namespace = u->accident != NULL;
-	if (!has_since && !u->selection.ns.n && !u->selection.contained.n)
-		u->accident = find_largest_deletion(u, &deletions);
-	for (size_t i = 0; i < deletions.n; i++) {
-		const struct change *c = deletions.v[i];
-		bool is_earlier = u->accident && restore_precedes(s, c, u->accident);
-		if (!file_store_may_be_last(s, c, u->now))
-			u->exists_again =
-			    u->exists_again ||
-			    (!is_earlier && store_has_key(s, s->ops->head(s, c).key) &&
-			     is_restorable(u, c));
-		else if (is_earlier)
-			u->earlier += is_restorable(u, c);
-		else
-			add_if_matching(u, c);
-	}
-	vec_free(&deletions);
-}
-
-static void select_keys(struct query *q, struct undelete *u)
-{
-	const struct store *s = &u->store;
-	struct key_range range = u->selection.range;
-	const struct change *named = range.end.n ? NULL : s->ops->newest(s, range.key, u->now);
-
-	u->plan.store = s;
-	if (u->rev)
-		select_existing(u);
-	else if (named && !s->ops->head(s, named).deleted)
-		add_if_matching(u, named);
-	else
-		select_deleted(u, query_flag(q, "since").set);
-	restore_plan_order(&u->plan, &u->target, u->as_yaml ? RESTORE_MANIFESTS : RESTORE_SCRIPT);
-	restore_plan_check(&u->plan, &u->target);
+	return true;
 }
 
 /* ---- reporting ---- */
 
 static void tell_command(struct buf *message, const struct undelete *u)
 {
-	buf_puts(message, u->as_yaml ? "`kubectl apply -f " : "`sh ");
+	if (u->plan.replaces) {
+		buf_puts(message, "`kubectl replace -f ");
+		path_put_for_shell(message, u->path);
+		buf_puts(message,
+			 "` rolls the object back; if it is deleted, use `kubectl apply`\n");
+		return;
+	}
+	buf_puts(message, as_yaml(u) ? "`kubectl apply -f " : "`sh ");
 	path_put_for_shell(message, u->path);
-	buf_printf(message, "%s` puts %zu %s%s back\n", u->as_yaml ? "" : " --endpoints=...",
-		   u->written, u->as_yaml ? "object" : "key", u->written == 1 ? "" : "s");
+	buf_printf(message, "%s` puts %zu %s%s back\n", as_yaml(u) ? "" : " --endpoints=...",
+		   u->written, as_yaml(u) ? "object" : "key", u->written == 1 ? "" : "s");
 }
 
 static void deliver(struct query *q, const struct undelete *u, const struct buf *text)
@@ -262,7 +142,7 @@ static void deliver(struct query *q, const struct undelete *u, const struct buf 
 		report_uint(q->out, "compacted", u->lost);
 		report_text(q->out,
 			    path	 ? "file"
-			    : u->as_yaml ? "yaml"
+			    : as_yaml(u) ? "yaml"
 					 : "script",
 			    path ? path : buf_str(text));
 		buf_puts(q->out, "}\n");
@@ -277,10 +157,12 @@ static void tell_of_several_deletions(struct query *q, const struct undelete *u)
 {
 	int64_t first = INT64_MAX, last = 0;
 
-	if (u->rev || u->is_namespace || query_flag(q, "since").set)
+	if (u->rev || u->is_namespace || u->has_since)
 		return;
 	for (size_t i = 0; i < u->plan.items.n; i++) {
 		int64_t revision = u->plan.items.v[i].last.rev.main;
+		if (u->plan.items.v[i].generated)
+			continue;
 		first = revision < first ? revision : first;
 		last = revision > last ? revision : last;
 	}
@@ -294,7 +176,6 @@ static void tell_of_several_deletions(struct query *q, const struct undelete *u)
 
 static void tell_what_is_missing(struct query *q, const struct undelete *u)
 {
-	tell_of_several_deletions(q, u);
 	if (u->earlier && !u->is_namespace)
 		buf_printf(q->message,
 			   "keys left out because they were deleted before the largest deletion, "
@@ -340,6 +221,9 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 
 	if (u->lost)
 		return "a compaction has removed the last value: open an older backup";
+	if (u->plan.items.n && !u->rev && u->selection.range.end.n)
+		return "all selected keys are left out; if others were deleted after the file was "
+		       "saved, --rev=end restores their saved values";
 	if (u->plan.items.n)
 		return "all selected keys are left out";
 	if (leased_keys_left_out(&u->leased) || u->unsearched || u->earlier || u->exists_again)
@@ -369,34 +253,87 @@ static void report_nothing_found(struct query *q, const struct undelete *u)
 	buf_putc(q->message, '\n');
 }
 
+static size_t count_lost(const struct restore_plan *plan)
+{
+	size_t lost = 0;
+
+	for (size_t i = 0; i < plan->items.n; i++)
+		lost += !plan->items.v[i].value;
+	return lost;
+}
+
+static int by_deletion(const void *a, const void *b)
+{
+	const struct change_head *x = &((const struct restore_item *)a)->last,
+				 *y = &((const struct restore_item *)b)->last;
+
+	if (x->rev.main != y->rev.main)
+		return x->rev.main < y->rev.main ? -1 : 1;
+	return bytes_cmp(x->key, y->key);
+}
+
+/* Rejects the command, and lists the deletions from which the user can choose. */
+static void ask_for_since(struct query *q, struct undelete *u)
+{
+	u->lost = count_lost(&u->plan);
+	buf_put_bytes(q->message, buf_bytes(&u->plan.warnings));
+	tell_what_is_missing(q, u);
+	qsort(u->plan.items.v, u->plan.items.n, sizeof *u->plan.items.v, by_deletion);
+	for (size_t i = 0; i < u->plan.items.n; i++) {
+		const struct restore_item *item = &u->plan.items.v[i];
+		struct date date = dates_of(u->store.dates, item->last.rev.main);
+		if (item->generated || !item->value)
+			continue;
+		buf_printf(q->message, "--since=%" PRId64 "  ", item->last.rev.main);
+		date_put(q->message, date);
+		buf_puts(q->message, date.kind ? "  " : "");
+		word_put_readable(q->message, item->last.key);
+		buf_putc(q->message, '\n');
+	}
+	query_refuse(q, "some of these objects may have been deleted on purpose: add the --since "
+			"of the accident's first line, or --rev=end if the file is older than the "
+			"accident\n");
+}
+
+static void write_plan(struct query *q, struct undelete *u)
+{
+	struct buf text = {0};
+
+	restore_plan_order(&u->plan);
+	u->written = (as_yaml(u) ? restore_put_manifests : restore_put_script)(&text, &u->plan);
+	leased_keys_put_comments(&u->leased, &text);
+	u->lost = count_lost(&u->plan);
+	buf_put_bytes(q->message, buf_bytes(&u->plan.warnings));
+	if (u->written)
+		deliver(q, u, &text);
+	else
+		report_nothing_found(q, u);
+	if (q->result == INSPECT_OK || u->earlier) {
+		tell_of_several_deletions(q, u);
+		tell_what_is_missing(q, u);
+	}
+	tell_what_is_skipped(q, u);
+	buf_free(&text);
+}
+
 static void run_undelete(struct query *q)
 {
 	struct undelete u = {.selection = selection_read(q->shell, &q->p, 0)};
-	struct buf text = {0};
 
-	if (!read_options(q, &u)) {
+	if (!read_options(q, &u) || !check_replacement(q, &u)) {
 		q->result = INSPECT_REFUSED;
 		return;
 	}
-	select_keys(q, &u);
+	undelete_select(&u);
 	if (!u.rev)
 		file_store_warn_of_untraced(&u.store, u.selection.range, u.since, &u.plan.warnings);
 	query_warn_of_undecodable(q, &u.plan.warnings); /* the script repeats these warnings */
-	u.written = (u.as_yaml ? restore_put_manifests : restore_put_script)(&text, &u.plan);
-	leased_keys_put_comments(&u.leased, &text);
-	for (size_t i = 0; i < u.plan.items.n; i++)
-		u.lost += !u.plan.items.v[i].value;
-	buf_put_bytes(q->message, buf_bytes(&u.plan.warnings));
-	if (u.written)
-		deliver(q, &u, &text);
+	if (undelete_is_guess(&u))
+		ask_for_since(q, &u);
 	else
-		report_nothing_found(q, &u);
-	if (q->result == INSPECT_OK || u.earlier)
-		tell_what_is_missing(q, &u);
-	tell_what_is_skipped(q, &u);
+		write_plan(q, &u);
 	leased_keys_free(&u.leased);
 	restore_plan_free(&u.plan);
-	buf_free(&text);
 }
 
 static const struct flag_row flags[] = {
@@ -415,7 +352,7 @@ static const struct flag_row flags[] = {
     {.name = "output",
      .shorthand = 'o',
      .type = FLAG_STRING,
-     .help = "with -o yaml, print manifests for kubectl apply instead of a script"},
+     .help = "with -o yaml, print manifests for kubectl instead of a script"},
     {.name = "out", .type = FLAG_STRING, .help = "write to this new file"},
 };
 

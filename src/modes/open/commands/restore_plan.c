@@ -1,7 +1,7 @@
 /* Kubernetes deletes an object that has a deletionTimestamp.  And while a namespace terminates, its
  * objects record the failures that this causes: a Job fails because its Pod was killed.  So each key
  * gets the last version from before its own termination and that of its namespace. */
-#include "commands/history/restore_plan.h"
+#include "modes/open/commands/restore_plan.h"
 
 #include "base/names.h"
 #include "base/text.h"
@@ -54,7 +54,13 @@ bool restore_precedes(const struct store *s, const struct change *a, const struc
 	return x.wal_entry && y.wal_entry ? x.wal_entry < y.wal_entry : x.rev.main < y.rev.main;
 }
 
-void restore_put_namespace_key(struct buf *out, struct bytes key)
+bool restore_is_claim(struct bytes key)
+{
+	return bytes_is(key_path_of(key).resource, "persistentvolumeclaims");
+}
+
+/* Appends the key of the namespace of an object. */
+static void put_namespace_key(struct buf *out, struct bytes key)
 {
 	struct key_path path = key_path_of(key);
 
@@ -70,7 +76,7 @@ static const struct change *find_termination(const struct store *s, struct chang
 
 	if (!key_path_of(last.key).ns.n)
 		return NULL;
-	restore_put_namespace_key(&key, last.key);
+	put_namespace_key(&key, last.key);
 	const struct change *ns = s->ops->newest(s, buf_bytes(&key), last.rev.main);
 	buf_free(&key);
 	if (ns && s->ops->head(s, ns).deleted)
@@ -106,7 +112,7 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 		return STAGE_NAMESPACE;
 	if (bytes_is(path.resource, CRD_RESOURCE))
 		return STAGE_DEFINITION;
-	if (bytes_is(path.resource, "persistentvolumeclaims"))
+	if (restore_is_claim(key))
 		return STAGE_CLAIM;
 	if (bytes_is(path.resource, "serviceaccounts"))
 		return STAGE_ACCOUNT;
@@ -122,69 +128,78 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 		   : STAGE_DATA;
 }
 
-static bool may_delete_data(struct bytes key, const cJSON *object)
+/* Returns the names of the policies under which a restored object could delete live data, or NULL.
+ * A volume whose claim is gone is erased, although another volume may use its disk by now.  A
+ * StatefulSet adopts live claims, and deletes them when it is deleted or has fewer replicas. */
+static const char *find_deleting_policies(struct bytes key, const cJSON *object)
 {
 	struct bytes resource = key_path_of(key).resource;
+	bool when_scaled = tree_is(object, CLAIM_POLICY "whenScaled", "Delete");
 
-	if (bytes_is(resource, "persistentvolumes"))
-		return !tree_is(object, RECLAIM_POLICY, "Retain");
-	return bytes_is(resource, "statefulsets") &&
-	       tree_is(object, CLAIM_POLICY "whenScaled", "Delete");
+	if (bytes_is(resource, "persistentvolumes") && !tree_is(object, RECLAIM_POLICY, "Retain"))
+		return "persistentVolumeReclaimPolicy";
+	if (!bytes_is(resource, "statefulsets"))
+		return NULL;
+	if (tree_is(object, CLAIM_POLICY "whenDeleted", "Delete"))
+		return when_scaled ? "whenDeleted and whenScaled" : "whenDeleted";
+	return when_scaled ? "whenScaled" : NULL;
 }
 
-static void add_item(struct restore_plan *plan, struct restore_item item)
+/* The claim of an ephemeral volume is named POD-VOLUME, and its Pod accepts it only as its owner. */
+static bool is_ephemeral(struct bytes key, const cJSON *claim)
 {
-	const struct store *s = plan->store;
-	struct key_value kv;
+	const cJSON *owner = tree_find(claim, "metadata.ownerReferences", "kind", "Pod");
+	struct bytes pod = bytes_of(tree_text(owner, "name")), name = key_path_of(key).name;
 
-	item.encrypted = item.value && s->ops->fetch(s, item.value, &kv) &&
-			 object_head(kv.value).form == OBJECT_ENCRYPTED;
-	cJSON *object = restore_read_object(s, item.value);
-	if (object) {
-		item.identity = cJSON_CreateObject();
-		tree_set(item.identity, "uid", tree_copy(object, "metadata.uid"));
-		tree_set(item.identity, "ownerReferences",
-			 tree_copy(object, "metadata.ownerReferences"));
-		item.owns_claims = tree_is(object, CLAIM_POLICY "whenDeleted", "Delete");
-		item.retained = !item.replaced && may_delete_data(item.last.key, object);
-	}
-	item.stage = object || item.encrypted ? stage_of(item.last.key, object) : STAGE_DATA;
-	if (item.stage == STAGE_NAMESPACE && item.replaced) /* it may be terminating until then */
-		item.stage = STAGE_DEFINITION;
-	cJSON_Delete(object);
-	vec_push(&plan->items, item);
+	return owner && name.n > pod.n && bytes_starts(name, pod) && name.p[pod.n] == '-';
+}
+
+static void describe_object(struct restore_item *item, const cJSON *object)
+{
+	struct bytes key = item->last.key;
+
+	item->identity = cJSON_CreateObject();
+	tree_set(item->identity, "uid", tree_copy(object, "metadata.uid"));
+	tree_set(item->identity, "ownerReferences", tree_copy(object, "metadata.ownerReferences"));
+	item->retained = find_deleting_policies(key, object);
+	item->detached = restore_is_claim(key) && tree_first(item->identity, "ownerReferences") &&
+			 !is_ephemeral(key, object);
+}
+
+/* Returns why a script must not write the stored bytes of an object, and cannot edit them; or NULL. */
+static const char *find_obstacle(const struct restore_item *item)
+{
+	struct key_path path = key_path_of(item->last.key);
+
+	if (!item->identity &&
+	    key_path_is_kind(&path,
+			     BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,sts")))
+		return item->encrypted
+			   ? "it is encrypted, so its owners and policies are unknown"
+			   : "it cannot be decoded, so its owners and policies are unknown";
+	if (item->encrypted && (item->retained || item->detached || item->terminating))
+		return "it needs an edit, but is encrypted; `undelete -o yaml` restores it";
+	return NULL;
 }
 
 void restore_plan_add(struct restore_plan *plan, const struct change *c)
 {
 	const struct store *s = plan->store;
 	struct restore_item item = {.last = s->ops->head(s, c)};
+	struct key_value kv;
 
 	item.value = item.last.deleted ? s->ops->before(s, c) : c;
 	choose_version(plan, &item);
-	add_item(plan, item);
-}
-
-void restore_plan_add_put(struct restore_plan *plan, const struct change *put,
-			  const struct change *replaced)
-{
-	const struct store *s = plan->store;
-
-	add_item(plan, (struct restore_item){
-			   .last = s->ops->head(s, put), .value = put, .replaced = replaced});
-}
-
-struct bytes restore_edit_value(const struct restore_item *item, struct bytes value,
-				struct buf *edited)
-{
-	struct buf retained = {0};
-
-	if (item->retained)
-		revive_retained(item->detached ? &retained : edited, value);
-	if (item->detached)
-		revive_without_owners(edited, item->retained ? buf_bytes(&retained) : value);
-	buf_free(&retained);
-	return edited->n ? buf_bytes(edited) : value;
+	item.encrypted = item.value && s->ops->fetch(s, item.value, &kv) &&
+			 object_head(kv.value).form == OBJECT_ENCRYPTED;
+	cJSON *object = restore_read_object(s, item.value);
+	if (object)
+		describe_object(&item, object);
+	item.stage = restore_is_plain(&item) ? STAGE_DATA : stage_of(item.last.key, object);
+	if (plan->format == RESTORE_SCRIPT && store_is_object(s, item.value))
+		item.left_out = find_obstacle(&item);
+	cJSON_Delete(object);
+	vec_push(&plan->items, item);
 }
 
 void restore_plan_warn_of_unread(struct restore_plan *plan)
@@ -245,7 +260,7 @@ void restore_plan_check(struct restore_plan *plan, const struct store *target)
 		if (restore_is_plain(&plan->items.v[i]))
 			continue;
 		if (p.ns.n) {
-			restore_put_namespace_key(&key, plan->items.v[i].last.key);
+			put_namespace_key(&key, plan->items.v[i].last.key);
 			require(plan, target, &covered, &key);
 		}
 		if (p.group.n && !key_path_is_kind(&p, BYTES("crd,apiservices"))) {

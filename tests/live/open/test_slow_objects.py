@@ -1,0 +1,395 @@
+"""`diff --script` writes no Kubernetes object, and `undelete` only creates some.  live/real/kube_rollback.py has real controllers."""
+
+import base64
+import json
+import re
+import subprocess
+import unittest
+
+from scripts import SHELLS, ScriptCase, revision
+from harness import ETCDSCOPE, endpoints
+
+NAMESPACE = "/registry/namespaces/d"
+CLAIM = "PersistentVolumeClaim"
+TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
+NOT_NEW = "this run has not created its owner"
+AES_KEY = bytes(range(32))
+
+
+def key_of(kind, name):
+    return "/registry/%ss/d/%s" % (kind.lower(), name)
+
+
+def objects(*rows, metadata=(), controller=False, **fields):
+    """Each row has a kind, a UID and the owner's UID or None.  The name is the UID without its "@" part.  "db" is a StatefulSet, "pod" a Pod."""
+    result = {}
+    for kind, uid, owner in rows:
+        own = {"name": uid.split("@")[0], "namespace": "d", "uid": uid, **dict(metadata)}
+        if owner:
+            name = owner.split("@")[0]
+            own["ownerReferences"] = [{"kind": {"db": "StatefulSet", "pod": "Pod"}.get(name, "Other"), "name": name, "uid": owner, "controller": controller}]
+        value = {"apiVersion": "v1", "kind": kind, "metadata": own, **fields}
+        result[key_of(kind, own["name"])] = json.dumps(value, separators=(",", ":"), sort_keys=True)
+    return result
+
+
+def stateful_set(uid="db", **fields):
+    return objects(("StatefulSet", uid, None), **fields)
+
+
+def claims(owner, count=2, **fields):
+    return objects(*((CLAIM, "data-%d" % n, owner) for n in range(count)), controller=True, **fields)
+
+
+def set_with_policy(owner=None, when_deleted="Retain", when_scaled="Retain"):
+    return objects(("StatefulSet", "db", owner), spec={"persistentVolumeClaimRetentionPolicy": {"whenDeleted": when_deleted, "whenScaled": when_scaled}})
+
+
+def volume(policy):
+    return objects(("PersistentVolume", "pv", None), spec={"persistentVolumeReclaimPolicy": policy, "claimRef": {"name": "data", "uid": "data@old"}})
+
+
+def encrypted(state):
+    """As the provider aescbc of an API server stores the values."""
+    iv = bytes(16)
+    command = ["openssl", "enc", "-aes-256-cbc", "-K", AES_KEY.hex(), "-iv", iv.hex()]
+    return {key: b"k8s:enc:aescbc:v1:k:" + iv + subprocess.check_output(command, input=value.encode()) for key, value in state.items()}
+
+
+def namespace(**metadata):
+    return {NAMESPACE: json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "d", "uid": "ns", **metadata}})}
+
+
+def deployment(uid="web", sets=("web-1",)):
+    return objects(("Deployment", uid, None), *(("ReplicaSet", name, uid) for name in sets), controller=True)
+
+
+def secret(name="s"):
+    return objects(("Secret", name, None))
+
+
+class ObjectCase(ScriptCase):
+    def setUp(self):
+        super().setUp()
+        self.etcd = self.member()
+        self.client = self.etcd.client()
+
+    def state(self, at=0):
+        return {kv[1].decode(): kv[5].decode("latin-1") for kv in self.client.call("KV/Range", {1: "/", 2: "0", 4: at}).all(2)}
+
+    def store(self, state):
+        """Deletes all keys, puts these, and returns the revision."""
+        self.client.call("KV/DeleteRange", {1: "/", 2: "0"})
+        self.put(state)
+        return revision(self.etcd)
+
+    def put(self, state):
+        for key, value in state.items():
+            self.client.put(key, value)
+
+    def delete_keys(self, keys):
+        for key in keys:
+            self.client.call("KV/DeleteRange", {1: key})
+
+    def save(self, name="now.db"):
+        self.etcd.ctl("snapshot", "save", str(self.home / name))
+
+    def open(self, line, status=0):
+        """Runs a command on a new snapshot.  Returns its output, which also becomes the script, and sets `notes`."""
+        self.save()
+        done = subprocess.run([ETCDSCOPE, "open", *line.split()], cwd=self.home, env=self.environment, capture_output=True, text=True)
+        self.assertEqual(done.returncode, status, done.stderr)
+        self.notes = done.stderr
+        (self.home / "script.sh").write_text(done.stdout)
+        return done.stdout
+
+    def undelete(self, good, live, flags="-n d"):
+        """Writes the script that restores the state `good` after it has become `live`."""
+        target = self.store(good)
+        self.store(live)
+        return self.open("now.db undelete --rev=%d %s" % (target, flags))
+
+    def write_keys(self):
+        """Returns the option that decrypts the values of `encrypted`."""
+        provider = {"aescbc": {"keys": [{"name": "k", "secret": base64.b64encode(AES_KEY).decode()}]}}
+        (self.home / "keys.json").write_text(json.dumps({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
+                                                         "resources": [{"resources": ["*.*"], "providers": [provider]}]}))
+        return "--encryption-provider-config=keys.json"
+
+    def run_script(self, status=0, shell="sh"):
+        """Returns the state at each revision that the script has made.  Sets `out`, `err`, and `skipped` to the reason for each key."""
+        before = revision(self.etcd)
+        result, self.out, self.err = self.restore("script.sh", endpoints([self.etcd]), shell=shell)
+        self.assertEqual(result, status, self.out + self.err)
+        self.skipped = {key: reason for reason, key in re.findall(r'(?m)^skipped, because (.*): "(.*)"$', self.out)}
+        return [self.state(at) for at in range(before + 1, revision(self.etcd) + 1)]
+
+    def check_restore(self, good, live, wanted, flags="-n d"):
+        self.undelete(good, live, flags)
+        self.run_script()
+        self.assertEqual(self.state(), wanted)
+
+    def check_left_out(self, good, live, reasons, flags="-n d"):
+        """A Secret returns besides.  `reasons` has the keys for the start of each reason."""
+        self.undelete({**good, **secret()}, live, flags)
+        self.run_script(1)
+        left_out = [key for keys in reasons.values() for key in keys]
+        self.assertEqual(self.state().keys(), {**good, **live, **secret()}.keys() - set(left_out))
+        self.assertCountEqual(re.findall(r'left out, and absent: "(.*)"', self.out), left_out)
+        for reason, keys in reasons.items():
+            for key in keys:
+                self.assertIn("%s: left out: %s" % (key, reason), self.err)
+        self.put(dict.fromkeys(left_out, "created by other means"))
+        self.assertEqual(self.run_script(), [])
+
+
+class Diff(ObjectCase):
+    def rollback(self, good, bad):
+        target = self.store(good)
+        self.store(bad)
+        self.open("now.db diff end %d --script" % target)
+        return target
+
+    def test_it_writes_plain_keys_and_names_objects(self):
+        same, changed = secret("same"), secret("changed")
+        good, bad = {**same, **changed, **secret("absent"), "/app/k": "good"}, {**same, **secret("changed@new"), **secret("surplus"), "/app/k": "bad"}
+        for shell in SHELLS:
+            target = self.rollback(good, bad)
+            self.assertEqual(self.run_script(1, shell), [{**bad, "/app/k": "good"}])
+            self.assertEqual(self.skipped, {key_of("Secret", how.split()[1]): "it is %s Kubernetes object" % how for how in ("an absent", "a changed", "a surplus")})
+            for text in self.notes, self.err:
+                self.assertIn("undelete -n NAMESPACE --rev=%d`" % target, text)
+                self.assertIn("undelete KEY --rev=%d -o yaml | kubectl replace -f -`" % target, text)
+
+    def test_what_counts_as_an_object(self):
+        readable, = secret().values()
+        for key, value in ("/registry/x", "text"), ("/other/x", readable), ("/other/x", "k8s:enc:aescbc:v1:k:x"), ("/other/x", b"\xd9\xd9\xf7\xa0"):
+            for good, bad in ({key: value}, {key: "plain"}), ({key: "plain"}, {key: value}), ({key: value}, {}), ({}, {key: value}):
+                self.rollback(good, bad)
+                self.assertEqual((self.run_script(1), list(self.skipped)), ([], [key]))
+
+    def test_events_and_leases_are_only_counted(self):
+        self.rollback(objects(("Event", "old", None), ("Lease", "l", None)), objects(("Event", "new", None), ("Lease", "l@2", None)))
+        self.assertEqual(self.run_script(), [])
+        self.assertEqual(self.out, "Events and Leases that differ, and are ignored: 3\nwritten: 0, already applied: 0, skipped: 0\n")
+
+    def test_the_scripts_of_connect_and_of_the_simulator(self):
+        self.rollback(deployment(), {})
+        puts = "".join("put %s '%s'\n" % pair for pair in deployment().items())
+        for mode, lines in (["connect", endpoints([self.etcd]), "--rev=3"], ""), (["repl"], "set etcd %s\n%sdel / --prefix\n" % (self.series, puts)):
+            out = subprocess.run([ETCDSCOPE, *mode], input=lines + "diff end 3 --script\n", env=self.environment, capture_output=True, text=True, check=True).stdout
+            self.assertEqual(out[out.index("#!"):], (self.home / "script.sh").read_text())
+
+    def test_the_advice_for_two_files_checks_the_live_objects(self):
+        self.store({**secret("absent"), **secret("adopted")})
+        self.save("old.db")
+        live = objects(("Secret", "adopted", "top"))
+        self.store(live)
+        self.open("now.db old.db diff --script")
+        create, replace = re.findall("`etcdscope open ([^|`]*)", self.notes.replace("WANTED", "old.db").replace("CURRENT", "now.db"))
+        self.open(replace.replace("KEY", *live), 2)
+        self.open(create.replace("NAMESPACE", "d"))
+        self.assertEqual(self.run_script(), [{**live, **secret("absent")}])
+
+    def test_a_harmful_replacement_is_rejected(self):
+        endpoints_object = {"/registry/services/endpoints/d/web": objects(("Endpoints", "web", None))[key_of("Endpoints", "web")]}
+        for live in objects(("Secret", "s", "top")), volume("Retain"), endpoints_object:
+            target = self.store(live)
+            self.assertEqual(self.open("now.db undelete %s --rev=%d -o yaml" % (*live, target), 2), "")
+            self.assertIn("use `kubectl edit`", self.notes)
+            self.assertIn("\nkind: ", self.open("now.db undelete %s -o yaml" % tuple(live)))
+            self.store({})
+            self.assertIn("\nkind: ", self.open("now.db undelete %s --rev=%d -o yaml" % (*live, target)))
+
+    def test_a_claim_can_be_replaced_and_keeps_its_uid(self):
+        claim = claims("db", 1, spec={"volumeName": "pv"})
+        for live in claim, {}:
+            self.assertNotIn("ownerReferences", self.undelete(claim, live, "%s -o yaml" % tuple(claim)))
+            self.assertEqual("gets a new UID" in self.notes, not live)
+
+
+class Undelete(ObjectCase):
+    def test_owners_come_first_and_the_namespace_last(self):
+        chain = objects(("Widget", "top", None), ("ConfigMap", "conf", "top"), ("Secret", "s", "conf"))
+        self.undelete({**chain, **namespace()}, {})
+        self.assertEqual([set(state) for state in self.run_script()], [set(list(chain)[:2]), set(chain), {*chain, NAMESPACE}])
+
+    def test_generated_objects_stay_deleted_with_their_dependents(self):
+        generated = {**objects(("Pod", "pod", "web-1"), ("Job", "j", "web"), ("EndpointSlice", "e", "web"), (CLAIM, "pod-scratch", "pod"), controller=True),
+                     **objects(("ConfigMap", "a", "b"), ("ConfigMap", "b", "j"))}
+        others = {**deployment(), **objects(("Pod", "bare", None), ("Job", "owned", "web"))}
+        self.check_restore({**generated, **others}, {}, others)
+        self.assertCountEqual(re.findall('(?m)^# left to its controller: "(.*)"', (self.home / "script.sh").read_text()), generated)
+        self.assertIn("left to their controllers: 6\n", self.err)
+        self.assertEqual(re.findall("(?m)^  name: (.*)", self.undelete({**generated, **others}, {}, "-n d -o yaml")), ["web", "owned", "bare"])
+
+    def test_manifests_omit_the_addresses_of_pods(self):
+        pod = {"ip": "192.0.2.1", "targetRef": {"kind": "Pod", "name": "p"}}
+        subsets = {"ready": {"addresses": [pod]}, "starting": {"notReadyAddresses": [pod]}, "external": {"addresses": [{"ip": "192.0.2.1"}]}}
+        good = {"/registry/services/endpoints/d/" + name: value for name, subset in subsets.items()
+                for value in objects(("Endpoints", name, None), subsets=[subset]).values()}
+        self.assertEqual(re.findall("(?m)^  name: (.*)", self.undelete(good, good, "-n d -o yaml")), ["external"])
+
+    def test_a_replica_set_returns_only_with_its_owner(self):
+        """The script is the same in each case."""
+        good = {**deployment(sets=("web-1", "web-2")), **objects(("StatefulSet", "db", None), ("ControllerRevision", "db-1", "db"), controller=True)}
+        self.undelete(good, {})
+        for shell in SHELLS:
+            for live in {}, objects(("ReplicaSet", "web-1@new", None)):
+                self.store(live)
+                self.assertEqual(self.run_script(shell=shell)[-1], {**good, **live})
+            for uid in "", "@new":
+                self.store({**deployment("web" + uid, ()), **stateful_set("db" + uid)})
+                self.assertEqual(self.run_script(shell=shell), [])
+                self.assertCountEqual(self.skipped.values(), ["it exists"] * 2 + [NOT_NEW] * 3)
+                self.assertIn("keys: 5, restored: 0, skipped: 5\n", self.out)
+        self.check_restore(good, {}, deployment(sets=()), "--kind=deploy,controllerrevisions")
+
+    def test_an_owner_that_appears_between_two_attempts(self):
+        """The first attempt fails because of web-1.  The Deployment appears just after the script has found it absent."""
+        self.undelete(deployment(sets=("web-1", "web-2")), {})
+        self.put(objects(("ReplicaSet", "web-1@new", None)))
+        self.wrap("etcdctl", "echo >>starts; [ $(wc -l <starts) != 4 ] || etcdctl %s put %s new >/dev/null" % (endpoints([self.etcd]), key_of("Deployment", "web")))
+        self.assertEqual(len(self.run_script()), 1)
+        self.assertEqual(self.skipped[key_of("ReplicaSet", "web-2")], NOT_NEW)
+
+    def test_replica_sets_in_later_transactions(self):
+        top = objects(("Widget", "top", None))
+        owned = objects(("Deployment", "a", "top"), ("Deployment", "b", "top"), ("ReplicaSet", "a-1", "a"), ("ReplicaSet", "b-1", "b"), controller=True)
+        live = objects(("Deployment", "a", "top"), controller=True)
+        self.check_restore({**top, **owned}, live, {key: value for key, value in {**top, **owned}.items() if key != key_of("ReplicaSet", "a-1")})
+        many = deployment(sets=["web-%d" % n for n in range(140)])
+        self.check_restore(many, {}, many)
+
+    def test_a_removed_put_takes_its_replica_sets_with_it(self):
+        script = self.undelete(deployment(), {})
+        (self.home / "script.sh").write_text(script.replace('\nput -- "/registry/deployments', '\n# put -- "/registry/deployments'))
+        self.assertEqual((self.run_script(), self.skipped), ([], {key_of("ReplicaSet", "web-1"): NOT_NEW}))
+
+    def test_claims_come_first_without_owners(self):
+        for owner, others in ("db", stateful_set()), ("top", objects(("ConfigMap", "top", None))), ("gone", secret()):
+            self.undelete({**others, **claims(owner)}, {})
+            *_, before, after = self.run_script()
+            self.assertEqual((before, after), (claims(None), {**claims(None), **others}))
+            self.assertEqual(re.findall("WARNING: (.*): restoring it removes its ownerReferences", self.err), list(claims(None)))
+
+    def test_only_an_ephemeral_claim_stays_with_its_pod(self):
+        bare = objects(("Pod", "pod", None), (CLAIM, "pod-scratch", "pod"), controller=True)
+        self.undelete(bare, {})
+        self.assertEqual(self.run_script(), [bare])
+        condemned = objects(("Pod", "pod", "db"), (CLAIM, "data-pod", "pod"), (CLAIM, "podcast", "pod"), controller=True)
+        self.check_restore(condemned, {}, objects((CLAIM, "data-pod", None), (CLAIM, "podcast", None)))
+
+    def test_policies_become_retain_and_owners_stay(self):
+        top = objects(("Widget", "top", None))
+        for good, wanted, names in ((volume("Delete"), volume("Retain"), ["persistentVolumeReclaimPolicy"]),
+                                    (volume("Recycle"), volume("Retain"), ["persistentVolumeReclaimPolicy"]),
+                                    (volume("Retain"), volume("Retain"), []),
+                                    (set_with_policy("top", "Delete", "Delete"), set_with_policy("top"), ["whenDeleted and whenScaled"]),
+                                    (set_with_policy("top", "Delete"), set_with_policy("top"), ["whenDeleted"]),
+                                    (set_with_policy("top", when_scaled="Delete"), set_with_policy("top"), ["whenScaled"])):
+            self.check_restore({**top, **good}, top, {**top, **wanted}, "--kind=pv,sts")
+            self.assertEqual(re.findall("restoring it sets (.*) to Retain", self.err), names)
+            manifest = self.undelete(good, {}, "--kind=pv,sts -o yaml")
+            self.assertEqual(set(re.findall(r"(?:whenDeleted|whenScaled|ReclaimPolicy): (.*)", manifest)), {"Retain"})
+            self.assertEqual(re.findall("restoring it sets (.*) to Retain", self.notes), names)
+
+    def test_only_the_policy_changes_in_protobuf(self):
+        def field(number, data):
+            return bytes([number << 3 | 2, len(data)]) + data
+
+        def stored(kind, policy):
+            is_set = kind == "StatefulSet"
+            spec = field(5, b"service") + field(10, field(1, policy) + field(2, policy)) if is_set else field(5, policy)
+            head = field(1, b"apps/v1" if is_set else b"v1") + field(2, kind.encode())
+            return b"k8s\0" + field(1, head) + field(2, field(1, field(1, b"x") + field(5, b"uid")) + field(2, spec + field(15, b"unknown")))
+
+        for kind, policy in ("PersistentVolume", b"Recycle"), ("StatefulSet", b"Delete"):
+            key = key_of(kind, "x")
+            self.check_restore({key: stored(kind, policy)}, {}, {key: stored(kind, b"Retain").decode("latin-1")})
+
+    def test_an_object_without_its_owner_is_left_out(self):
+        top, child = objects(("Widget", "top", None)), objects(("StatefulSet", "db", "top"))
+        grandchild = objects(("ConfigMap", "conf", "db"))
+        good, narrow = {**child, **grandchild}, "--kind=sts,cm,secrets"
+        for live in {}, objects(("Widget", "top@new", None)), objects(("Widget", "top", None), metadata=TERMINATING):
+            self.check_left_out(good, live, {"its owner is gone": child, "its owner is left out": grandchild}, narrow)
+        self.check_left_out({**top, **good}, objects(("Widget", "top@new", None)), {"its owner now has another UID": child, "its owner is left out": grandchild})
+        for flags in narrow, "-n d":
+            self.check_restore({**top, **good}, top, {**top, **good}, flags)
+
+    def test_the_owner_of_terminating_claims_is_left_out(self):
+        self.check_left_out({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING), {"it would replace its terminating claims": stateful_set()})
+
+    def test_unreadable_objects_that_may_need_a_rule_are_left_out(self):
+        kinds = "Pod", "Job", "EndpointSlice", "ReplicaSet", "ControllerRevision", CLAIM, "PersistentVolume", "StatefulSet"
+        keys = [key_of(kind, "x") for kind in kinds]
+        for value, reason in ("k8s:enc:aescbc:v1:k:x", "it is encrypted"), ("k8s\0\x12\x7f", "it cannot be decoded"), ("text", "it cannot be decoded"):
+            self.check_left_out(dict.fromkeys([*keys, key_of("ConfigMap", "x")], value), {}, {reason: keys})
+
+    def test_an_encrypted_object_returns_unless_it_needs_an_edit(self):
+        flags = "-n d " + self.write_keys()
+        for edited in volume("Delete"), set_with_policy(None, "Delete"), claims("gone"):
+            self.check_left_out(encrypted(edited), {}, {"it needs an edit": edited}, flags)
+        self.check_left_out({**stateful_set(), **encrypted(claims("db"))}, {},
+                            {"it needs an edit": claims("db"), "it would replace its encrypted claims": stateful_set()}, flags)
+        good = encrypted({**volume("Retain"), **set_with_policy(), **claims(None)})
+        self.check_restore(good, {}, {key: value.decode("latin-1") for key, value in good.items()}, flags)
+
+    def test_it_warns_of_deleted_claims_that_are_not_selected(self):
+        for live, kinds, warned in ({}, "sts", claims("db")), ({}, "sts,pvc", {}), (claims(None), "sts", {}):
+            target = self.store({**stateful_set(), **claims("db")})
+            self.store(live)
+            for flag in "--rev", "--since":
+                self.open("now.db undelete %s=%d --kind=%s" % (flag, target, kinds))
+                self.assertEqual(re.findall(r"WARNING: (.*): it is not selected", self.notes), list(warned))
+
+
+class Accident(ObjectCase):
+    def test_the_rejection_lists_the_deletions_in_order(self):
+        old, pod, late = objects(("Widget", "old", None)), objects(("Pod", "p", "web-1"), controller=True), {**secret(), **deployment()}
+        last = self.store({**old, **pod, **late})
+        self.delete_keys({**old, **pod, **late})
+        lines = [("--since=%d" % (last + n), key) for n, key in zip((1, 3, 4, 5), {**old, **late})]
+        for selection in "-n d", "/registry/ --prefix", "--contains=v1", "-n d -o yaml", "-n d -w json":
+            self.assertEqual(self.open("now.db undelete " + selection, 2), "")
+            self.assertEqual(re.findall(r"(--since=\d+) +(\S+)\n", self.notes), lines[:3] if "yaml" in selection else lines)
+            self.assertIn("--rev=end", self.notes.splitlines()[-1])
+        self.open("now.db undelete -n d " + lines[1][0])
+        self.assertEqual(self.run_script()[-1], late)
+        self.open("now.db undelete %s" % tuple(old))
+
+    def test_a_large_deletion_does_not_date_the_accident(self):
+        self.store(secret("old"))
+        self.store({**secret("a"), **secret("b"), **secret("c")})
+        self.store({})
+        self.open("now.db undelete / --prefix", 2)
+        self.assertEqual(len(re.findall(r"--since=\d", self.notes)), 4)
+
+    def test_generated_objects_do_not_prevent_the_restore_of_plain_keys(self):
+        self.store({**objects(("Pod", "p", "web-1"), controller=True), "/app/k": "v"})
+        self.store({})
+        self.open("now.db undelete / --prefix")
+        self.assertEqual(self.run_script(), [{"/app/k": "v"}])
+
+    def test_only_the_termination_of_a_deleted_namespace_dates_it(self):
+        self.store({**namespace(), **secret("old"), **secret()})
+        self.delete_keys(secret("old"))
+        self.put(namespace(**TERMINATING))
+        self.delete_keys(secret())
+        self.open("now.db undelete -n d", 2)
+        self.assertIn("still terminating", self.notes)
+        self.delete_keys(namespace())
+        self.open("now.db undelete -n d --kind=secrets", 2)
+        self.open("now.db undelete -n d")
+        self.assertEqual(self.run_script()[-1], {**namespace(), **secret()})
+        self.delete_keys(secret())
+        self.open("now.db undelete -n d", 2)
+
+
+class Undelete35(Undelete):
+    series = "3.5"
+
+
+if __name__ == "__main__":
+    unittest.main()
