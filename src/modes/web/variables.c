@@ -8,27 +8,35 @@
 #include "modes/web/web.h"
 #include "session/interactive/session_state.h"
 
-/* The marks of a variable that is not exported, and of one that is. */
-static const char of_prompt[] = "pP", of_script[] = "sS";
+/* The marks of a variable that is not exported and of one that is, and then the same for an inherited one. */
+static const char of_prompt[] = "pPiI", of_script[] = "sSsS";
+enum { MARK_EXPORTED = 1, MARK_INHERITED = 2 };
 
 static void put_variables(struct buf *out, const struct variables *all, const char *marks)
 {
 	for (size_t i = 0; i < all->by_name.n; i++) {
 		const struct shell_variable *v = &all->by_name.v[i];
 		struct bytes name = names_at(&all->names, (uint32_t)i);
+		char mark = marks[v->exported * MARK_EXPORTED + v->is_inherited * MARK_INHERITED];
 
 		if (v->value)
-			buf_printf(out, "%c%.*s=%s%c", marks[v->exported], (int)name.n, name.p,
-				   v->value, 0);
+			buf_printf(out, "%c%.*s=%s%c", mark, (int)name.n, name.p, v->value, 0);
 	}
 }
 
 static void take_variables(struct variables *all, struct bytes text, const char *marks)
 {
-	for (struct bytes v; bytes_split(&text, 0, &v);)
-		if (bytes_find(v, BYTES("=")) && strchr(marks, v.p[0]))
-			variables_assign(all, (struct bytes){v.p + 1, v.n - 1},
-					 v.p[0] == marks[true]);
+	for (struct bytes v; bytes_split(&text, 0, &v);) {
+		const char *mark = bytes_find(v, BYTES("=")) ? strchr(marks, v.p[0]) : NULL;
+
+		if (!mark)
+			continue;
+		struct bytes assignment = {v.p + 1, v.n - 1};
+
+		variables_assign(all, assignment, (mark - marks) & MARK_EXPORTED);
+		if ((mark - marks) & MARK_INHERITED)
+			variables_mark_inherited(all, bytes_take(&assignment, '='));
+	}
 	variables_commit(all);
 }
 

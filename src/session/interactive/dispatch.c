@@ -222,7 +222,11 @@ static bool run_on_cluster(struct session *s, const struct typed *t)
 		return session_submit_program(s, t);
 	if (command_edits_program(t->l->row))
 		return session_edit_program(s, t);
-	return write_to_host(s, t) && player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
+	bool ok = write_to_host(s, t) && player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
+
+	if (ok && t->l->row == &cmd_new && session_succeeded(s))
+		session_end_script_variables(s);
+	return ok;
 }
 
 /* Without the screen, `submit` prints its verdict itself. */

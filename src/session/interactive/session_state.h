@@ -79,9 +79,10 @@ struct session {
 	const char *undo_obstacle; /* why the last typed line cannot be undone; NULL: it can */
 	bool has_violation;	   /* see session_report_failures */
 	int script_exit; /* the status of the last script that failed; piped input ends with it */
-	bool has_new_variables; /* a script has set some since the prompt's line was read */
-	bool has_annotations;	/* session_annotate has kept a line since the last load */
-	struct app *screen;	/* for the handlers of LAYER_SCREEN; NULL: there is none */
+	bool
+	    has_new_variables; /* a script's have been set or unset since the prompt's line was read */
+	bool has_annotations; /* session_annotate has kept a line since the last load */
+	struct app *screen;   /* for the handlers of LAYER_SCREEN; NULL: there is none */
 	struct buf notice;
 	struct report report;
 	size_t bytes_after_steps; /* printed since a command last moved the player */
@@ -181,7 +182,9 @@ bool session_return_for_edit(struct session *s, struct bytes line);
 void session_journal_variables(struct session *s);
 /* Copies the variables to the prompt, and journals them. */
 void session_set_variables(struct session *s, const struct variables *from);
-/* Keeps a copy of the variables with which the loaded script ends. */
+/* Unsets the prompt's ETCDCTL_ variables that a script has given it.  Call it after a successful `new`. */
+void session_end_script_variables(struct session *s);
+/* Does the same for a script that has been loaded, and keeps a copy of the variables with which it ends. */
 void session_keep_script_variables(struct session *s, const struct variables *final);
 /* Moves those to the prompt if the player is at that script's end.  Call it before using the prompt's. */
 void session_inherit_variables(struct session *s);

@@ -7,8 +7,7 @@ void session_journal_variables(struct session *s)
 
 	for (size_t i = 0; i < all->committed.n; i++) {
 		const struct shell_variable *v = &all->by_name.v[all->committed.v[i]];
-		journal_variable(s->journal, names_at(&all->names, v->name), v->value, v->exported,
-				 &s->warning);
+		journal_variable(s->journal, names_at(&all->names, v->name), v, &s->warning);
 	}
 	all->committed.n = 0;
 }
@@ -20,8 +19,15 @@ void session_set_variables(struct session *s, const struct variables *from)
 	s->has_new_variables |= from->n > 0;
 }
 
+/* A restore repeats this with the command, because the journal says which variables are inherited. */
+void session_end_script_variables(struct session *s)
+{
+	s->has_new_variables |= variables_unset_inherited(&s->reader.pasted.variables);
+}
+
 void session_keep_script_variables(struct session *s, const struct variables *final)
 {
+	session_end_script_variables(s);
 	variables_free(&s->script_variables);
 	variables_copy(&s->script_variables, final);
 }

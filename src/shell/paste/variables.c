@@ -80,6 +80,7 @@ void variables_set(struct variables *all, struct bytes name, struct bytes value,
 
 	v.value = value.p ? copy(value) : xstrdup(v.value ? v.value : "");
 	v.exported = v.exported || exported;
+	v.is_inherited = false;
 	vec_push(&all->replaced, exchange(all, v));
 }
 
@@ -99,13 +100,37 @@ void variables_unset(struct variables *all, struct bytes name)
 		vec_push(&all->replaced, exchange(all, unset));
 }
 
+void variables_mark_inherited(struct variables *all, struct bytes name)
+{
+	uint32_t number;
+
+	if (names_find(&all->names, name, &number) && all->by_name.v[number].value)
+		all->by_name.v[number].is_inherited = true;
+}
+
+bool variables_unset_inherited(struct variables *all)
+{
+	size_t before = all->n;
+
+	for (size_t i = 0; i < all->of_etcdctl.n; i++) {
+		struct shell_variable unset = {.name = all->of_etcdctl.v[i]};
+
+		if (all->by_name.v[unset.name].is_inherited)
+			free(exchange(all, unset).value);
+	}
+	return all->n < before;
+}
+
 void variables_copy(struct variables *to, const struct variables *from)
 {
 	for (size_t i = 0; i < from->by_name.n; i++) {
 		const struct shell_variable *v = &from->by_name.v[i];
-		if (v->value)
-			variables_set(to, names_at(&from->names, v->name), bytes_of(v->value),
-				      v->exported);
+		struct bytes name = names_at(&from->names, v->name);
+
+		if (!v->value)
+			continue;
+		variables_set(to, name, bytes_of(v->value), v->exported);
+		variables_mark_inherited(to, name);
 	}
 	variables_commit(to);
 }

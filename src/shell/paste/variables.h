@@ -8,7 +8,8 @@
 struct shell_variable {
 	uint32_t name; /* its number in variables.names */
 	bool exported;
-	char *value; /* NULL: unset */
+	bool is_inherited; /* it is from a script, and has not been assigned since */
+	char *value;	   /* NULL: unset */
 };
 
 /* Starts zeroed. */
@@ -22,7 +23,7 @@ struct variables {
 };
 
 void variables_free(struct variables *all);
-/* Sets all variables of `from` in `to`. */
+/* Sets all variables of `from` in `to`, where they count as inherited. */
 void variables_copy(struct variables *to, const struct variables *from);
 
 /* Returns the variable's value, valid until the next change, or NULL if it is unset. */
@@ -33,6 +34,11 @@ void variables_set(struct variables *all, struct bytes name, struct bytes value,
 /* Calls variables_set for a word NAME=VALUE. */
 void variables_assign(struct variables *all, struct bytes word, bool exported);
 void variables_unset(struct variables *all, struct bytes name);
+/* Marks a variable that is set as inherited, until its next assignment. */
+void variables_mark_inherited(struct variables *all, struct bytes name);
+/* Unsets the inherited variables that etcdctl reads, and returns true if there were any.
+ * It cannot be undone, so call it only after variables_commit. */
+bool variables_unset_inherited(struct variables *all);
 
 /* Returns a point to which variables_undo can return, until variables_commit is called. */
 size_t variables_savepoint(const struct variables *all);

@@ -205,15 +205,16 @@ void journal_begin(struct journal *j, struct bytes text, struct buf *err)
 	put_text(j, "> ", text, err);
 }
 
-void journal_variable(struct journal *j, struct bytes name, const char *value, bool exported,
+void journal_variable(struct journal *j, struct bytes name, const struct shell_variable *v,
 		      struct buf *err)
 {
 	if (!j)
 		return;
 	buf_printf(fresh_line(j), "$ %.*s", (int)name.n, name.p);
-	if (value) {
-		buf_puts(&j->line, exported ? " " JOURNAL_EXPORTED " " : " set ");
-		go_quote(&j->line, bytes_of(value));
+	if (v->value) {
+		buf_puts(&j->line, v->exported ? " " JOURNAL_EXPORTED " " : " set ");
+		go_quote(&j->line, bytes_of(v->value));
+		buf_puts(&j->line, v->is_inherited ? JOURNAL_INHERITED : "");
 	}
 	buf_putc(&j->line, '\n');
 	put(j, err);

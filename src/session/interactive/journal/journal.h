@@ -29,6 +29,7 @@
  *   #? Which revision?     a line of narration or a question, as a script has it
  *   -                      a typed `undo` deleted the last such line (player_remove_annotation)
  *   $ K set "a"            a shell variable was set; `export` if exported, `$ K` alone if unset
+ *   $ K set "a" inherited  the same, but the value is from a script
  *   < /home/x/y.scope      a script was loaded ...
  *   | put a 1              ... and this was its text, a line each
  *   \ put b 2              ... the last of them without a newline
@@ -43,6 +44,7 @@
 
 #include "base/vec.h"
 #include "session/player/player.h"
+#include "shell/paste/variables.h"
 
 struct journal;
 
@@ -73,8 +75,8 @@ void journal_annotation(struct journal *j, struct bytes line, struct buf *err);
 void journal_position(struct journal *j, const char *branch, struct player_position at,
 		      struct buf *err);
 void journal_begin(struct journal *j, struct bytes text, struct buf *err);
-/* value NULL: the variable was unset. */
-void journal_variable(struct journal *j, struct bytes name, const char *value, bool exported,
+/* Records a variable's new state, which may be unset. */
+void journal_variable(struct journal *j, struct bytes name, const struct shell_variable *v,
 		      struct buf *err);
 /* The command that has begun was made by a key. */
 void journal_untyped(struct journal *j, struct buf *err);
@@ -88,6 +90,7 @@ void journal_script(struct journal *j, struct bytes text, struct buf *err);
 void journal_end(struct journal *j, bool refused, struct buf *err);
 
 #define JOURNAL_EXPORTED "export"
+#define JOURNAL_INHERITED " inherited"
 #define JOURNAL_FIRST_LINE "etcdscope journal 1"
 
 #endif

@@ -71,6 +71,8 @@ static void read_variable(struct left_journal *l, struct bytes rest)
 	r->name = bytes_take(&rest, ' ');
 	r->exported = bytes_is(bytes_take(&rest, ' '), JOURNAL_EXPORTED);
 	r->unset = !rest.n || !go_unquote(rest, &used, &r->text);
+	r->is_inherited =
+	    !r->unset && bytes_is((struct bytes){rest.p + used, rest.n - used}, JOURNAL_INHERITED);
 }
 
 /* Applies a line that continues or qualifies the record `last`. */

@@ -29,7 +29,7 @@ struct record {
 	/* The events after which a command was interrupted; UINT64_MAX: it was not. */
 	uint64_t stop;
 	bool ended, refused, untyped;
-	bool exported, unset; /* of a variable */
+	bool exported, unset, is_inherited; /* of a variable */
 };
 
 struct left_journal {

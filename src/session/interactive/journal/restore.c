@@ -95,11 +95,14 @@ static void set_variable(struct session *s, const struct record *r)
 
 	session_inherit_variables(s);
 	variables_unset(all, r->name);
-	if (!r->unset)
+	if (!r->unset) {
+		variables_commit(all); /* so that the journal gets only the assignment */
 		variables_set(all, r->name, bytes_of(buf_str(&r->text)), r->exported);
+	}
+	if (r->is_inherited)
+		variables_mark_inherited(all, r->name);
 	variables_commit(all);
-	journal_variable(s->journal, r->name, variables_get(all, r->name), r->exported,
-			 &s->warning);
+	session_journal_variables(s);
 }
 
 /* An interrupted input ends a seek early, and may add inputs. */
