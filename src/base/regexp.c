@@ -14,7 +14,7 @@
 #include "base/vec.h"
 
 /* EXPANDED_MAX bounds the work for each character of a line. */
-enum { BYTES_MAX = 256, REPEATS_MAX = 8, COUNT_MAX = 255, EXPANDED_MAX = 1300 };
+enum { BYTES_MAX = 256, COUNT_MAX = 255, EXPANDED_MAX = 1300 };
 enum { UNBOUNDED = -1, LINE_EDGE = 0 };
 
 enum kind { SET, ANCHOR, OPEN, CLOSE, CHOICE, REPEAT, ACCEPT };
@@ -248,7 +248,7 @@ static void add_token(struct regexp *re, struct token t)
 
 static const char *read_tokens(struct regexp *re, struct bytes rest)
 {
-	size_t open[BYTES_MAX], depth = 0, repeats = 0;
+	size_t open[BYTES_MAX], depth = 0;
 
 	for (enum kind previous = OPEN; rest.n;) {
 		struct token t = {.kind = SET, .from = re->members.n, .last = re->tokens.n};
@@ -266,13 +266,10 @@ static const char *read_tokens(struct regexp *re, struct bytes rest)
 			return "a \\) closes no group";
 		else if (t.kind == CLOSE)
 			t.kind = SET;
-		repeats += t.kind == REPEAT;
 		previous = t.kind;
 		add_token(re, t);
 	}
-	if (depth)
-		return "a group is not closed";
-	return repeats > REPEATS_MAX ? "the pattern is above the limit of 8 repeats" : NULL;
+	return depth ? "a group is not closed" : NULL;
 }
 
 /* --- the automaton: each function returns the first state of a part that leads to `next` */

@@ -30,6 +30,8 @@ prints "grep -cE '(.{250}){4}'" 0
 prints "grep -oE '(peer|and){1,2}'" 'peer
 and'
 prints "egrep -o '[0-9]{4}|xyz'" 2380
+prints "grep -oE '[a-z]+ +[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+:[0-9]+ +[a-z]+'" 'peer 10.0.12.255:2380 and'
+prints "grep -oE '$(printf '.?%.0s' $(seq 125))'" "$value"
 prints 'grep -o -e -etcd' -etcd
 prints 'grep -oe peer' peer
 prints 'grep -e PEER -ci' 1
@@ -41,7 +43,6 @@ rejects "grep -E 'a{256}'" 'a count is above the limit of 255'
 rejects "grep -E 'a{1,99999999999999999999}'" 'a count is above the limit of 255'
 rejects "grep -E '(.{250}){6}'" 'above the limit of 1300 characters'
 rejects "grep -E '((a{200}){200}){200}'" 'above the limit of 1300 characters'
-rejects "grep -E 'a?b?c?d?e?f?g?h?i?'" 'above the limit of 8 repeats'
 rejects "grep '.$(printf '%0256d' 0)'" 'above the limit of 256 bytes'
 prints "grep -cE '(a*){9}'" 1
 rejects "grep -E '\d+'" 'for \d, write [0-9]'
