@@ -110,15 +110,17 @@ static bool replace(const char *path, struct bytes text, struct buf *err)
 	return ok;
 }
 
-/* SIGHUP waits until the temporary file is gone.  A terminal that closes can cause several, and one may
- * arrive during the last write of a recording. */
+/* Signals that end the program wait until the temporary file is gone.  A terminal that closes can cause
+ * several SIGHUPs, and one may arrive during the last write of a recording. */
 bool replace_file(const char *path, struct bytes text, struct buf *err)
 {
-	sigset_t hangup, before;
+	sigset_t ending, before;
 
-	sigemptyset(&hangup);
-	sigaddset(&hangup, SIGHUP);
-	sigprocmask(SIG_BLOCK, &hangup, &before);
+	sigemptyset(&ending);
+	sigaddset(&ending, SIGHUP);
+	sigaddset(&ending, SIGINT);
+	sigaddset(&ending, SIGTERM);
+	sigprocmask(SIG_BLOCK, &ending, &before);
 	bool ok = replace(path, text, err);
 	sigprocmask(SIG_SETMASK, &before, NULL);
 	return ok;
