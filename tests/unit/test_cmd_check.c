@@ -92,10 +92,10 @@ static void a_state_alone_tells(void **state)
 
 	(void)state;
 	for (int i = 0; i < 4; i++) {
-		struct shell *s = shell_with(CHECK_END);
+		struct shell *s = shell_with(CHECK_OFF);
 		run(s, "put a 1");
 		run(s, "put b 2");
-		assert_true(shell_check_end(s, &v));
+		assert_true(check_now(s->w, &v));
 		struct member **m = s->w->members;
 		if (i == 0)
 			m[1]->applied += 9;
@@ -112,7 +112,7 @@ static void a_state_alone_tells(void **state)
 			m[1]->raft = r;
 			assert_true(check_now(s->w, &v));
 		} else {
-			assert_false(shell_check_end(s, &v));
+			assert_false(check_now(s->w, &v));
 			assert_string_equal(v.rule, "State Machine Safety");
 		}
 		shell_free(s);

@@ -56,13 +56,10 @@ static int need_bug(struct shell *s, struct job *j, struct bytes name)
 	return b;
 }
 
-/* A mistake is switched on to see it found: so every event is checked from then on. */
 static void change(struct shell *s, uint32_t bugs)
 {
 	struct config cfg = s->w->cfg;
 
-	if (cfg.check == CHECK_END && rules_may_begin(s))
-		cfg.check = CHECK_STEP;
 	cfg.bugs = bugs;
 	sim_configure(s->w, &cfg);
 	if (rules_may_begin(s))

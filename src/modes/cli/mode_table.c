@@ -3,6 +3,7 @@
 
 #include "base/mistakes.h"
 #include "modes/cli/cli.h"
+#include "session/interactive/files.h"
 #include "shell/interpreter/screen_setting.h"
 
 static bool invalid(struct buf *err, const char *text)
@@ -103,6 +104,11 @@ static bool check_run(const struct arguments *a, struct buf *err)
 	if (o->grade && (o->run.mode != RUN_PRINT || o->run.trace != TRACE_NONE))
 		return invalid(err, "--grade cannot be combined with --verify, --update, "
 				    "--transcript or --trace");
+	if (o->run.cfg.pinned_version &&
+	    (o->grade || o->run.mode == RUN_UPDATE || o->run.mode == RUN_TRANSCRIPT))
+		return invalid(err,
+			       "--etcd cannot be combined with --update, --transcript or "
+			       "--grade: name the version in the script, as in `set etcd 3.5`");
 	if (o->nassigned && !o->grade)
 		return invalid(err, "--assigned requires --grade");
 	if (o->bom &&
@@ -159,6 +165,11 @@ static bool check_real_run(const struct arguments *a, struct buf *err)
 {
 	if (!*a->connect.endpoints)
 		return invalid(err, "--endpoints requires a value: --endpoints=URLS");
+	if (a->common.nwords && files_is_directory(a->common.words[0])) {
+		buf_printf(err, "%s is a directory: run --endpoints takes one script",
+			   a->common.words[0]);
+		return false;
+	}
 	return check_credentials(&a->connect, err) && check_run(a, err);
 }
 

@@ -1,6 +1,7 @@
 /* Every option of the program, in the order of --help. */
 #include <stdio.h>
 
+#include "etcd/api/version.h"
 #include "kube/components/control.h"
 #include "modes/cli/cli.h"
 #include "modes/serve/limits.h"
@@ -63,6 +64,13 @@ static bool set_check(struct arguments *a, const char *value, struct buf *err)
 {
 	(void)err;
 	return set_config(a, "check", value);
+}
+
+static bool set_etcd(struct arguments *a, const char *value, struct buf *err)
+{
+	(void)err;
+	config_pin_version(&a->common.run.cfg, etcd_version_named(value));
+	return true;
 }
 
 static bool set_restore(struct arguments *a, const char *journal, struct buf *err)
@@ -224,10 +232,8 @@ const struct option_row option_table[] = {
     {.name = "check", .shortest = 2, .modes = CLUSTER & ~THEME, .value = "WHEN", CUSTOM(set_check),
      .choices = "off|step|end",
      .help = "set when to check invariants",
-     .choices_help = "off, step (after each event) or end (of the script)",
-     .details = "The default is end for run, and step for the other modes. Checking only at the "
-		"end is faster, but can miss violations. A violation stops a script with exit "
-		"status 1."},
+     .choices_help = "off, or step (after each event, the default); end means step",
+     .details = "A violation stops a script with exit status 1."},
     {.name = "theme", .shortest = 2, .modes = DISPLAY, .value = "NAME", TEXT(common.theme),
      .suggest = suggest_themes,
      .help = "use a theme: auto, dark, light, contrast, mono, page, or a path such as ./mine.json"},
@@ -276,7 +282,12 @@ const struct option_row option_table[] = {
 	     "text is ignored if another version of etcdscope recorded the script; --verify=all "
 	     "compares that text too",
      .details = "Differences are printed as a unified diff, followed by `N passed, N failed`. Here and "
-		"with --update, a directory stands for all *.scope files below it, except hidden ones."},
+		"with --update, a directory stands for all *.scope files below it, except hidden ones. "
+		"Symbolic links to directories are skipped, with a note."},
+    {.name = "etcd", .modes = RUN, .value = "VERSION", CUSTOM(set_etcd), .choices = ETCD_VERSION_NAMES,
+     .help = "simulate this etcd version, whichever the scripts name",
+     .details = "With --verify, it tests one suite of recordings on another version. An exercise keeps "
+		"its own version. It cannot be combined with --update, --transcript or --grade."},
     {.name = "update", .shortest = 1, .modes = RUN | REAL_RUN, CUSTOM(set_update),
      .help = "write each script's output into the script file",
      .details = "Comments and empty lines are kept. The file must be writable, and is replaced "

@@ -380,9 +380,7 @@ bool arguments_parse(struct arguments *a, int argc, char **argv, struct buf *err
 	a->common.words = words;
 	a->common.run.format = "simple";
 	config_init(&a->common.run.cfg);
-	/* Checking each event makes a put half as long again; nobody waits for it at a prompt. */
-	a->common.run.cfg.check =
-	    a->mode == MODE_RUN || a->mode == MODE_REAL_RUN ? CHECK_END : CHECK_STEP;
+	a->common.run.cfg.check = CHECK_STEP;
 	bool ok = (!name || read_leading(&p, name, &ended)) && read_rest(&p, ended);
 	if (ok && !a->help)
 		read_topic(a);

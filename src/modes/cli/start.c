@@ -20,6 +20,7 @@
 #include "modes/sim/explore.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/exercise_files.h"
+#include "session/interactive/files.h"
 #include "session/interactive/opening.h"
 #include "session/run/progress.h"
 #include "explain/explain.h"
@@ -183,13 +184,30 @@ static bool add_exercises(struct catalog *c, const char *directory, struct buf *
 
 typedef VEC(char *) owned_paths;
 
+static void add_scripts(owned_paths *paths, const char *path);
+
+/* A link to a directory is not followed, because it may lead to one of its own parents. */
+static void add_entry(owned_paths *paths, const char *path)
+{
+	struct stat st;
+
+	if (lstat(path, &st) < 0 || S_ISDIR(st.st_mode))
+		add_scripts(paths, path);
+	else if (files_is_directory(path))
+		message_printf("%s: note: this link to a directory was skipped; name it as an "
+			       "operand to run its scripts",
+			       path);
+	else if (scope_has_extension(base_name(path)) &&
+		 (stat(path, &st) < 0 || S_ISREG(st.st_mode)))
+		add_scripts(paths, path);
+}
+
 /* Appends the scripts below a directory, in byte order.  Any other path is appended itself, so that
  * running it reports why it cannot be read. */
 static void add_scripts(owned_paths *paths, const char *path)
 {
 	struct dirent **entries = NULL;
 	struct buf child = {0};
-	struct stat st;
 	int n = strcmp(path, "-") == 0 ? -1 : scandir(path, &entries, NULL, alphasort);
 
 	if (n < 0)
@@ -199,10 +217,8 @@ static void add_scripts(owned_paths *paths, const char *path)
 
 		buf_clear(&child);
 		buf_printf(&child, "%s%s%s", path, *base_name(path) ? "/" : "", name);
-		if (name[0] != '.' && (lstat(child.p, &st) < 0 || S_ISDIR(st.st_mode) ||
-				       (scope_has_extension(name) &&
-					(stat(child.p, &st) < 0 || S_ISREG(st.st_mode)))))
-			add_scripts(paths, child.p);
+		if (name[0] != '.')
+			add_entry(paths, child.p);
 		free(entries[i]);
 	}
 	free(entries);

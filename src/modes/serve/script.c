@@ -54,7 +54,8 @@ static bool feed_line(struct serving *sv, struct line_reader *r, struct bytes li
 	bool ok = line_reader_read(r, line, following, false, why);
 
 	while (ok && line_reader_next(r, player_shell(p)->exit_status == 0)) {
-		ok = feed_parsed(sv, &r->command, why);
+		ok = line_reader_check_host(r, player_shell(p), why) &&
+		     feed_parsed(sv, &r->command, why);
 		if (r->has_fronted)
 			buf_put_bytes(&output, buf_bytes(&player_shell(p)->out));
 	}
@@ -110,7 +111,8 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 
 static bool feed_items(struct serving *sv, const struct scope *s, struct buf *err)
 {
-	struct line_reader r = {.path = s->name, .commands.of_lesson = true};
+	struct line_reader r = {
+	    .path = s->name, .is_recording = s->release.n > 0, .commands.of_lesson = true};
 	struct buf why = {0};
 	bool ok = true;
 

@@ -146,7 +146,7 @@ const char *web_run(int all)
 	setlocale(LC_CTYPE, "C.UTF-8");
 	commands_register();
 	config_init(&o.cfg);
-	o.cfg.check = CHECK_END; /* as in `etcdscope run` */
+	o.cfg.check = CHECK_STEP; /* as in `etcdscope run` */
 	buf_clear(&page.answer);
 	rerun(&o, "script", buf_bytes(&page.room), &page.answer, NULL, &(int){0}, &err);
 	buf_put_bytes(&page.answer, buf_bytes(&err));

@@ -27,6 +27,8 @@ void files_put_matching(struct bytes prefix, struct buf *out);
 
 /* Whether the path exists and is not a directory.  A pipe or a device counts as a file. */
 bool files_is_file(const char *path);
+/* Whether the path names a directory, or a symbolic link to one. */
+bool files_is_directory(const char *path);
 /* Ends the message for a script that does not exist; "" if the host has no advice. */
 extern const char files_advice_if_missing[];
 

@@ -11,3 +11,10 @@ bool files_is_file(const char *path)
 
 	return stat(path, &st) == 0 && !S_ISDIR(st.st_mode);
 }
+
+bool files_is_directory(const char *path)
+{
+	struct stat st;
+
+	return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
+}

@@ -171,17 +171,6 @@ static bool is_misencoded(const struct session *s, const struct command_line *l,
 	return true;
 }
 
-/* With a fault in force, the member that etcdctl would reach in the container may respond differently. */
-static bool needs_endpoints(const struct session *s, struct buf *err)
-{
-	if (!s->reader.is_typed || !line_reader_ignores_host(&s->reader) ||
-	    !player_shell(s->player)->account.faults.n)
-		return false;
-	buf_puts(err, "a container or host does not choose a member, and a fault is in force: "
-		      "name the member, as in --endpoints=S3");
-	return true;
-}
-
 /* A line is expanded before any of its commands runs. */
 static bool misses_variables(struct session *s, struct bytes line, struct buf *err)
 {
@@ -194,7 +183,7 @@ static bool misses_variables(struct session *s, struct bytes line, struct buf *e
 	    !(s->reader.pasted.variables.of_etcdctl.n || bytes_find(line, BYTES("$"))))
 		return false;
 	buf_printf(err,
-		   "%sthe script's variables apply only from the next line: move %s to a line "
+		   "%sthe script's variables change only from the next line: move %s to a line "
 		   "of its own",
 		   err->n ? "\n" : "", row->name);
 	return true;
@@ -213,7 +202,7 @@ static enum session_result run_command(struct session *s, bool *names_variables,
 		s->is_reporting = true;
 	s->warned_bytes = err->n;
 	bool rejects =
-	    is_misencoded(s, l, err) || needs_endpoints(s, err) ||
+	    is_misencoded(s, l, err) || !line_reader_check_host(r, player_shell(s->player), err) ||
 	    (r->is_typed && kill_delays_client(player_shell(s->player), l, err)) ||
 	    (r->is_typed && background_name_is_reserved(player_shell(s->player), l, err)) ||
 	    !line_reader_check_exit(r, err);

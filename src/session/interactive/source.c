@@ -143,7 +143,8 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 		line_reader_next(&script->reader, !script->declined && session_succeeded(s)))) {
 		size_t printed = out->n;
 
-		if (!request_names_check(&script->names, &script->reader.command, err))
+		if (!request_names_check(&script->names, &script->reader.command, err) ||
+		    !line_reader_check_host(&script->reader, player_shell(s->player), err))
 			return SESSION_ERROR;
 		result = line_reader_check_exit(&script->reader, err)
 			     ? run_command(s, &script->reader.command, out, err)
@@ -362,6 +363,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_path(t, 0);
 	if (read_script(s->sourced, t->err)) {
+		s->sourced->reader.is_recording = s->sourced->scope.release.n > 0;
 		s->sourced->names.is_in_set_up = s->sourced->scope.has_questions;
 		read_to_command(s); /* a title must stay the first line */
 		use_version_of_scripts(s, t);
@@ -378,7 +380,8 @@ const struct command_row cmd_source = {
     .unnoted = true,
     .usage = "source <file>",
     .summary = "Runs the commands of a script",
-    .description = "They run as if you had typed them, and the prompt inherits their variables. "
+    .description = "They run in the current cluster. The script begins without variables, and the "
+		   "prompt inherits those that it sets. "
 		   "Narration, questions and answers are kept for "
 		   "`save`, but the set-up becomes a step: `demo FILE` continues a demo as it is.",
     .example = "source lesson.scope",

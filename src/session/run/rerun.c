@@ -382,13 +382,10 @@ static void note_other_release(struct rerun *x)
 
 static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct buf *err)
 {
-	struct run_options o = *x->o;
-
-	if (o.cfg.check == CHECK_END && bytes_find(x->scope.text, BYTES(SCOPE_BUG_LINE)))
-		o.cfg.check = CHECK_STEP;
 	x->left = x->scope.text;
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
-	runner_init(&x->runner, &o, x->scope.name, !x->scope.has_questions, x->want_trace);
+	runner_init(&x->runner, x->o, x->scope.name, !x->scope.has_questions, x->want_trace);
+	x->runner.reader.is_recording = x->scope.release.n > 0;
 	diff_init(&x->diff, x->scope.name, x->out);
 	x->diff.marks_spaces = true;
 	bool ok = rerun_items(x, flow, err);

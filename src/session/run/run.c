@@ -168,11 +168,9 @@ static void print_script(struct run *r, const char *name, int fd)
 	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
 	int got = reader_find_question(&in, &err);
-	struct run_options o = *r->o;
 
-	if (got >= 0 && o.cfg.check == CHECK_END && reader_find_bug(&in))
-		o.cfg.check = CHECK_STEP;
-	runner_init(&x, &o, name, got == 0, o.trace != TRACE_NONE);
+	runner_init(&x, r->o, name, got == 0, r->o->trace != TRACE_NONE);
+	x.reader.is_recording = got >= 0 && reader_find_release(&in);
 	in.note = &x.reader.note;
 	in.status = &x.reader.status;
 	for (bool continues = got >= 0; continues;) {

@@ -336,33 +336,18 @@ static void keep_warning(struct runner *r)
 		buf_putc(&r->warnings, '\n');
 }
 
-/* Checks cannot begin in a cluster that has run.  `before` has the bugs before the command. */
-static bool check_bugs(const struct runner *r, uint32_t before, struct buf *err)
-{
-	const struct stage *stage = stage_of(r);
-	const struct config *cfg = &stage->sh->w->cfg;
-
-	if (r->reader.command.row != &cmd_bug || !(cfg->bugs & ~before) ||
-	    cfg->check != CHECK_END || stage->base.check != CHECK_END)
-		return true;
-	buf_puts(err, "this bug comes too late for its violations to be found: begin the script "
-		      "with `set check step`");
-	return false;
-}
-
 static bool run_one(struct runner *r, struct bytes recorded, struct buf *err)
 {
 	const struct command_line *l = &r->reader.command;
 	struct buf note = {0};
 	size_t printed = r->output.n;
-	uint32_t bugs = stage_of(r)->sh->w->cfg.bugs;
 
-	if (!request_names_check(&r->names, l, err))
+	if (!request_names_check(&r->names, l, err) ||
+	    !line_reader_check_host(&r->reader, stage_of(r)->sh, err))
 		return false;
 	if (!r->screen_is_lost && pictures_session(l))
 		repeat_for_screen(r);
-	bool ok = dispatch(r, recorded, err) && check_bugs(r, bugs, err) &&
-		  to_host_write(stage_of(r)->sh, l, &note, err);
+	bool ok = dispatch(r, recorded, err) && to_host_write(stage_of(r)->sh, l, &note, err);
 
 	r->status = stage_runs(l) ? stage_of(r)->sh->exit_status : ok ? 0 : SCRIPT_STATUS_REJECTED;
 	if (!ok && r->player && l->row && l->row->layer == LAYER_PLAYER &&

@@ -4,6 +4,7 @@
 #include "base/split.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/whatif/command.h"
+#include "session/script/container.h"
 #include "session/script/escape.h"
 #include "session/script/extent.h"
 #include "session/script/from.h"
@@ -552,14 +553,14 @@ bool line_reader_check_exit(struct line_reader *r, struct buf *err)
 	return false;
 }
 
-bool line_reader_ignores_host(const struct line_reader *r)
+static bool has_host(const struct line_reader *r)
 {
-	const struct command_row *row = r->command.row;
-	bool is_offline = !row || row->group != GROUP_ETCDCTL || row->removed ||
-			  row == &cmd_version || row == &cmd_etcdutl;
+	return !r->is_plain && r->commands.v.v[r->next - 1].has_host;
+}
 
-	return !r->is_plain && r->commands.v.v[r->next - 1].has_host && !is_offline &&
-	       !command_line_has_argument(&r->command, "--endpoints");
+bool line_reader_check_host(const struct line_reader *r, const struct shell *sh, struct buf *err)
+{
+	return !has_host(r) || r->is_recording || container_check(&r->command, sh, err);
 }
 
 bool line_reader_needs_status(const struct line_reader *r)
@@ -583,7 +584,8 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 	if (r->pasted.fronted && !r->is_typed)
 		echo_expect(&r->echo, &r->command, r->pasted.prompted);
 	r->has_quit = row && row->layer == LAYER_QUIT;
-	if (!r->is_typed && !r->note.ignored_hosts.lines && line_reader_ignores_host(r))
+	if (!r->is_typed && !r->note.ignored_hosts.lines && has_host(r) &&
+	    container_chooses_member(&r->command))
 		line_list_add(&r->note.ignored_hosts, r->line);
 	r->follows_filter = r->is_filtered;
 	r->is_filtered = has_filter(&r->command.cut);

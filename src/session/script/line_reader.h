@@ -20,14 +20,17 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
 
+struct shell;
+
 /* The bytes that @repeat and variables may add to a script. */
 enum { SCRIPT_EXPANSION_MAX = 1000 << 20 };
 
-/* Starts zeroed.  The caller may set the first three fields, and those of `commands` that say so. */
+/* Starts zeroed.  The caller may set the first four fields, and those of `commands` that say so. */
 struct line_reader {
 	const char *path; /* the script's path, for `new --from`; NULL: it has none */
 	/* A person types the lines, and must be told of each that is not a command. */
 	bool is_typed;
+	bool is_recording;     /* the script has a release line, so its containers are only noted */
 	bool has_own_commands; /* the caller parses them: of `command`, only the text is set */
 
 	struct command_line command; /* the one that line_reader_next returned last */
@@ -78,8 +81,9 @@ const struct command_line *line_reader_next_any(struct line_reader *r);
  * `err`, for an `exit` that would pass on the status of a filter.  Reading does not reject that, so that
  * stored scripts still open. */
 bool line_reader_check_exit(struct line_reader *r, struct buf *err);
-/* Returns true if a container or host preceded that command, which names no endpoints. */
-bool line_reader_ignores_host(const struct line_reader *r);
+/* Call it likewise, with the shell that would run the command.  Returns false, with a message in `err`, if
+ * another member would respond for the command's container or host (container.h). */
+bool line_reader_check_host(const struct line_reader *r, const struct shell *sh, struct buf *err);
 /* Records the output of a line's commands, which a transcript may repeat below the line. */
 void line_reader_printed(struct line_reader *r, struct bytes output);
 /* Skips the line and returns true if it is pasted output; otherwise it must be read.  This is for a

@@ -193,18 +193,25 @@ static bool has_mark(const struct reader *r, struct bytes mark)
 	return r->eof ? bytes_find(reader_following(r), mark) != NULL : file_has_mark(r->fd, mark);
 }
 
+static bool has_line_with(const struct reader *r, struct bytes newline_and_prefix)
+{
+	struct bytes prefix = {newline_and_prefix.p + 1, newline_and_prefix.n - 1};
+
+	return bytes_starts(reader_following(r), prefix) || has_mark(r, newline_and_prefix);
+}
+
 int reader_find_question(struct reader *r, struct buf *err)
 {
 	if (!is_regular_file(r->fd))
 		return 0;
 	if (fill(r) < 0)
 		return unreadable(r, err);
-	return bytes_starts(reader_following(r), BYTES("#?")) || has_mark(r, BYTES("\n#?"));
+	return has_line_with(r, BYTES("\n#?"));
 }
 
-bool reader_find_bug(const struct reader *r)
+bool reader_find_release(const struct reader *r)
 {
-	return is_regular_file(r->fd) && has_mark(r, BYTES(SCOPE_BUG_LINE));
+	return is_regular_file(r->fd) && has_line_with(r, BYTES("\n" RELEASE_PREFIX));
 }
 
 /* Reads on until it is known whether a manifest follows the line, so that the answer does not depend on

@@ -74,12 +74,20 @@ static bool read_line(struct resolver *r, struct bytes line, struct buf *err)
 	return true;
 }
 
+/* The result has no `||`, so an `exit` that takes the last status must say which it means.  After a filter it
+ * has that of `run`, which rejects it (line_reader_check_exit). */
+static struct bytes explicit_exit(const struct resolver *r)
+{
+	if (r->reader.follows_filter)
+		return BYTES("exit 2");
+	return r->ignores_status ? BYTES("exit") : BYTES("exit $?");
+}
+
 /* The line's recorded output goes with its first command. */
 static void add_command(struct resolver *r, struct scope_item it, const struct command_line *l)
 {
-	/* The result has no `||`, so its `exit` must say which status it means. */
 	if (r->reader.has_quit && script_status_uses_last(&r->reader)) {
-		it.text = r->ignores_status ? BYTES("exit") : BYTES("exit $?");
+		it.text = explicit_exit(r);
 	} else if (l->text.p != it.text.p) {
 		char *text = memcpy(xmalloc_unscanned(l->text.n + 1), l->text.p, l->text.n);
 

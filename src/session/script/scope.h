@@ -45,8 +45,6 @@ struct scope_item {
 
 /* Returns true if the item is a `say` command. */
 bool scope_item_is_say(const struct scope_item *it);
-/* `run` checks a file with such a line after each event, because checks cannot begin later. */
-#define SCOPE_BUG_LINE "\nbug "
 
 struct scope {
 	const char *name;  /* for messages */

@@ -45,6 +45,8 @@ void transcript_note_reject(struct transcript_note *n, size_t line)
 {
 	if (n->running == line)
 		n->running = 0;
+	if (n->ignored_hosts.ranges[0].last == line)
+		n->ignored_hosts = (struct line_list){0};
 }
 
 void transcript_note_output(struct transcript_note *n, struct bytes output)

@@ -39,7 +39,7 @@ struct transcript_note {
 	struct line_list without_password;    /* commands that lacked a line of their password */
 	struct line_list command_as_password; /* commands whose password looks like a command */
 	struct line_list prompts_as_password; /* commands whose password is etcdctl's prompts */
-	struct line_list ignored_hosts;	      /* only the first; see line_reader_ignores_host */
+	struct line_list ignored_hosts;	      /* only the first; see container_chooses_member */
 	size_t lost_commands; /* the number of password lines that look like commands */
 	struct buf lookalike; /* the warning about the first line with one (pasted_lookalikes) */
 	struct line_list lookalikes;
@@ -53,7 +53,7 @@ void transcript_note_free(struct transcript_note *n);
 
 /* Reports that the commands of a line begin. */
 void transcript_note_run(struct transcript_note *n, size_t line, enum line_prompt prompt);
-/* Takes that report back, if it was the latest. */
+/* Takes that report back, if it was the latest, and any note on the line's container. */
 void transcript_note_reject(struct transcript_note *n, size_t line);
 /* Reports what they have printed; the text is copied. */
 void transcript_note_output(struct transcript_note *n, struct bytes output);

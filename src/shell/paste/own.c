@@ -365,8 +365,11 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 	}
 	r->s = all;
 	out->text.n = from;
-	return pasted_cut_words(r) &&
-	       (!is_strict(r) || pasted_in_program(r) || check_quoting(r, all)) &&
+	if (!pasted_cut_words(r))
+		return false;
+	struct bytes command = {all.p, all.n - r->s.n};
+
+	return (!is_strict(r) || pasted_in_program(r) || check_quoting(r, command)) &&
 	       pasted_put_command(r, r->p, r->words.n && pasted_is_etcdctl(pasted_word(r, 0)),
 				  &out->text);
 }

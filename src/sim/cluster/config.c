@@ -363,12 +363,11 @@ static const struct field fields[] = {
     {.s = {.name = "check",
 	   .fallback = "off",
 	   .default_by_mode = true,
-	   .meaning = "When the invariants are checked: never (off), after each event (step), or "
-		      "at the end of the script (end).",
-	   .values = "off|step|end"},
+	   .meaning = "When the invariants are checked: never (off), or after each event (step).",
+	   .values = "off|step"},
      .type = CHOICE,
      AT(check),
-     .choices = {{"off", CHECK_OFF}, {"step", CHECK_STEP}, {"end", CHECK_END}}},
+     .choices = {{"off", CHECK_OFF}, {"step", CHECK_STEP}, {"end", CHECK_STEP}}},
     /* The last NHIDDEN rows are not shown to users. */
     {.s = {.name = "fault-model", /* see session/script/served.h */
 	   .fallback = "etcd",
@@ -571,6 +570,19 @@ static void describe_valid(struct buf *out, const struct field *f, const char *v
 		put_expected(out, f->s.values);
 }
 
+static void set_version(struct config *c, uint32_t version)
+{
+	c->etcd_version = c->pinned_version ? c->pinned_version : version;
+	if (!c->snapshot_count_given)
+		c->snapshot_count = etcd_release(c->etcd_version)->snapshot_count;
+}
+
+void config_pin_version(struct config *c, uint32_t version)
+{
+	c->pinned_version = version;
+	set_version(c, version);
+}
+
 bool config_set(struct config *c, const char *name, const char *value, struct buf *err)
 {
 	int i = config_find(name);
@@ -589,10 +601,11 @@ bool config_set(struct config *c, const char *name, const char *value, struct bu
 		describe_valid(err, &fields[i], value);
 		return false;
 	}
-	store(c, &fields[i], v);
+	if (fields[i].offset == offsetof(struct config, etcd_version))
+		set_version(c, (uint32_t)v);
+	else
+		store(c, &fields[i], v);
 	c->snapshot_count_given |= fields[i].offset == offsetof(struct config, snapshot_count);
-	if (fields[i].offset == offsetof(struct config, etcd_version) && !c->snapshot_count_given)
-		c->snapshot_count = etcd_release(c->etcd_version)->snapshot_count;
 	return true;
 }
 
@@ -607,6 +620,15 @@ bool config_check(const struct config *c, struct buf *err)
 	return false;
 }
 
+/* Returns the first of the value's names. */
+static const char *choice_name(const struct field *f, int64_t value)
+{
+	for (int i = 0; i < 4 && f->choices[i].name; i++)
+		if (f->choices[i].value == value)
+			return f->choices[i].name;
+	return "";
+}
+
 void config_get(const struct config *c, const char *name, struct buf *out)
 {
 	const struct field *f = &fields[config_find(name)];
@@ -617,9 +639,7 @@ void config_get(const struct config *c, const char *name, struct buf *out)
 		buf_puts(out, v ? "on" : "off");
 		break;
 	case CHOICE:
-		for (int i = 0; i < 4 && f->choices[i].name; i++)
-			if (f->choices[i].value == v)
-				buf_puts(out, f->choices[i].name);
+		buf_puts(out, choice_name(f, v));
 		break;
 	case MEMBER:
 		if (v)

@@ -15,12 +15,13 @@
 enum { MEMBERS_MAX = 9 };
 
 /* When what etcd promises is checked (sim/invariants/check.h). */
-enum check_when { CHECK_OFF, CHECK_STEP, CHECK_END };
+enum check_when { CHECK_OFF, CHECK_STEP };
 
 struct config {
 	uint32_t members; /* 1..9 */
 	uint64_t seed;
-	uint32_t etcd_version; /* etcd/api/version.h */
+	uint32_t etcd_version;	 /* etcd/api/version.h */
+	uint32_t pinned_version; /* not a setting: see config_pin_version; 0: none */
 	bool pre_vote, check_quorum;
 	uint32_t heartbeat_ms, election_ms;
 	enum leader_send leader_send;
@@ -88,6 +89,8 @@ const struct setting *config_setting(size_t i);
 int config_find(const char *name);
 /* Sets by name.  False: *err gets one message that says what would be right. */
 bool config_set(struct config *c, const char *name, const char *value, struct buf *err);
+/* Sets the etcd version, and makes config_set ignore any other from now on, also in copies of `c`. */
+void config_pin_version(struct config *c, uint32_t version);
 /* Do the settings fit together?  False: *err says which do not and what would be right. */
 bool config_check(const struct config *c, struct buf *err);
 /* The present value as it would be typed. */

@@ -78,6 +78,11 @@ class Redirections(Lines):
         self.assert_rejected_if_typed([r'put k "a\nb" >/dev/null', r'put k a\\b > /dev/null', 'put k ${U:-5} &>/dev/null',
                                        r'put >/dev/null k "a\tb"', r'put "k\x31" <<< v', 'put k #fff >/dev/null'], 'selects shell quoting')
 
+    def test_a_separator_may_follow_a_redirection_directly(self):
+        _, _, store = self.type('put k1 1 >/dev/null;put k2 2', 'put k3 3 > /dev/null;put k4 4 2>&1;put k5 5')
+        self.assertEqual(store, {'k1': '1', 'k2': '2', 'k3': '3', 'k4': '4', 'k5': '5'})
+        self.assert_rejected_if_typed([r'put k "a\nb" >/dev/null;put g 2'], 'selects shell quoting')
+
     def test_words_that_agree_are_accepted(self):
         _, _, store = self.type('V=v', 'put k1 "a $V" >/dev/null', r'etcdctl put k2 "a\nb" >/dev/null', 'put k3 @repeat(2,x) > /dev/null 2>&1',
                                 'put k4 <<< x', 'put k5 <<EOF', 'y', 'EOF', 'put k6 1 >/dev/null && put k7 "\\x41"')
@@ -163,8 +168,7 @@ class Others(Lines):
                                     'docker exec etcd3 etcdctl --endpoints=S1 put k3 1', 'docker exec -e ETCDCTL_ENDPOINTS=S2 etcd3 etcdctl put k4 1')
         self.assertEqual(list(store), ['k1', 'k2', 'k3', 'k4'])
         self.assertNotIn('container', shown)
-        self.assertEqual(self.store('kill S3', lines[0]), {'k': 'v'})
-        self.assertIn('host in line 2 is ignored', self.script('kill S3', lines[0]).stderr)
+        self.assertEqual(self.store('kill S3', lines[0], OLD), {'k': 'v'})
 
     def test_a_delayed_kill_of_a_client(self):
         lines = ['kill A --at=commit', 'kill --at send r1', 'kill A --power --at=nonsense']

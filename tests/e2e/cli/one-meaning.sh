@@ -42,27 +42,28 @@ expect() # ways, status, text of the output
 
 # A late bug.
 script 'put a 0' 'bug commit-half' 'put a 1'
-expect 'run source repl demo' 1 'Committed Is Durable is broken'
+expect 'run pipe source repl demo' 1 'Committed Is Durable is broken'
 piped repl 'source f.scope' 'save violated.scope'
 piped 'run --update violated.scope'
 is '--update of a violation' "$status" 1
 has violated.scope '| Committed Is Durable is broken'
-expect pipe 2 'set check step'
-script 'set check step' 'put a 0' 'bug commit-half' 'put a 1'
-expect pipe 1 'is broken'
-script 'put a 0; bug commit-half' 'put a 1' new
-expect 'source repl demo' 1 'is broken'
-expect 'run update' 2 'set check step'
+for late in 'put a 0; bug commit-half' 'put a 0
+bu commit-half'; do
+	script "$late" 'put a 1' new
+	expect 'run pipe source repl demo update' 1 'is broken'
+done
+rm f.scope
+piped repl 'lease grant 100' 'bu lease-kept --continue' 'save f.scope'
+expect 'run pipe source repl demo update' 0
 script 'put a 0' bug 'bug --off' 'put a 1'
 expect 'run pipe' 0
-script 'put debug bug' 'set check'
-expect run 0 end
+for setting in version 'set check end' 'new --check=end'; do
+	script "$setting" 'set check' check
+	piped 'run --check=end f.scope'
+	is "the mode after $setting" "$(grep -c -e '^step$' -e '^all rules hold' out)" 2
+done
 script 'put a 0' 'bug commit-half --continue' 'put a 1'
 expect 'run source repl demo' 0
-# The look-ahead reads a long file to its end, and the run then continues where it was.
-{ yes "# $(printf %0100d 0)" | head -n 12000 && printf '%s\n' 'put a 0' 'bug commit-half' 'put a 1'; } >f.scope
-piped 'run f.scope'
-is 'a long file with a late bug' "$status $(head -n 1 out)" '1 OK'
 # Checks do not end after some number of events.
 script 'wait 3000' 'bug commit-half' 'put a 1'
 expect run 1 'is broken'
@@ -91,6 +92,13 @@ for passed_on in ' || exit' '; exit' '; exit $?'; do
 	script "lease revoke 77$passed_on" 'put a 1'
 	expect 'run pipe source repl demo' 1
 done
+for exit in '; exit' '
+exit $?'; do
+	script "get a | grep zzz$exit"
+	expect 'run pipe source repl demo' 2
+done
+script 'get a | grep zzz; exit 3'
+expect 'run pipe source repl demo' 3
 script 'lease revoke 77 || true' 'exit $?'
 expect 'run source repl demo' 0
 for excused in 'partition S9 || true' 'partition S9 || put a 1' 'partition S9
@@ -118,6 +126,11 @@ for set_up in 'kube on' version 'grpc-proxy start'; do
 	script "$set_up" '#? q' 'lock L &' 'interrupt r1'
 	expect 'run source pipe' 0
 done
+
+# The search for a question reads a long file to its end, and the run then continues where it was.
+{ yes "# $(printf %0100d 0)" | head -n 12000 && printf '%s\n' 'put a 0 &' '#? q' 'put a 1 &'; } >f.scope
+piped 'run f.scope'
+is 'a long file with a late question' "$status $(tr '\n' , <out)" '0 OK,r1: OK,'
 
 # A recording gets its first question.
 script 'put a 1' 'lock L &' 'lock L &' 'kill r2' 'wait 12' 'get L --prefix --keys-only'

@@ -27,6 +27,10 @@ for front_end in repl --plain; do
 			failover.scope >"asked/$question.scope"
 	done
 	verifies 'with a question' asked '0 7 passed, 0 failed'
+	for version in 3.4 3.5 3.6; do
+		try run --verify --etcd=$version asked failover.scope
+		is "on etcd $version" "$status $(cat out)" '0 8 passed, 0 failed'
+	done
 
 	# A put and a question, each before every command.
 	for put in $lines; do
@@ -47,6 +51,26 @@ for change in 's/holder  B/holder  A/' 's/S2 is the leader/S3 is the leader/'; d
 	sed "$change" failover.scope >ci/changed.scope
 	verifies "$change" ci '1 49 passed, 1 failed'
 done
+
+# --etcd overrides every way to name a version.
+for naming in 'put k v' 'set etcd 3.6' 'new --etcd=3.6' 'new --etcd 3.4' 'set etcd 3.6; new' 'set history on; new --etcd=3.6; put k v; back'; do
+	printf '%s\n' "$naming" 'version | head -1' >v.scope
+	try run --etcd=3.5 v.scope
+	is "--etcd=3.5 with $naming" "$status $(tail -1 out)" '0 etcdctl version: 3.5.16'
+	try run --update v.scope
+	try run --verify --etcd=3.5 v.scope
+	is "--verify --etcd=3.5 with $naming" "$status $(grep '^+|' out)" '1 +| etcdctl version: 3.5.16'
+done
+printf '%s\n' 'set etcd 3.6' 'set snapshot-count' >v.scope
+try run --etcd=3.4 v.scope
+is "the pinned version's default" "$(cat out)" 100000
+for other in --update --transcript --grade; do
+	try run --etcd=3.5 $other v.scope
+	is "--etcd with $other" "$status $(cat out)" '2 '
+	has err '--etcd cannot be combined'
+done
+try run --verify --etcd=3.7 v.scope
+has err 'expected 3.4, 3.5 or 3.6'
 
 session() # options, lines; leaves s.scope
 {

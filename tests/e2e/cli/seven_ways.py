@@ -20,12 +20,14 @@ PLAIN = ["put a {n}", "put b $A", "put $B {n}", "del a", "get a", "lease grant 6
          "put a {n} && put d {n}"]
 FEATURES = {
     "clients": ["lock L &", "lock L &", "elect E v{n} &", "kill r{r}", "interrupt r{r}", "terminate r{r} || true", "kill r{r} --power"],
-    "named clients": ["as c{n} lock L &", "as c{n} lock L &", "interrupt c{r}", "kill c{r} || true"],
+    "named clients": ["as c{n} lock L &", "as c{n} lock L &", "interrupt c{r}", "kill c{r} || true", "as c{n} put c {n} &"],
     "questions": ["#? Why {n}?", "#?"],
     "variables": ["A=a{n}", "B=/b{n}", "unset A", "export A={n}"],
     "exports": ["export ETCDCTL_ENDPOINTS=S2", "export ETCDCTL_ENDPOINTS=S3", "unset ETCDCTL_ENDPOINTS"],
     "bugs": ["bug commit-half", "bug commit-half; put e {n}", "bug watch-from-last-seen", "bug --off"],
     "rejected lines": ["partition S9", "partition S9 || true", "wait x", "kill S8 || put handled {n}", "partition S9\n| Error: recorded"],
+    "containers": ["docker exec e3 etcdctl put f {n}", "ssh n2 ETCDCTL_ENDPOINTS=S2 etcdctl put g {n}", "docker exec e3 etcdctl defrag",
+                   "docker exec -e ETCDCTL_ENDPOINTS=127.0.0.1:2379 e3 etcdctl put h {n}", "net S3 --delay=1ms", "heal"],
     "clusters": ["new", "new --members=5"],
 }
 
@@ -39,7 +41,7 @@ def random_script(rng):
     for n in range(1, rng.randint(5, 16)):
         line = rng.choice(rng.choice(groups))
         lines.append(line.format(n=n, r=rng.randint(1, 4)))
-    return lines
+    return [*lines, "version"]  # a script of assignments alone does not open
 
 
 def text(lines):
@@ -81,10 +83,11 @@ def run_all(lines):
 
 
 def state(output, has_numbers):
-    """Returns the probe's response and, unless the set-up has taken numbers, the running commands."""
+    """Returns the probe's response the named clients and, unless the set-up has taken numbers, all running commands."""
     responses = re.findall(r'(?m)^\{"header".*', output)
     jobs = re.findall(r"(?m)^r(\d+) +((?:acquired|waiting|pending) .*)", output)
-    names = jobs if has_numbers else []
+    clients = sorted(re.findall(r"(?m)^(?:r\d+|-) +((?:acquired|waiting|pending) +as .*)", output))
+    names = jobs if has_numbers else [], clients
     return json.loads(responses[-1]) if responses else None, names
 
 
@@ -94,14 +97,32 @@ def may_reject(way, lines, output):
     set_up, question, _ = script.partition("#?")
     request = r"(?m)^(kill|interrupt|terminate) r\d"
     takes_numbers = re.search(r"(?m)^(as \w+ )?(put|get|del|lease|lock|elect|watch|bug .*; put|kill .* put) ", set_up)
-    if "`as NAME`" in output and question and way in ("pipe", "source"):
-        return re.search(request, script if takes_numbers else set_up)
-    return "`set check step`" in output and way == "pipe" and re.search(r"\nbug \w", script)
+    return "`as NAME`" in output and question and way in ("pipe", "source") and re.search(request, script if takes_numbers else set_up)
+
+
+def labels(output):
+    """Returns the lines that named clients have printed in the background."""
+    return re.findall(r"(?m)^c\d+: .*", output)
+
+
+def container_differences(lines, results, rejection):
+    """The ways that run a script as they read it reject the same line.  The others open it whole, with a note."""
+    for way in ("pipe", "update", "source"):
+        status, output = results[way]
+        if status != 2 or (rejection not in output and not may_reject(way, lines, output)):
+            yield f"{way} exits with {status}, and should reject line{rejection}:\n{output}"
+    for way in ("repl", "demo"):
+        if "the container or host in line" not in results[way][1]:
+            yield f"{way} has no note on the container:\n{results[way][1]}"
 
 
 def differences(lines):
     results = run_all(lines)
     status, expected = results.pop("run")
+    container = re.search(r":\d+: a container or host .*", expected)
+    if container:
+        yield from container_differences(lines, results, container[0])
+        return
     violation = re.search(r"(?m)^.* is broken: .*", expected)
     has_set_up = any(line.startswith("#?") for line in lines)
     if not violation and not state(expected, True)[0]:
@@ -112,7 +133,7 @@ def differences(lines):
         if way == "restore":  # only the probe counts
             allowed = {0, 1} if violation else {0}
         elif violation:  # `run` ends there, so a later line may be rejected only in the other ways.
-            allowed = {1, 2} if status == 2 or "Error: " in output else {1}
+            allowed = {1, 2} if status == 2 or "Error: " in output or "a container" in output else {1}
         else:
             allowed = {0} if way == "update" else {status}  # --update records an error
         if got_status not in allowed:
@@ -120,6 +141,8 @@ def differences(lines):
         has_numbers = not has_set_up or way not in ("pipe", "source")
         if violation and way != "restore" and violation[0] not in output:
             yield f"{way} lacks: {violation[0]}"
+        if not violation and way in ("pipe", "update", "source") and labels(output) != labels(expected):
+            yield f"{way} prints {labels(output)} instead of {labels(expected)}"
         if not violation and state(output, has_numbers) != state(expected, has_numbers):
             yield f"{way} leaves {state(output, has_numbers)} instead of {state(expected, has_numbers)}"
 

@@ -55,7 +55,7 @@ try run --verify a.scope
 is 'a file without bytes' "$status $(cat out)" '2 0 passed, 1 failed'
 gives 0 0 '# Exercise: Write - a key' '#! exercise write' '#! goal value a = 1'
 
-# `run` checks invariants at the end, and `repl` after each event.
+# `check` verifies in a script that `repl` has continued.
 for line in check 'put b 1; check' 'check && put b 1'; do
 	printf '%s\n' 'put a 1' "$line" >checked.scope
 	rm -f saved.scope

@@ -16,6 +16,7 @@ try run --verify d/
 is 'before the update' "$status $(tail -1 out)" '1 0 passed, 5 failed'
 is 'the order' "$(sed -n 's/: nothing recorded.*//p' out | tr '\n' ' ')" \
 	'd/B.scope d/a.scope d/named.scope/e.scope d/sub/deep/c.scope d/z.scope '
+is 'the skipped links' "$(sed -n 's/^etcdscope: //; s/: note: this link to a directory was skipped.*//p' err | tr '\n' ' ')" 'd/linked d/linked.scope '
 try run --update d
 is 'the update' "$status $(cat d/.h.scope d/.hidden/i.scope d/notes.txt | tr '\n' ,)" '0 put k v,put k v,no script,'
 try run --verify d d/a.scope other
@@ -47,6 +48,12 @@ for mode in --verify --update; do
 done
 try run other
 is 'printing a directory' "$status" 2
+try run --verify --endpoints=http://127.0.0.1:1 other
+is 'a directory for a real cluster' "$status" 2
+has err 'other is a directory: run --endpoints takes one script'
+
+try run --verify d/linked
+is 'a link as an operand' "$status $(cat out err)" '0 1 passed, 0 failed'
 
 # Each rejected option has a line that replaces it.
 advises() # option, line, the options that remain

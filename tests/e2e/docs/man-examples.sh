@@ -49,7 +49,7 @@ for typed in [0-9]*.typed; do
 	is "$typed" "$(etcdscope repl <"$typed" 2>&1)" "$(cat "${typed%typed}shown")"
 done
 for script in [0-9]*.scope; do
-	if grep -q '^|' "$script"; then verify=--verify=all; else verify=--check=end; fi
+	if grep -q '^|' "$script"; then verify=--verify=all; else verify=--check=step; fi
 	etcdscope run $verify "$script" >out 2>&1 || complain "$(cat "$script" out)"
 done
 for page in kubernetes.7 kubectl.7; do

@@ -53,13 +53,16 @@ static void report_pending(struct result *r)
 }
 
 /* A person may be looking at the past, which a test's command must not change. */
-static void run_line(struct serving *sv, const struct command_line *l, struct result *r)
+static void run_line(struct serving *sv, const struct line_reader *reader, struct result *r)
 {
+	const struct command_line *l = &reader->command;
 	struct player *p = sv->feed.player;
 	uint64_t lines = sv->activity.total;
 
 	if (!player_is_at_end(p))
 		player_seek(p, player_end(p));
+	if (!line_reader_check_host(reader, player_shell(p), &r->err))
+		return;
 	uint64_t next_call = serving_world(sv)->next_call;
 	enum session_result result = person_types(sv, l, &r->out, &r->err);
 	if (result == SESSION_SCREEN) {
@@ -94,7 +97,7 @@ static void run_text(struct serving *sv, struct bytes text, struct result *r)
 	else if (reader.has_quit && reader.command.nargs)
 		buf_puts(&r->err, "quit takes no status in ctl");
 	else
-		run_line(sv, &reader.command, r);
+		run_line(sv, &reader, r);
 	line_reader_free(&reader);
 }
 
