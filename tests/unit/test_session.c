@@ -272,7 +272,8 @@ static void a_demo_with_commands_typed_into_it_is_restored(void **state)
 	player_step(session_player(s));
 	assert_exec(s, "kill S3", "");
 	assert_exec(s, "why",
-		    "There is no error from the cluster to explain, and nothing is held up.\n");
+		    "There is no error from the cluster to explain, and nothing is held up.\n"
+		    "In force: `kill S3`.\n");
 	uint64_t hash = hash_of(s);
 	size_t end = player_end(session_player(s)).input;
 	session_abandon(s);

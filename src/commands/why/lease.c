@@ -73,15 +73,13 @@ static const struct call *failed_keep_alive(const struct account *a, int64_t lea
 	return NULL;
 }
 
-/* Says what held a keep-alive that was sent during the lease's last countdown; false if nothing did. */
+/* Says that a keep-alive failed during the lease's last countdown.  Returns whether it names what held it. */
 static bool put_held_keep_alive(struct buf *out, const struct call *c, const struct lease_end *end)
 {
-	if (!c || !c->obstacle.kind || c->end_ms <= end->renewal->ms ||
-	    c->start_ms > end->expiry->ms)
+	if (!c || c->end_ms <= end->renewal->ms || c->start_ms > end->expiry->ms)
 		return false;
 	buf_printf(out, "A later keep-alive, sent to %s, failed. ", address_name(call_address(c)));
-	why_put_obstacle(out, NULL, c->obstacle, PAST);
-	return true;
+	return why_put_obstacle(out, NULL, c->obstacle, PAST);
 }
 
 /* Completes a sentence whose subject is a keep-alive (account_denied_keep_alive). */
@@ -344,6 +342,21 @@ static struct obstacle keep_alive_obstacle(const struct shell *s, int64_t lease)
 	return obstacle;
 }
 
+/* Whether a request that the obstacle holds may succeed without any repair. */
+static bool only_delays(struct obstacle o)
+{
+	switch (o.kind) {
+	case OBSTACLE_DISK:
+	case OBSTACLE_BEHIND:
+	case OBSTACLE_LINK_LOSSY:
+	case OBSTACLE_LINK_SLOW:
+	case OBSTACLE_LINK_RESEND:
+		return true;
+	default:
+		return o.kind == OBSTACLE_NO_QUORUM && o.slow;
+	}
+}
+
 bool why_keep_alive_is_held(struct buf *out, const struct shell *s, const struct job *j)
 {
 	int64_t lease = recipe(j) ? job_renewed_lease(j) : 0;
@@ -356,7 +369,8 @@ bool why_keep_alive_is_held(struct buf *out, const struct shell *s, const struct
 	if (!obstacle.kind || obstacle.kind == OBSTACLE_ENDPOINT)
 		return false;
 	why_put_job_name(out, j);
-	buf_printf(out, " cannot renew lease %" PRIx64 ". ", (uint64_t)lease);
+	buf_printf(out, " %s renew lease %" PRIx64 ". ",
+		   only_delays(obstacle) ? "is waiting to" : "cannot", (uint64_t)lease);
 	return why_put_obstacle(out, s->w, obstacle, PRESENT);
 }
 

@@ -96,6 +96,7 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 	    [OBSTACLE_LINK_CUT] = {"is cut", "was cut"},
 	    [OBSTACLE_LINK_LOSSY] = {"is losing packets", "was losing packets"},
 	    [OBSTACLE_LINK_SLOW] = {"is slow", "was slow"},
+	    [OBSTACLE_LINK_RESEND] = {"has yet to resend", "had yet to resend"},
 	};
 
 	if (o.kind == OBSTACLE_NONE)
@@ -111,6 +112,9 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 		put_forward(out, o, phrases[o.kind][o.forward == FORWARD_LOST ? PAST : tense]);
 	else if (o.kind == OBSTACLE_NO_QUORUM)
 		put_no_quorum(out, w, o, tense);
+	else if (o.kind == OBSTACLE_LINK_RESEND)
+		buf_printf(out, "TCP %s a lost packet from %s to %s", phrases[o.kind][tense],
+			   end_name(o.from), end_name(o.address));
 	else if (o.kind >= OBSTACLE_LINK_CUT)
 		buf_printf(out, "The link from %s to %s %s", end_name(o.from), end_name(o.address),
 			   phrases[o.kind][tense]);
@@ -150,7 +154,8 @@ static bool is_named_by(const struct active_fault *f, struct obstacle o)
 	       (o.kind && o.kind <= OBSTACLE_PAUSED && o.address == f->address);
 }
 
-void why_put_faults(struct buf *out, const struct account *a, struct obstacle named)
+static void put_faults(struct buf *out, const struct account *a, struct obstacle named,
+		       bool with_repaired)
 {
 	enum { SHOWN = 4 };
 	const char *shown[SHOWN];
@@ -159,7 +164,8 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 
 	for (size_t i = 0; i < a->faults.n; i++) {
 		const struct active_fault *f = &a->faults.v[i];
-		bool is_new = f->command && !f->is_obsolete && !is_named_by(f, named);
+		bool is_new = f->command && !f->is_obsolete && !is_named_by(f, named) &&
+			      (with_repaired || !f->is_repaired);
 
 		for (size_t k = 0; k < count; k++)
 			is_new &= shown[k] != f->command;
@@ -177,6 +183,20 @@ void why_put_faults(struct buf *out, const struct account *a, struct obstacle na
 		has_label |= active_fault_is_slow_disk(f);
 	}
 	buf_puts(out, count ? ". " : "");
+}
+
+void why_put_faults(struct buf *out, const struct account *a, struct obstacle named)
+{
+	put_faults(out, a, named, true);
+}
+
+void why_put_fault_line(struct buf *out, const struct account *a)
+{
+	size_t start = out->n;
+
+	put_faults(out, a, (struct obstacle){0}, false);
+	if (out->n > start)
+		why_end_line(out);
 }
 
 void why_put_undo(struct buf *out, const struct shell *s)

@@ -56,17 +56,22 @@ static unsigned end_line(struct buf *out, bool has_text)
 	return has_text;
 }
 
-static bool put_own_exit(struct buf *out, const struct shell *s, const struct member *m)
+bool why_put_own_exit(struct buf *out, const struct member *m)
 {
-	bool is_explained =
-	    m->refusal && s->explanation.is_error && shell_last_error(s).cause.member == m->number;
-
-	if (!m->failure || m->condition != MEMBER_DOWN || is_explained)
+	if (!m->failure || m->condition != MEMBER_DOWN)
 		return false;
 	buf_printf(out, "S%u exited by itself: ", m->number);
 	text_safe(out, bytes_of(m->failure), false);
 	buf_puts(out, "\n`why` followed by that text looks up the cause and the fix.");
 	return true;
+}
+
+static bool put_unexplained_exit(struct buf *out, const struct shell *s, const struct member *m)
+{
+	bool is_explained =
+	    m->refusal && s->explanation.is_error && shell_last_error(s).cause.member == m->number;
+
+	return !is_explained && why_put_own_exit(out, m);
 }
 
 bool why_pending(struct buf *out, const struct shell *s)
@@ -80,7 +85,7 @@ bool why_pending(struct buf *out, const struct shell *s)
 	unsigned lines = end_line(out, !is_explained && is_older && put_abandoned_lease(out, s));
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++)
-		lines += end_line(out, put_own_exit(out, s, world_member(s->w, i)));
+		lines += end_line(out, put_unexplained_exit(out, s, world_member(s->w, i)));
 	for (size_t i = s->bg.n; i > 0 && lines < LINES_MAX; i--) {
 		const struct job *j = s->bg.v[i - 1];
 

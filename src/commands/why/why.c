@@ -11,6 +11,7 @@
 #include "shell/paste/paste.h"
 #include "commands/etcdctl/recipe.h"
 #include "commands/simulator/own_faults.h"
+#include "commands/why/election.h"
 #include "commands/why/last_error.h"
 #include "commands/why/story/narrative.h"
 #include "commands/why/vacancy.h"
@@ -298,17 +299,33 @@ static bool explain_lease(const struct shell *s, struct bytes text, struct buf *
 	return true;
 }
 
+/* `why leader` and `why S3`.  Returns false for any other text, and if the store has no Raft. */
+static bool explain_member(const struct shell *s, struct bytes name, struct buf *out)
+{
+	if (s->w->sole_endpoint)
+		return false;
+	if (bytes_is(name, "leader"))
+		why_put_leader(out, s);
+	else if (command_member(s->w, name))
+		why_put_member_state(out, s, command_member(s->w, name));
+	else
+		return false;
+	return true;
+}
+
 static void explain_argument(struct shell *s, struct job *j, struct bytes text, struct buf *out)
 {
-	if (explain_lease(s, text, out) || explain_named(s, text, out))
+	if (explain_lease(s, text, out) || explain_member(s, text, out) ||
+	    explain_named(s, text, out))
 		return;
 	if (background_named(s, text).count)
 		background_reject(s, j, text);
 	else if (!error_text_explain(text, out, ""))
-		buf_puts(
+		buf_printf(
 		    out,
-		    "`why` takes a watcher (w1), a background command (r2), a running client's "
-		    "name, a lease (lease 1) or the text of an error.\n");
+		    "`why` takes %sa watcher (w1), a background command (r2), a running client's "
+		    "name, a lease (lease 1) or the text of an error.\n",
+		    s->w->sole_endpoint ? "" : "`leader`, a member (S1), ");
 }
 
 /* The members' state is not known, so the cluster's own errors are looked up by their text. */
@@ -356,9 +373,11 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (v)
 		put_broken_rule(out, s->w, v);
 	explain_last(s, out);
-	if (out->n == start)
+	if (out->n == start) {
 		buf_printf(out, "There is no error from the cluster to explain%s.\n",
 			   quorum_clause(s, NULL));
+		why_put_fault_line(out, &s->account);
+	}
 	if (kube_last_advice(s->w) &&
 	    (!s->last_error.n || s->status_before == STATUS_OK ||
 	     (s->last_error_row && row_asks_api_server(s->last_error_row))))
@@ -372,13 +391,16 @@ const struct command_row cmd_why = {
     .name = "why",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "why [<watcher> | <request> | <client> | lease <ID> | <text>]",
+    .usage = "why [leader | <member> | <watcher> | <request> | <client> | lease <ID> | <text>]",
     .summary = "Explains the last error, and what is waiting or silent now",
     .description =
+	"`why leader` says who leads, since when and why, or why nobody does. `why S3` says what "
+	"state "
+	"that member is in, and what holds it. "
 	"`why w1` explains one watcher, `why r2` one background command, and `why lease 1` one "
 	"lease. With any other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
-    .arguments = "@watcher|@job",
+    .arguments = "@peer|@watcher|@job",
     .takes_text = true,
     .run = why_run,
 };

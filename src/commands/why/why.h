@@ -125,6 +125,9 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 /* Appends "In force: `disk S1 --delay=2s`. ", without the faults that `named` states; nothing if
  * none is left. */
 void why_put_faults(struct buf *out, const struct account *a, struct obstacle named);
+/* Appends that sentence as a line, for an answer that explains no failure.  It omits a log that has been
+ * repaired, and appends nothing if no fault is left. */
+void why_put_fault_line(struct buf *out, const struct account *a);
 /* Appends "Undo the faults with `disk S1 --reset`. "; nothing if no fault can be undone. */
 void why_put_undo(struct buf *out, const struct shell *s);
 
@@ -218,6 +221,9 @@ bool why_interrupted_lock(struct buf *out, const struct shell *s, const struct c
 /* Appends why `lock` or `elect` has lost the lease of its session.  Returns whether an outage may
  * be the cause, which is false if a client revoked the lease. */
 bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease);
+/* Appends the fatal error of a member that has exited by itself, without a final newline.  Returns false,
+ * and appends nothing, for any other member. */
+bool why_put_own_exit(struct buf *out, const struct member *m);
 /* Appends a line for each member that has exited by itself, for a lease that its client has given
  * up, and for the newest blocked background commands and watchers.  Returns false if there is
  * none. */

@@ -137,9 +137,6 @@ void server_hold_snapshot(struct member *m, struct server_env *env, const struct
 void server_applied_all(struct member *m, struct server_env *env);
 
 /* ready.c */
-/* Returns the commit index as of the last Ready (etcd: getCommittedIndex).  Raft's own may be higher,
- * because Raft handles messages while the server waits for an fsync. */
-uint64_t server_commit_seen(const struct member *m);
 /* The process cannot go on: the world ends it after this event. */
 void server_fail(struct member *m, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* An entry or a snapshot has been applied, for which sending may wait. */

@@ -531,6 +531,9 @@ uint64_t server_commit_index(const struct member *m);
 /* The last entry that it knows to be committed.  The hard state of a member that is down may lag
  * behind what it has applied. */
 uint64_t server_committed(const struct member *m);
+/* Returns the commit index as of the last Ready (etcd: getCommittedIndex).  Raft's own may be higher,
+ * because Raft handles messages while the server waits for an fsync. */
+uint64_t server_commit_seen(const struct member *m);
 
 /* Bytes of a database file that holds rows of this many bytes.  An estimate: an empty bbolt file,
  * and a page for each 4096 of rows. */

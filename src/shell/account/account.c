@@ -22,6 +22,7 @@ void account_init(struct account *a, const struct world *w)
 	a->next_record = w->trace ? w->trace->end : 0;
 	a->cluster = w->cluster;
 	a->newest_commit.apply.index = newest_member(w)->applied;
+	leadership_init(&a->leadership, w);
 }
 
 void account_begin(struct account *a, const struct world *w, struct command_start start,
@@ -338,6 +339,8 @@ static void read_record(struct account *a, const struct world *w, const struct t
 		if (r->msg.type == MSG_PROP)
 			read_lost_writes(a, w);
 		vote_round_read(&a->command.votes, r);
+		if (r->kind == TRACE_RECV)
+			leadership_read_receipt(&a->leadership, r);
 		return;
 	case TRACE_EVENT:
 		if (is_users_watcher(w, r->delivery.watcher))
@@ -362,6 +365,7 @@ static void read_record(struct account *a, const struct world *w, const struct t
 		break;
 	case TRACE_ROLE:
 		read_role(a, r);
+		leadership_read(&a->leadership, w, r);
 		break;
 	case TRACE_LEASE:
 		if (r->lease.news == LEASE_RENEWED)
@@ -369,6 +373,7 @@ static void read_record(struct account *a, const struct world *w, const struct t
 		break;
 	case TRACE_FAULT:
 		read_fault(a, r);
+		leadership_read(&a->leadership, w, r);
 		if (fault_row(r->fault.kind)->effect != FAULT_LEAVES)
 			active_faults_update(&a->faults, w, NULL);
 		break;

@@ -11,6 +11,7 @@
 
 #include "shell/account/active_faults.h"
 #include "shell/account/error_cause.h"
+#include "shell/account/leadership.h"
 #include "shell/account/lease_history.h"
 #include "shell/account/vote_round.h"
 #include "sim/cluster/world.h"
@@ -149,6 +150,7 @@ struct account {
 	 * that time, or at its late commit. */
 	const struct call *failures[ACCOUNT_FAILURES];
 	struct active_faults faults;
+	struct leadership leadership;
 	struct lease_history leases;
 	const struct lost_session *lost_sessions; /* newest first */
 	struct trace_record compaction; /* the latest EFFECT_COMPACTION; .compaction NULL: none */

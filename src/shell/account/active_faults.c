@@ -16,6 +16,14 @@ static bool is_damaged(const struct member *m)
 	return m->disk.empty || m->disk.log_damaged || m->wal.ndamages || has_failed_after_wipe(m);
 }
 
+/* Whether the fault is a log that its member has cut back to the last whole record, without failing since. */
+static bool is_repaired(const struct world *w, struct active_fault f)
+{
+	const struct member *m = f.kind == ACTIVE_DAMAGE ? world_member(w, f.address) : NULL;
+
+	return m && !m->disk.empty && !m->wal.ndamages && !m->failure;
+}
+
 /* 0: the member does not have that fault. */
 static uint64_t member_setting(const struct world *w, enum active_kind kind, const struct member *m)
 {
@@ -140,6 +148,7 @@ void active_faults_update(struct active_faults *faults, const struct world *w, c
 		    count_made_by(origin, faults->v, faults->n))
 			found.v[i].is_remainder = true;
 		found.v[i].is_obsolete = is_obsolete(w, found.v[i]);
+		found.v[i].is_repaired = is_repaired(w, found.v[i]);
 	}
 	faults->n = found.n;
 	faults->v =

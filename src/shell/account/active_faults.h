@@ -27,8 +27,9 @@ struct active_fault {
 	uint8_t address, peer; /* a link leads from address to peer */
 	bool is_remainder;     /* another fault of its command has ended or been replaced */
 	bool is_obsolete;      /* a restore has made its member irrelevant */
-	uint64_t setting;      /* changes when the fault is replaced by another of its kind */
-	const char *command;   /* as typed, in the world's heap; NULL: no command made it */
+	bool is_repaired; /* its member has started since, and cut off the damaged end of its log */
+	uint64_t setting; /* changes when the fault is replaced by another of its kind */
+	const char *command; /* as typed, in the world's heap; NULL: no command made it */
 };
 
 /* A background command that renewed a lease until another command ended it. */

@@ -601,6 +601,24 @@ static bool link_is_as_told(const struct claim *c)
 	return strcmp(c->text[3], "slow") == 0 ? l->delay_max_ms > 0 : l->loss > 0;
 }
 
+static bool is_loss_on_link(const struct claim *c, const struct trace_record *r)
+{
+	return r->fault.kind == (c->n[1] == LINK_CLIENT ? FAULT_LOST_REQUEST : FAULT_LOST_REPLY);
+}
+
+/* One end of the link is the client. */
+static bool packet_awaits_resend(const struct claim *c)
+{
+	for (size_t i = 0; i < c->w->calls.n; i++) {
+		const struct call *call = &c->w->calls.v[i];
+
+		if (call->state == CALL_OPEN && call->at == c->n[1] + c->n[2] && call->again_ms)
+			return !c->w->cut[c->n[1]][c->n[2]] &&
+			       claim_find_record(c, IN_SESSION, TRACE_FAULT, is_loss_on_link);
+	}
+	return false;
+}
+
 /* The same, for either direction. */
 static bool forward_link_is_as_told(const struct claim *c)
 {
@@ -668,14 +686,40 @@ static bool leads(const struct claim *c)
 	return world_leader(c->w) == c->n[1];
 }
 
+/* A status names the leader of the last Ready, which is outdated during a long fsync. */
 static bool reported_leader(const struct claim *c)
 {
 	const struct member *m = member(c, 1);
 	int64_t leader = c->text[3][0] ? c->n[3] : c->n[1];
 
-	return world_member_with_id(c->w, raft_lead(m->raft)) == leader &&
+	return world_member_with_id(c->w, m->lead_seen) == leader &&
 	       (!c->text[4][0] ||
 		server_term(m) == strtoull(c->text[4] + strlen(" in term "), NULL, 10));
+}
+
+static bool is_status_of_member(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.req->kind == REQ_STATUS && !r->reply.response->error &&
+	       r->member == c->n[0];
+}
+
+/* Captures: members, verb, entry.  A member has the entry if it reported it, or has applied it since. */
+static bool statuses_show_entry(const struct claim *c)
+{
+	struct claim one = *c;
+
+	for (const char *p = strchr(c->text[1], 'S'); p; p = strchr(p + 1, 'S')) {
+		one.n[0] = p[1] - '0';
+		const struct trace_record *r =
+		    claim_find_record(&one, IN_COMMAND, TRACE_REPLY, is_status_of_member);
+		uint64_t entry = (uint64_t)c->n[3];
+		bool is_told_to_lag = strstr(c->text[2], "behind");
+
+		if (!r || is_told_to_lag == (r->reply.response->status->raft_index >= entry ||
+					     member(&one, 0)->applied >= entry))
+			return false;
+	}
+	return true;
 }
 
 static bool is_paused(const struct claim *c)
@@ -1454,6 +1498,7 @@ static const struct claim_row claims[] = {
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now", leads},
     {"S" N " reports that (it|S" N ") leads( in term [0-9]+)?$", reported_leader},
+    {"(S[0-9S, and]*) (lags? behind|have|are at) entry " N "$", statuses_show_entry},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},
     {"w" N " got no event: it waits for revision " N, starts_after_new_write},
@@ -1485,6 +1530,7 @@ static const struct claim_row claims[] = {
     {"(Pending kill:|Also) S" N " just before its next ([a-z]+)", has_deferred_kill},
     {"The link from " END " to " END " is cut, in that direction only", is_cut_one_way},
     {"The link from " END " to " END " [a-z]+s (cut|slow|losing)", link_is_as_told},
+    {"TCP ha. yet to resend a lost packet from " END " to " END, packet_awaits_resend},
     {"The link between the client and S" N " is cut", client_is_cut_off},
     {"()S" N " is not connected", is_disconnected},
     {"S" N " (is|was) waiting for an fsync", awaits_slow_fsync},
@@ -1609,6 +1655,7 @@ static const struct claim_row claims[] = {
      output_has_request},
     {"r[0-9]+ is waiting for a response", request_is_open},
     {"r[0-9]+ cannot renew lease " ID, keep_alive_is_open},
+    {"r[0-9]+ is waiting to renew lease " ID, keep_alive_is_open},
     {"Keeping the lease needs a new", has_running_leader},
     {"S" N " (has|had) no leader", has_no_leader},
     {"After a start, S" N " serves no client until it has caught up", is_starting},
@@ -1670,7 +1717,7 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 {
 	static const char obstacle[] =
 	    "(S. (was|had|could|entered|exited|continues)|"
-	    "S. forwarded .* (was|had|led|went|dropped) |The link .* was |After a start)";
+	    "S. forwarded .* (was|had|led|went|dropped) |The link .* was |TCP had |After a start)";
 	static const char keep_alive[] = "(A later keep-alive|The client gave up lease)";
 	static struct compiled_pattern compiled[4];
 	struct claim c;

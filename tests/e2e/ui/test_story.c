@@ -698,6 +698,17 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"partition S1", "lock m --endpoints=S2 &", "kill S1", "restart S1", "heal",
 	      "wait 2.5"},
 	     "S1, which dropped it"},
+	    {3,
+	     {"disk S1 --delay=6s", "put a 1 &", "wait 3", "endpoint status --endpoints=S1"},
+	     "S1 reports that it leads"},
+	    {3,
+	     {"lease grant 60", "put a v --lease=1", "disk S3 --delay=300ms",
+	      "put a x --endpoints=S3 &", "wait 1"},
+	     "it will outlive lease 1"},
+	    {3, {"lock L &", "wait 1", "cut client S1", "wait 6", "heal"}, "TCP has yet to resend"},
+	    {3,
+	     {"disk S3 --delay=30s", "put a 1", "put b 1", "wait 10", "endpoint status --cluster"},
+	     "S3 lags behind entry 3"},
 	};
 
 	(void)state;

@@ -1210,6 +1210,54 @@ static void advice_waits_for_a_leader_only_if_there_is_none(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define RENEWING "r1 is waiting to renew lease 1. "
+#define RESEND "TCP has yet to resend a lost packet from the client to S1."
+#define SHORT_CUT "lock L &; wait 1; cut client S1; wait 6; heal; "
+
+static void a_delayed_keep_alive_is_not_told_as_impossible(void **state)
+{
+	static const struct session sessions[] = {
+	    {"lock L &; net client --delay=1s; wait 10", NULL, RENEWING, "cannot renew"},
+	    {"lock L &; net client --delay=6s; wait 5", NULL, RENEWING, "cannot renew"},
+	    {SHORT_CUT "wait 1", RENEWING RESEND, RENEWING RESEND, "nothing holds it up"},
+	    {SHORT_CUT "wait 4", NULL, "A later keep-alive, sent to S1, failed.", NULL},
+	    {"cut client S1; put a 1 --endpoints=S1 &; wait 3.5; heal", NULL, RESEND, ALL_CLEAR},
+	    {"lock L &; wait 3; cut client S1; wait 0.5; heal; wait 1", NULL, R1_CLEAR, "TCP"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define SLOW_S3 "disk S3 --delay=30s; put a 1; put b 1; "
+
+static void a_member_in_a_long_fsync_lags_as_its_status_says(void **state)
+{
+	static const struct session sessions[] = {
+	    {SLOW_S3 "wait 10; endpoint status --cluster", "S3 lags behind entry 3", NULL,
+	     "have entry"},
+	    {SLOW_S3 "disk S3 --reset; wait 31; endpoint status --cluster",
+	     "S1, S2 and S3 are at entry 3", NULL, "lags"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void the_all_clear_names_the_faults_in_force(void **state)
+{
+	static const struct session sessions[] = {
+	    {"cut S1 S3; wait 30", NULL, ALL_CLEAR ".\nIn force: `cut S1 S3`.\n", NULL},
+	    {"cut S1 S3; wait 3; heal; wait 1", NULL, ALL_CLEAR, "In force"},
+	    {"kill S3; disk S3 --cut-tail=3; restart S3; wait 1", NULL, ALL_CLEAR, "In force"},
+	    {"kill S3; disk S3 --cut-tail=3; wait 1", NULL, "In force: `disk S3 --cut-tail=3`",
+	     NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 static void a_holders_unanswered_keep_alive_is_told(void **state)
 {
 	static const struct session sessions[] = {
@@ -1300,6 +1348,9 @@ int main(void)
 	    cmocka_unit_test(a_session_is_explained_after_the_revoke_of_its_instant),
 	    cmocka_unit_test(advice_waits_for_a_leader_only_if_there_is_none),
 	    cmocka_unit_test(a_holders_unanswered_keep_alive_is_told),
+	    cmocka_unit_test(a_delayed_keep_alive_is_not_told_as_impossible),
+	    cmocka_unit_test(a_member_in_a_long_fsync_lags_as_its_status_says),
+	    cmocka_unit_test(the_all_clear_names_the_faults_in_force),
 	    cmocka_unit_test(a_leader_appends_before_it_sends),
 	};
 

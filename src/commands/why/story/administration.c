@@ -208,7 +208,7 @@ static void tell_lag(struct narrator *n, const struct survey *s)
 		if (!s->of[i] || s->of[i]->status->raft_index == newest)
 			continue;
 		verb = "have";
-		lagging |= server_committed(world_member(n->w, i)) < newest ? 1U << i : 0;
+		lagging |= server_commit_seen(world_member(n->w, i)) < newest ? 1U << i : 0;
 	}
 	if (!(s->responded & (s->responded - 1)))
 		return;

@@ -100,17 +100,27 @@ static void offer_leases(struct asking *a)
 	}
 }
 
+/* The members of a simulated Raft cluster. */
+static void offer_peers(struct asking *a)
+{
+	if (command_mode() == IN_CONNECT || a->w->sole_endpoint)
+		return;
+	for (unsigned m = 1; m <= a->w->nmembers; m++)
+		offer_text(a, address_name(m));
+	offer_text(a, "leader");
+}
+
+/* Those, and the endpoints that have no Raft. */
 static void offer_members(struct asking *a)
 {
 	if (command_mode() == IN_CONNECT)
 		return;
+	offer_peers(a);
+	if (!a->w->sole_endpoint)
+		offer_text(a, "follower");
 	for (unsigned m = 1; m < ADDRESS_END; m++)
-		if ((m <= a->w->nmembers && !a->w->sole_endpoint) || endpoint_at(a->w, m))
+		if (endpoint_at(a->w, m))
 			offer_text(a, address_name(m));
-	if (a->w->sole_endpoint)
-		return;
-	offer_text(a, "leader");
-	offer_text(a, "follower");
 }
 
 /* Members, and with `kube on` its actors and nodes. */
@@ -304,6 +314,8 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_leases(a);
 	else if (bytes_is(what, "@member"))
 		offer_members(a);
+	else if (bytes_is(what, "@peer"))
+		offer_peers(a);
 	else if (bytes_is(what, "@client"))
 		offer_real_clients(a);
 	else if (bytes_is(what, "@process"))

@@ -179,6 +179,29 @@ struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t 
 	    at(m->applied < raft_commit(leader->raft) ? OBSTACLE_BEHIND : OBSTACLE_NONE, member));
 }
 
+/* The wait that only a latency of at least half the election timeout explains. */
+static int64_t election_wait_ms(const struct world *w)
+{
+	return (int64_t)w->cfg.election_ms * MOST_DELAYS / 2;
+}
+
+struct obstacle heartbeat_obstacle(const struct world *w, unsigned leader, unsigned follower)
+{
+	const struct member *m = world_member(w, leader);
+	bool is_removed = membership_is_removed(&world_member(w, follower)->membership, m->id);
+
+	return FIRST_OF(of_process(m), at(is_removed ? OBSTACLE_REMOVED : OBSTACLE_NONE, leader),
+			of_link(w, leader, follower, election_wait_ms(w)),
+			of_disk(m, election_wait_ms(w)));
+}
+
+struct obstacle quorum_check_obstacle(const struct world *w, unsigned member)
+{
+	const struct member *m = world_member(w, member);
+
+	return FIRST_OF(of_quorum(w, m, false, 0), of_quorum(w, m, true, election_wait_ms(w)));
+}
+
 /* As member_obstacle, for a client of the member. */
 static struct obstacle of_service(const struct world *w, unsigned member, int64_t waited_ms)
 {
@@ -333,6 +356,18 @@ static struct obstacle of_removal(const struct world *w, const struct call *c)
 	return at(is_held ? OBSTACLE_REMOVED : OBSTACLE_NONE, c->at);
 }
 
+/* TCP backs off, so a packet may wait for seconds after its link has been repaired. */
+static struct obstacle of_lost_packet(const struct world *w, const struct call *c)
+{
+	const struct member *m = world_member(w, c->at);
+
+	if (!c->gives_up_ms || !c->again_ms || !member_alive(m) || m->life != c->lost_life)
+		return (struct obstacle){0};
+	return (struct obstacle){.kind = OBSTACLE_LINK_RESEND,
+				 .from = c->lost_reply ? c->at : LINK_CLIENT,
+				 .address = c->lost_reply ? LINK_CLIENT : c->at};
+}
+
 /* The time that the call has waited, or will wait before it times out. */
 static int64_t wait_to_explain(const struct world *w, const struct call *c)
 {
@@ -351,12 +386,13 @@ struct obstacle call_obstacle(const struct world *w, const struct call *c)
 	int64_t waited_ms = wait_to_explain(w, c);
 
 	if (c->replied || (c->gives_up_ms && c->lost_reply))
-		return of_link(w, c->at, LINK_CLIENT, waited_ms);
+		return FIRST_OF(of_link(w, c->at, LINK_CLIENT, waited_ms), of_lost_packet(w, c));
 	if (c->parked && c->lease_stream) /* a member also closes a stream that it cannot serve */
 		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms),
 				of_service(w, c->at, waited_ms));
 	if (c->parked || c->under_way || c->gives_up_ms)
-		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms));
+		return FIRST_OF(process, of_link(w, LINK_CLIENT, c->at, waited_ms),
+				of_lost_packet(w, c));
 	struct obstacle held = of_service(w, c->at, waited_ms);
 
 	if (process.kind || held.starting || (held.kind == OBSTACLE_NO_QUORUM && !held.slow))

@@ -16,6 +16,12 @@ const struct member *most_applied_member(const struct world *w);
 /* Returns which voters of the newest configuration a running member cannot reach.  If it reaches a
  * quorum, the kind is OBSTACLE_NONE, but the other fields are still valid. */
 struct obstacle quorum_obstacle(const struct world *w, unsigned member);
+/* Returns what could keep a follower from hearing from its leader for an election timeout: the leader's
+ * process, its removal, their link or its disk.  The kind is OBSTACLE_NONE if nothing could. */
+struct obstacle heartbeat_obstacle(const struct world *w, unsigned leader, unsigned follower);
+/* Returns what could keep a running member from hearing from a quorum for an election timeout.  The kind
+ * is OBSTACLE_NONE if nothing could. */
+struct obstacle quorum_check_obstacle(const struct world *w, unsigned member);
 
 /* Records the state of a forwarded proposal in its calls.  `msg` is a MSG_PROP from the member
  * `from` to the member `to`. */

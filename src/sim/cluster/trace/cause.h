@@ -39,7 +39,8 @@ enum obstacle_kind {
 	/* The link from `from` to `address`; 0 is the client: */
 	OBSTACLE_LINK_CUT,
 	OBSTACLE_LINK_LOSSY,
-	OBSTACLE_LINK_SLOW
+	OBSTACLE_LINK_SLOW,
+	OBSTACLE_LINK_RESEND /* works now, but TCP has yet to resend a packet that it lost */
 };
 
 /* What has become of the proposal that a follower forwarded for a write. */

@@ -1,0 +1,283 @@
+/* `why leader` and `why S3`: in random sessions of faults, each sentence agrees with the trace.
+ * Usage: test_elections [SESSIONS] */
+#include "support.h"
+
+#include <stdlib.h>
+
+#include "../../suite/seed.h"
+#include "election_claims.h"
+
+enum { COMMANDS = 16 };
+
+static unsigned long sessions = 120;
+
+struct run {
+	struct shell *shell;
+	struct trace *trace;
+	struct election_facts facts;
+	struct buf typed; /* the session so far, for a failure's message */
+};
+
+static void run_begin(struct run *run)
+{
+	struct config cfg;
+
+	config_init(&cfg);
+	*run = (struct run){.trace = trace_new(TRACE_STORY)};
+	run->shell = shell_new(&cfg, run->trace);
+}
+
+static void run_end(struct run *run)
+{
+	election_facts_free(&run->facts);
+	shell_free(run->shell);
+	trace_free(run->trace);
+	buf_free(&run->typed);
+}
+
+/* Returns the output, which is valid until the next command. */
+static const char *execute(struct run *run, const char *command)
+{
+	struct buf err = {0};
+
+	if (shell_begin(run->shell, bytes_of(command), &err) != SHELL_OK)
+		fail_msg("%s: %s", command, buf_str(&err));
+	election_facts_read(&run->facts, run->shell->w);
+	while (shell_busy(run->shell)) {
+		shell_step(run->shell);
+		election_facts_read(&run->facts, run->shell->w);
+	}
+	buf_free(&err);
+	return buf_str(&run->shell->out);
+}
+
+static void type(struct run *run, const char *command)
+{
+	buf_printf(&run->typed, "%s; ", command);
+	execute(run, command);
+}
+
+/* Returns whether the answer is right.  If it is not, and should be, it prints why. */
+static bool is_answered_right(struct run *run, const char *question, bool should_be)
+{
+	const char *answer = execute(run, question);
+	struct buf problems = {0};
+
+	assert_true(*answer);
+	election_claims_check(&run->facts, run->shell->w, answer, &problems);
+	bool is_right = !problems.n;
+
+	if (should_be && !is_right)
+		print_message("%s%s\n%s%s\n", buf_str(&run->typed), question, answer, problems.p);
+	buf_free(&problems);
+	return is_right;
+}
+
+/* ---- random sessions ---- */
+
+/* $m is a member, $l the leader if there is one, and $n the number of the next member. */
+static const char *const templates[] = {
+    "wait 0.1",
+    "wait 0.5",
+    "wait 1.1",
+    "wait 1.1",
+    "wait 2",
+    "wait 2",
+    "wait 4",
+    "wait 4",
+    "put a 1 --endpoints=$m &",
+    "put a 1 &",
+    "kill $l",
+    "kill $m",
+    "kill $l --power",
+    "kill $l --term",
+    "kill $m --at=commit",
+    "restart $m",
+    "restart $m",
+    "restart $m",
+    "pause $l",
+    "pause $m",
+    "resume $m",
+    "resume $m",
+    "partition $l",
+    "partition $m",
+    "partition S1,S2",
+    "cut $m $m",
+    "cut $m $m --oneway",
+    "heal",
+    "heal",
+    "heal",
+    "disk $l --delay=2s",
+    "disk $m --delay=300ms",
+    "disk $m --delay=3s",
+    "disk $m --full",
+    "disk $m --reset",
+    "net $m --delay=100ms",
+    "net $m --delay=1200ms",
+    "net $m --loss=70%",
+    "net --reset",
+    "clock $m --skew=3x",
+    "timeout $m",
+    "move-leader $m",
+    "member remove $m",
+    "member add S$n --peer-urls=http://127.0.0.1:$n2380",
+    "member add S$n --learner --peer-urls=http://127.0.0.1:$n2380",
+    "start $m",
+};
+
+static void put_random_command(struct buf *out, struct prng *prng, const struct world *w)
+{
+	const char *template = templates[prng_below(prng, sizeof templates / sizeof *templates)];
+
+	for (const char *p = template; *p; p++) {
+		if (*p != '$')
+			buf_putc(out, *p);
+		else if (*++p == 'n')
+			buf_printf(out, "%u", w->nmembers + 1);
+		else if (*p == 'l' && world_leader(w))
+			buf_printf(out, "S%u", world_leader(w));
+		else
+			buf_printf(out, "S%u", 1 + (unsigned)prng_below(prng, w->nmembers));
+	}
+}
+
+static void choose_settings(struct run *run, struct prng *prng)
+{
+	static const char *const settings[] = {"set members 5",	      "set etcd 3.6",
+					       "set pre-vote off",    "set check-quorum off",
+					       "set election random", "set members 1"};
+
+	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
+		if (prng_below(prng, i + 2) == 0)
+			type(run, settings[i]);
+}
+
+/* Returns the number of wrong answers.  It counts the kind of each cause that it has checked. */
+static unsigned check_session(uint64_t seed, unsigned *causes)
+{
+	struct prng prng = {seed};
+	struct buf command = {0};
+	unsigned wrong = 0;
+	struct run run;
+
+	run_begin(&run);
+	choose_settings(&run, &prng);
+	for (int i = 0; i < COMMANDS && !wrong; i++) {
+		wrong += !is_answered_right(&run, "why leader", true);
+		causes[run.shell->account.leadership.cause.kind]++;
+		for (unsigned m = 1; m <= run.shell->w->nmembers; m++) {
+			buf_clear(&command);
+			buf_printf(&command, "why S%u", m);
+			wrong += !is_answered_right(&run, command.p, true);
+		}
+		buf_clear(&command);
+		put_random_command(&command, &prng, run.shell->w);
+		type(&run, command.p);
+	}
+	run_end(&run);
+	buf_free(&command);
+	return wrong;
+}
+
+static void every_answer_agrees_with_the_trace(void **state)
+{
+	unsigned wrong = 0, causes[LEADERSHIP_TIMEOUT + 1] = {0};
+
+	(void)state;
+	for (unsigned long n = 1; n <= sessions; n++)
+		wrong += check_session(test_seed(n), causes);
+	assert_int_equal(wrong, 0);
+	for (int kind = LEADERSHIP_EXIT; test_seed_is_default() && kind <= LEADERSHIP_TIMEOUT;
+	     kind++)
+		assert_int_not_equal(causes[kind], 0);
+}
+
+/* ---- the checks themselves ---- */
+
+static void the_checks_reject_a_wrong_cause(void **state)
+{
+	const struct obstacle cut = {.kind = OBSTACLE_LINK_CUT, .from = 1, .address = 2};
+	const struct obstacle paused = {.kind = OBSTACLE_PAUSED, .address = 1};
+	const struct leadership_event wrong_causes[] = {
+	    {.kind = LEADERSHIP_NO_EVENT},
+	    {.kind = LEADERSHIP_EXIT, .member = 1},
+	    {.kind = LEADERSHIP_LOST_QUORUM, .member = 1, .ms = 2000},
+	    {.kind = LEADERSHIP_HIGHER_TERM, .member = 1, .peer = 2, .ms = 1000, .term = 2},
+	    {.kind = LEADERSHIP_TRANSFER, .member = 2, .peer = 1, .ms = 1000},
+	    {.kind = LEADERSHIP_TIMEOUT, .member = 3, .peer = 1, .ms = 1000},
+	    {.kind = LEADERSHIP_TIMEOUT, .member = 2, .peer = 3, .ms = 1000},
+	    {.kind = LEADERSHIP_TIMEOUT, .member = 2, .peer = 1, .ms = 900, .obstacle = cut},
+	    {.kind = LEADERSHIP_TIMEOUT, .member = 2, .peer = 1, .ms = 1000, .obstacle = paused},
+	    {.kind = LEADERSHIP_TIMEOUT, .member = 2, .peer = 1, .ms = 1000, .deposed = 1},
+	};
+	struct run run;
+
+	(void)state;
+	run_begin(&run);
+	type(&run, "partition S1");
+	type(&run, "wait 3");
+	type(&run, "heal");
+	type(&run, "pause S1");
+	assert_true(is_answered_right(&run, "why leader", true));
+	for (size_t i = 0; i < sizeof wrong_causes / sizeof *wrong_causes; i++) {
+		run.shell->account.leadership.cause = wrong_causes[i];
+		assert_false(is_answered_right(&run, "why leader", false));
+	}
+	run_end(&run);
+}
+
+/* ---- time travel ---- */
+
+static void put_answer(struct buf *out, struct rig *rig)
+{
+	struct command_line line = {0};
+	struct buf err = {0};
+
+	assert_true(command_line_read(&line, BYTES("why leader"), &err));
+	assert_int_equal(player_line(rig->p, &line, out, &err), SHELL_OK);
+	command_line_free(&line);
+	buf_free(&err);
+}
+
+static void an_answer_is_the_same_after_going_back(void **state)
+{
+	static const char *const commands[] = {
+	    "partition S1", "wait 1.5",	  "kill S2", "heal",
+	    "wait 4",	    "restart S2", "wait 1",  "kill leader --term"};
+	enum { COUNT = sizeof commands / sizeof *commands };
+	struct player_position positions[COUNT];
+	struct buf answers[COUNT] = {0};
+	struct rig rig;
+
+	(void)state;
+	rig_open_bare(&rig, 3);
+	for (size_t i = 0; i < COUNT; i++) {
+		rig_type(&rig, commands[i]);
+		positions[i] = player_at(rig.p);
+		put_answer(&answers[i], &rig);
+	}
+	assert_contains(buf_str(&answers[COUNT - 1]), "asked it to take over");
+	for (size_t i = COUNT; i-- > 0;) {
+		struct buf again = {0};
+
+		assert_true(player_seek(rig.p, positions[i]));
+		put_answer(&again, &rig);
+		assert_string_equal(buf_str(&again), buf_str(&answers[i]));
+		buf_free(&again);
+		buf_free(&answers[i]);
+	}
+	rig_close(&rig);
+}
+
+int main(int argc, char **argv)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(every_answer_agrees_with_the_trace),
+	    cmocka_unit_test(the_checks_reject_a_wrong_cause),
+	    cmocka_unit_test(an_answer_is_the_same_after_going_back),
+	};
+
+	if (argc > 1)
+		sessions = strtoul(argv[1], NULL, 10);
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
