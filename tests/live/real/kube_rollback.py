@@ -295,8 +295,9 @@ def deleted_file(case: Case) -> None:
 
 
 def deleted_in_foreground(case: Case) -> None:
-    """The dependents are deleted before their owners."""
+    """The dependents are deleted before their owners.  Meanwhile the StatefulSet creates its ControllerRevision again, with a new UID."""
     delete_application(case, "deploy/web sts/db --cascade=foreground")
+    case.release("ControllerRevision/")
     case.run(case.undelete_accident("horizontalpodautoscalers/db"), 0)
 
 

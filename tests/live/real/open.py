@@ -79,7 +79,7 @@ def undeleting():
     revision = int(json.loads(m.ctl("del", "", "--prefix", "-w", "json"))["header"]["revision"])
     m.ctl("snapshot", "save", "undeleting.db")
     m.put(b"-k", b"newer")
-    ours("undeleting.db", 'undelete "" --prefix --out=undelete.sh')
+    ours("undeleting.db", 'undelete "" --prefix --since=1 --out=undelete.sh')
     same("the script's output", run("sh", "undelete.sh", "--endpoints", m.url).decode(),
          'skipped, because it exists: "-k"\nkeys: %d, restored: %d, skipped: 1\n' % (len(before), len(before) - 1))
     same("after undelete", m.values(), {**before, b64(b"-k"): b64(b"newer")})
