@@ -149,6 +149,16 @@ async function variablesOfAScriptSurviveAReload() {
   await shows("> put /from-script 3");
 }
 
+async function exportsOfAScriptEndWithNewAfterAReload() {
+  await open(page);
+  await drop(write("exports.scope", "put a 1\nexport ETCDCTL_ENDPOINTS=S3\nput a 2\n"));
+  await shows("exports.scope");
+  await run("goto end", "put b 1");
+  await reload();
+  await run("new", "X=${ETCDCTL_ENDPOINTS:-none}", "put c $X");
+  await shows("> put c none");
+}
+
 async function aRunSurvivesAReload() {
   await open(page);
   await run("put a 1", "whatif --open=1,1", "goto 1");
@@ -279,6 +289,6 @@ async function savedFileIsADemo() {
 
 check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp, aRealFirstStepIsNotSkipped,
   studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
-  variablesSurviveAReload, variablesOfAScriptSurviveAReload, aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
+  variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
   helpAfterNextIsNoAnswer, submitNeedsAnAcceptedLine, submitWaitsForTheEndOfABlock,
   doubleClickRevealsNoAnswer, doubleClickKeepsTheLastAnswer, solvedProgramIsHandedInAfterAReload, savedFileIsADemo);

@@ -71,6 +71,12 @@ class Scripts(Case):
             self.assertIn(error, text)
         self.assertEqual(self.etcdscope("run", "--allow=write", endpoints([member]), "-", lines="lease keep-alive 9 --once")[0], 1)
 
+    def test_a_recorded_error_of_a_background_client_is_expected(self):
+        member, error = self.member(), "Error: etcdserver: requested lease not found"
+        for client, label in ("", "r1"), ("as rival ", "rival"), ("as A ", "A"):
+            lines = "%sput a 1 --lease=9 &\n| %s: %s\nput b 1\n" % (client, label, error)
+            self.assertEqual(self.etcdscope("run", "--allow=write", endpoints([member]), "-", lines=lines), (0, "%s: %s\nOK\n" % (label, error)))
+
     def test_a_recording_of_a_filtered_error_verifies(self):
         script = self.home / "a.scope"
         script.write_text("put a 1\n| OK\nput a 2\n| OK\ncompact 3\n| compacted revision 3\nget a --rev=2 2>&1 | grep -c compacted\n| 1\n")
