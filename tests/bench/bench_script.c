@@ -111,6 +111,7 @@ void bench_script(void)
 	     *mixed_file = bench_script_file(write_mixed);
 
 	config_init(&o.cfg);
+	o.cfg.check = CHECK_STEP;
 	measure("answers", &o, puts_file, COMMANDS);
 	measure("mixed", &o, mixed_file, MIXED);
 	o.mode = RUN_UPDATE;
@@ -146,12 +147,12 @@ void bench_script_train(void)
 	char *file = bench_script_file(write_training);
 
 	config_init(&o.cfg);
+	o.cfg.check = CHECK_STEP;
 	check_that(run_quietly(&o, file) == 0);
 	o.trace = TRACE_NONE;
 	o.mode = RUN_VERIFY;
 	check_that(run_quietly(&o, file) == 0);
 	o.mode = RUN_PRINT;
-	o.cfg.check = CHECK_STEP;
 	o.cfg.history = true;
 	check_that(run_quietly(&o, file) == 0);
 	unlink(file);
