@@ -36,6 +36,12 @@ class Control(Case):
         self.assertEqual(text.count("is the leader"), 1)
         self.assertEqual(run(ETCDSCOPE, "run", "--verify", "kept.scope", cwd=self.folder), (0, "1 passed, 0 failed\n"))
 
+    def test_no_other_member_responds_for_a_container(self):
+        status, text = self.ctl("docker exec etcd3 etcdctl defrag")
+        self.assertEqual(status, 2, text)
+        self.assertIn("use --endpoints=MEMBER", text)
+        self.assertEqual(self.ctl("docker exec etcd3 etcdctl --endpoints=S3 defrag")[0], 0)
+
     def test_results_and_statuses(self):
         self.assertEqual(self.ctl("show", "endpoints"), (0, ",".join(self.server.urls) + "\n"))
         self.assertEqual(self.ctl("put", "a b", "$HOME; 'x'\n"), (0, "OK\n"))
