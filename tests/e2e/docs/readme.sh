@@ -27,6 +27,7 @@ grep -q '^|' "$dir/example.scope" || fail 'no script was found'
 grep '^| follow a write' README.md | grep -o '`[^`]*`' | tr -d '`' >"$dir/stepping.scope"
 [ -z "$("$ETCDSCOPE" run "$dir/stepping.scope")" ] || fail 'follow a write: the put did not pause'
 { cat "$dir/stepping.scope" && echo 'step command'; } | "$ETCDSCOPE" run - | grep -q 'OK$' || fail 'follow a write: the put did not finish'
+first_step 'find out why' '^S2 is the leader in term 2'
 first_step 'read an old value' 'OK k a$'
 first_step 'disconnect and resume' 'w1: PUT k a'
 first_step 'let a lease expire' 'OK$'
