@@ -97,6 +97,14 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 	return false;
 }
 
+/* A follower forwards the client's latest attempt only after its fsync. */
+static bool may_await_forwarding(const struct world *w, const struct call *c)
+{
+	const struct member *m = c->at ? world_member(w, c->at) : NULL;
+
+	return m && m->raft && m->cycle.busy && !m->cycle.synced && c->at != c->progress.author;
+}
+
 bool why_entry_is_done(const struct world *w, const struct call *c)
 {
 	uint64_t term = committed_term(w, c);
@@ -182,7 +190,7 @@ void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
 			   " will never be committed: the committed entry %" PRIu64
 			   " before it has term %" PRIu64 ".",
 			   c->progress.term, newest->applied, newest->applied_term);
-	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c)) {
+	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c) && !may_await_forwarding(w, c)) {
 		buf_puts(out, "is neither in a log nor in flight; it will never be committed.");
 	} else {
 		put_open_entry(out, w, c);

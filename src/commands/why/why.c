@@ -4,6 +4,7 @@
 #include "shell/account/watch_phase.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
+#include "base/blanks.h"
 #include "base/go/number.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/screen_setting.h"
@@ -213,6 +214,8 @@ static bool is_blocked(const struct shell *s, const struct call *c)
 
 	if (kind == OBSTACLE_ENDPOINT) /* a healthy endpoint also has each request for a while */
 		return s->fg && why_open_call(s, s->fg) == c;
+	if (c->parked && c->again_ms) /* its client has yet to dial a member that is back */
+		return true;
 	/* In any write, a member is behind between the commit and its apply. */
 	return (kind && kind != OBSTACLE_BEHIND) || (c->at && s->w->cut[c->at][LINK_CLIENT]);
 }
@@ -367,7 +370,8 @@ static void why_run(struct shell *s, struct job *j, const struct parsed *p)
 		return;
 	}
 	if (p->args.n) {
-		explain_argument(s, j, p->args.v[0], out);
+		/* Completion leaves a space after a name. */
+		explain_argument(s, j, without_trailing_blanks(p->args.v[0]), out);
 		return;
 	}
 	if (v)

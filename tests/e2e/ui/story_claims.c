@@ -196,6 +196,12 @@ static unsigned count_logs_with(const struct world *w, const struct entry *e)
 }
 
 /* A leader that dies before its apply loses its commit index, but a quorum has the entry of its term. */
+static bool is_commit_of_entry(const struct claim *c, const struct trace_record *r)
+{
+	return r->commit.index >= (uint64_t)c->n[1];
+}
+
+/* A leader that commits during its fsync may go down before any other member knows. */
 static bool entry_awaits_apply(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++) {
@@ -206,7 +212,8 @@ static bool entry_awaits_apply(const struct claim *c)
 		    count_logs_with(c->w, e) >= world_quorum(c->w))
 			return true;
 	}
-	return entry_is_committed(c);
+	return entry_is_committed(c) ||
+	       claim_find_record(c, IN_SESSION, TRACE_COMMIT, is_commit_of_entry);
 }
 
 /* Terms never decrease along a log. */
@@ -528,6 +535,9 @@ static bool lost_an_entry(const struct claim *c, unsigned number)
 		if (r->kind == TRACE_APPEND && r->member == number &&
 		    lacks_entry(after, r->entries.last, r->entries.term))
 			return true;
+		if (r->kind == TRACE_TRUNCATE && r->member == number &&
+		    lacks_entry(after, r->entries.first, r->entries.term))
+			return true; /* it may have been only in memory, during a long fsync */
 	}
 	return false;
 }
@@ -1233,7 +1243,8 @@ static bool watcher_is_early(const struct claim *c)
 {
 	const struct watch_client *k = watcher(c);
 
-	return k->from == c->n[2] && world_member(c->w, k->at)->store.current_rev < c->n[2];
+	return (k->from > k->seen ? k->from : k->seen + 1) == c->n[2] &&
+	       world_member(c->w, k->at)->store.current_rev < c->n[2];
 }
 
 /* Later writes of the command, to other keys, may have passed the watcher's start. */
@@ -1712,6 +1723,15 @@ const char *story_claim_error(const struct step_facts *f, const char *sentence)
 	return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";
 }
 
+/* The obstacle of an error is recorded when the member responds. */
+static bool has_reply_in_flight(const struct world *w)
+{
+	for (size_t i = 0; i < w->calls.n; i++)
+		if (w->calls.v[i].state == CALL_OPEN && w->calls.v[i].replied)
+			return true;
+	return false;
+}
+
 enum claim_time story_claim_time(const struct step_facts *f, const char *sentence,
 				 const char *previous)
 {
@@ -1735,5 +1755,6 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 	bool is_earlier_forward =
 	    strstr(sentence, " forwarded ") && has_open_request(f->before, sentence[1] - '0');
 
-	return is_earlier_forward ? CLAIM_DURING_SESSION : CLAIM_DURING_COMMAND;
+	return is_earlier_forward || has_reply_in_flight(f->before) ? CLAIM_DURING_SESSION
+								    : CLAIM_DURING_COMMAND;
 }

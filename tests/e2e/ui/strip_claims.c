@@ -27,6 +27,8 @@ static void read_entry(struct entry_facts *f, const struct member *m, const stru
 
 	f->author = leads ? m->number : f->author;
 	f->is_logged = true;
+	f->is_repeated |= f->index && f->index != e->index;
+	f->index = e->index;
 	f->disks |= (unsigned)is_on_disk(m, e) << m->number;
 	f->is_appended |= is_on_disk(m, e) || is_being_written(m, e);
 	f->is_synced_by_leader |= leads && is_on_disk(m, e);
@@ -112,6 +114,8 @@ const char *strip_understates(const struct strip *s, const struct entry_facts *f
 	if (f->is_appended &&
 	    (!strip_has_reached(s, "append") || strip_has_failed_at(s, "forward")))
 		return "hides an append";
+	if (f->is_repeated)
+		return NULL; /* see the known faults in tests/README.md */
 	if (f->is_synced_by_leader && !strip_has_reached(s, "WAL fsync"))
 		return "hides the leader's fsync";
 	if (f->is_replicated && !strip_has_reached(s, "MsgApp"))

@@ -16,6 +16,8 @@ static void the_repl_completes(void **state)
 	type(s, "ge\t/col\t--print-v\t\r");
 	wait_for(s, "green");
 	assert_shows(s, "S1> get /colour --print-value-only");
+	type(s, "why lea\t\r");
+	wait_for(s, "It has led since");
 	stop(s);
 }
 

@@ -1229,6 +1229,22 @@ static void a_delayed_keep_alive_is_not_told_as_impossible(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+static void a_slow_disk_or_a_pending_dial_gets_no_false_assurance(void **state)
+{
+	static const struct session sessions[] = {
+	    {"set etcd 3.6; set members 1; disk S1 --delay=6s; lock m --ttl=5 &; lease grant 20; "
+	     "wait 6",
+	     NULL, NULL, "has not expired"},
+	    {"kill S3; lock m --endpoints=S3 &; wait 0.5; restart S3", NULL, R1_RUNS, ALL_CLEAR},
+	    {"lease grant 20; disk S2 --delay=9s; put a 1; partition S3; put b 1 &; kill S1 "
+	     "--at=fsync; lease revoke 1",
+	     NULL, "may still be committed", "Entry 5 is neither"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 #define SLOW_S3 "disk S3 --delay=30s; put a 1; put b 1; "
 
 static void a_member_in_a_long_fsync_lags_as_its_status_says(void **state)
@@ -1351,6 +1367,7 @@ int main(void)
 	    cmocka_unit_test(a_delayed_keep_alive_is_not_told_as_impossible),
 	    cmocka_unit_test(a_member_in_a_long_fsync_lags_as_its_status_says),
 	    cmocka_unit_test(the_all_clear_names_the_faults_in_force),
+	    cmocka_unit_test(a_slow_disk_or_a_pending_dial_gets_no_false_assurance),
 	    cmocka_unit_test(a_leader_appends_before_it_sends),
 	};
 

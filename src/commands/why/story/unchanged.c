@@ -25,8 +25,14 @@ static bool was_renewed(const struct narrator *n, int64_t lease)
 		return false;
 	const struct lease_change *last = why_last_keep_alive(n->account, lease);
 
-	return last && last->event > n->account->command.start_event &&
-	       last->member == world_leader(n->w);
+	if (!last || last->event <= n->account->command.start_event ||
+	    last->member != world_leader(n->w))
+		return false;
+	const struct member *leader = world_member(n->w, last->member);
+	const struct lease *renewed = lessor_find(&leader->lessor, lease);
+
+	/* A leader in a long fsync may leave a lease past its deadline. */
+	return renewed && renewed->expiry_ms > server_clock_ms(leader, n->w->now_ms);
 }
 
 void tell_renewed_leases(struct narrator *n)
