@@ -6,6 +6,7 @@ const page = process.argv[2];
 
 const scriptOf = (demo) => fs.readFileSync("demos/" + fs.readdirSync("demos").find((name) => parseInt(name, 10) === demo), "utf8");
 const countSteps = (script) => script.match(/^#\?/gm).length;
+const stepOfTable = (script) => countSteps(script.split(/^whatif /m)[0]);
 
 async function openOnPhone(address) {
   await newTab();
@@ -44,7 +45,7 @@ async function returnToTable() {
 
 async function aButtonLeavesARun() {
   for (const [demo, cell] of [[6, "ends after 12 s"], [7, "v2 (stale)"], [8, "error, lost"]]) {
-    await openOnPhone(`${page}#demo=${demo}&step=${countSteps(scriptOf(demo))}`);
+    await openOnPhone(`${page}#demo=${demo}&step=${stepOfTable(scriptOf(demo))}`);
     await click(cell);
     await returnToTable();
     await click(cell);
