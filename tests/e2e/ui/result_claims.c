@@ -8,6 +8,7 @@
 #include "sim/cluster/client/obstacle.h"
 #include "story_advice.h"
 #include "tui/model/lease_life.h"
+#include "tui/panes/story/commentary.h"
 
 struct result_check {
 	struct rig *rig;
@@ -190,6 +191,10 @@ void results_check(struct rig *rig, const struct step_facts *facts, struct resul
 	    .rig = rig, .facts = facts, .counts = counts, .problems = problems};
 
 	put_visible_story(&c.story, rig);
+	if (strstr(buf_str(&c.story), " more (5 z)")) { /* the results alone may exceed the pane */
+		buf_clear(&c.story);
+		commentary_put(&rig->s, &c.story);
+	}
 	story_put_why(&c.why, player_mutable_shell(rig->p));
 	for (const char *line = facts->output, *end; (end = strchr(line, '\n')); line = end + 1)
 		check_output_line(&c, line);
