@@ -310,21 +310,12 @@ static uint64_t rest_mark(const struct checker *c, const struct world *w)
 	return mark;
 }
 
-/* Whether the events since the last look at rest have paid for reading all rows again.  The rows of a
- * large store are not in the processor's cache, so each costs more. */
-static bool rest_is_due(const struct checker *c, const struct world *w)
-{
-	enum { FREE_ROWS = 1000, ROWS_AN_EVENT = 2, LARGE_STORE = 4096, LARGE_ROW_COST = 8 };
-	uint64_t changes = pvec_len(&c->model.changes);
-	uint64_t rows = (changes + 1) * (w->nmembers + w->watches.n);
-	uint64_t cost = changes > LARGE_STORE ? LARGE_ROW_COST * rows : rows;
-
-	return cost <= FREE_ROWS + ROWS_AN_EVENT * (w->events - c->rest_event);
-}
-
 bool check_rest(struct checker *c, const struct world *w)
 {
-	if (!rest_is_due(c, w))
+	enum { FREE_ROWS = 1000, ROWS_AN_EVENT = 2 };
+	uint64_t rows = (pvec_len(&c->model.changes) + 1) * (w->nmembers + w->watches.n);
+
+	if (rows > FREE_ROWS + ROWS_AN_EVENT * (w->events - c->rest_event))
 		return holds(c);
 	uint64_t mark = rest_mark(c, w);
 	/* A store that is known to differ is named by what a client sees of it. */

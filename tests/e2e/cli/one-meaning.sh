@@ -67,6 +67,11 @@ expect 'run source repl demo' 0
 # Checks do not end after some number of events.
 script 'wait 3000' 'bug commit-half' 'put a 1'
 expect run 1 'is broken'
+# A large store is checked at rest too.  The end of the script cannot show this violation, because its watcher is gone.
+script 'bug watch-after-snapshot' "$(yes 'put k v' | head -n 5000)" 'set snapshot-count 2' 'set snapshot-catchup-entries 0' \
+	'watch a --endpoints=S3' 'cut S1 S3' "$(yes 'put a 1' | head -n 4)" heal 'wait 300' 'unwatch w1'
+piped 'run f.scope'
+is 'a missed event in a large store' "$status $(grep -c '^Watches Are Reliable is broken' out)" '1 1'
 [ "$(sed -n 's/.*(event \([0-9]*\),.*/\1/p' out | head -n 1)" -gt 100000 ] || complain 'the bug was not late enough'
 script 'bug commit-half' 'put a 1'
 expect 'run pipe source repl demo' 1 'is broken'
