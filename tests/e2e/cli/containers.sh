@@ -83,4 +83,17 @@ try run --update stale.scope
 try run --verify f.scope stale.scope
 is 'the recordings' "$status $(cat out)" '0 2 passed, 0 failed'
 
+serve() # arguments; prints the exit status, and leaves all output in `out`
+{
+	printf '%s\n' 'get k' quit | "$ETCDSCOPE" serve --listen=127.0.0.1:0,127.0.0.1:0,127.0.0.1:0 "$@" >out 2>&1
+	echo $?
+}
+
+# `serve SCRIPT` does the same, if this build can serve.
+if [ "$(serve)" = 0 ]; then
+	is 'serve of a recording' "$(serve f.scope) $(grep -c '^v$' out)" '0 1'
+	head -n 2 f.scope >written.scope
+	is 'serve of a script' "$(serve written.scope) $(grep -c "written.scope:2: .*$cure" out)" '2 1'
+fi
+
 finish

@@ -83,7 +83,7 @@ def run_all(lines):
 
 
 def state(output, has_numbers):
-    """Returns the probe's response the named clients and, unless the set-up has taken numbers, all running commands."""
+    """Returns the probe's response, the named clients and, unless the set-up has taken numbers, all running commands."""
     responses = re.findall(r'(?m)^\{"header".*', output)
     jobs = re.findall(r"(?m)^r(\d+) +((?:acquired|waiting|pending) .*)", output)
     clients = sorted(re.findall(r"(?m)^(?:r\d+|-) +((?:acquired|waiting|pending) +as .*)", output))
