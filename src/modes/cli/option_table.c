@@ -232,8 +232,9 @@ const struct option_row option_table[] = {
     {.name = "check", .shortest = 2, .modes = CLUSTER & ~THEME, .value = "WHEN", CUSTOM(set_check),
      .choices = "off|step|end",
      .help = "set when to check invariants",
-     .choices_help = "off, or step (after each event, the default); end means step",
-     .details = "A violation stops a script with exit status 1."},
+     .choices_help = "step (after each event, the default) or off",
+     .details = "The value end is accepted, and acts like step. "
+		"A violation stops `run` with exit status 1; a pipe and `source` continue, and end with that status."},
     {.name = "theme", .shortest = 2, .modes = DISPLAY, .value = "NAME", TEXT(common.theme),
      .suggest = suggest_themes,
      .help = "use a theme: auto, dark, light, contrast, mono, page, or a path such as ./mine.json"},
