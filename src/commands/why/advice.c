@@ -107,7 +107,8 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 	    !address_is_endpoint(faults->v->address) && sim_has_leader(s->w) &&
 	    (faults->v->kind == ACTIVE_CRASH || faults->v->kind == ACTIVE_UNSTARTED) &&
 	    !world_member(s->w, faults->v->address)->raft && was_missing(c, faults->v->address) &&
-	    !quorum_obstacle(s->w, world_leader(s->w)).kind)
+	    !quorum_obstacle(s->w, world_leader(s->w)).kind &&
+	    !is_about_to_step_down(s->w, world_member(s->w, world_leader(s->w))))
 		buf_printf(out, "To replace S%u, run `member remove S%u` first. ",
 			   faults->v->address, faults->v->address);
 }

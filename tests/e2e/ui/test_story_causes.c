@@ -1245,6 +1245,19 @@ static void a_slow_disk_or_a_pending_dial_gets_no_false_assurance(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define ADD_S5 "member add S5 --peer-urls=http://127.0.0.1:52380"
+
+static void no_removal_is_advised_while_a_removed_member_leads(void **state)
+{
+	static const struct session sessions[] = {
+	    {ADD_S4 "; member remove S1; " ADD_S5, NULL, "`start S4`", "To replace"},
+	    {ADD_S4 "; member remove S1; wait 9; " ADD_S5, NULL, "To replace S4", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 #define SLOW_S3 "disk S3 --delay=30s; put a 1; put b 1; "
 
 static void a_member_in_a_long_fsync_lags_as_its_status_says(void **state)
@@ -1368,6 +1381,7 @@ int main(void)
 	    cmocka_unit_test(a_member_in_a_long_fsync_lags_as_its_status_says),
 	    cmocka_unit_test(the_all_clear_names_the_faults_in_force),
 	    cmocka_unit_test(a_slow_disk_or_a_pending_dial_gets_no_false_assurance),
+	    cmocka_unit_test(no_removal_is_advised_while_a_removed_member_leads),
 	    cmocka_unit_test(a_leader_appends_before_it_sends),
 	};
 
