@@ -31,22 +31,43 @@ static void put_visible_story(struct buf *out, const struct rig *rig)
 	}
 }
 
+static bool matches(const struct buf *text, const char *pattern)
+{
+	regex_t compiled;
+
+	assert_int_equal(regcomp(&compiled, pattern, REG_EXTENDED | REG_NOSUB), 0);
+	bool is_match = regexec(&compiled, buf_str(text), 0, NULL, 0) == 0;
+
+	regfree(&compiled);
+	return is_match;
+}
+
+/* Part of a sentence, which may have a time such as 2.5 s. */
+#define WORDS "([^.]|\\.[0-9])*"
+#define RESULT_VERB                                                                                \
+	"(canceled|needed a compacted|failed|stopped renewing|got|became|passes to|taken "         \
+	"by|finished|expired)"
+
+/* Whether the pane omits text although each sentence that it shows is a result. */
+static bool is_filled_by_results(const struct buf *story)
+{
+	return strstr(buf_str(story), " more (5 z)") &&
+	       matches(story, "^(" WORDS " " RESULT_VERB WORDS "\\.)+" WORDS "$");
+}
+
 /* Reports a problem unless the text matches the regular expression, in which each @ stands for `name`. */
 static void expect(struct result_check *c, const struct buf *text, const char *pattern,
 		   const char *name)
 {
 	struct buf filled = {0};
-	regex_t compiled;
 
 	for (const char *p = pattern; *p; p++)
 		if (*p == '@')
 			buf_puts(&filled, name);
 		else
 			buf_putc(&filled, *p);
-	assert_int_equal(regcomp(&compiled, filled.p, REG_EXTENDED | REG_NOSUB), 0);
-	if (regexec(&compiled, buf_str(text), 0, NULL, 0) != 0)
+	if (!matches(text, filled.p))
 		buf_printf(c->problems, "no /%s/ in: %s\n", filled.p, buf_str(text));
-	regfree(&compiled);
 	buf_free(&filled);
 }
 
@@ -191,7 +212,7 @@ void results_check(struct rig *rig, const struct step_facts *facts, struct resul
 	    .rig = rig, .facts = facts, .counts = counts, .problems = problems};
 
 	put_visible_story(&c.story, rig);
-	if (strstr(buf_str(&c.story), " more (5 z)")) { /* the results alone may exceed the pane */
+	if (is_filled_by_results(&c.story)) {
 		buf_clear(&c.story);
 		commentary_put(&rig->s, &c.story);
 	}

@@ -195,13 +195,13 @@ static unsigned count_logs_with(const struct world *w, const struct entry *e)
 	return logs;
 }
 
-/* A leader that dies before its apply loses its commit index, but a quorum has the entry of its term. */
 static bool is_commit_of_entry(const struct claim *c, const struct trace_record *r)
 {
 	return r->commit.index >= (uint64_t)c->n[1];
 }
 
-/* A leader that commits during its fsync may go down before any other member knows. */
+/* A leader that dies before its apply loses its commit index, but a quorum has the entry of its term.
+ * One that commits during its fsync may go down before any other member knows. */
 static bool entry_awaits_apply(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++) {
