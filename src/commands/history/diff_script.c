@@ -180,7 +180,8 @@ bool diff_script_add(struct diff_script *script, const struct change *old, const
 	return fetched;
 }
 
-/* With two files, the commands open both, so that `undelete` can check the live objects. */
+/* With two files, the commands open both, so that `undelete` can check the live objects.  A pipe
+ * would hide a rejection: `kubectl replace` succeeds on empty input. */
 static void put_advice(struct buf *out, const struct diff_script *script)
 {
 	bool two_files = script->from.store->data != script->to.store->data;
@@ -202,7 +203,7 @@ static void put_advice(struct buf *out, const struct diff_script *script)
 		buf_printf(
 		    out,
 		    "to roll back an edit, run `etcdscope open %s undelete KEY --rev=%" PRId64
-		    " -o yaml | kubectl replace -f -`\n",
+		    " -o yaml --out=NEW_FILE && kubectl replace -f NEW_FILE`\n",
 		    files, script->to.revision);
 }
 

@@ -159,7 +159,7 @@ class Diff(ObjectCase):
             self.assertEqual(self.skipped, {key_of("Secret", how.split()[1]): "it is %s Kubernetes object" % how for how in ("an absent", "a changed", "a surplus")})
             for text in self.notes, self.err:
                 self.assertIn("undelete -n NAMESPACE --rev=%d`" % target, text)
-                self.assertIn("undelete KEY --rev=%d -o yaml | kubectl replace -f -`" % target, text)
+                self.assertIn("undelete KEY --rev=%d -o yaml --out=NEW_FILE && kubectl replace -f NEW_FILE`" % target, text)
 
     def test_what_counts_as_an_object(self):
         readable, = secret().values()
@@ -186,8 +186,9 @@ class Diff(ObjectCase):
         live = objects(("Secret", "adopted", "top"))
         self.store(live)
         self.open("now.db old.db diff --script")
-        create, replace = re.findall("`etcdscope open ([^|`]*)", self.notes.replace("WANTED", "old.db").replace("CURRENT", "now.db"))
+        create, replace = re.findall("`etcdscope open ([^&`]*)", self.notes.replace("WANTED", "old.db").replace("CURRENT", "now.db"))
         self.open(replace.replace("KEY", *live), 2)
+        self.assertIn("would lose its owners", self.notes)
         self.open(create.replace("NAMESPACE", "d"))
         self.assertEqual(self.run_script(), [{**live, **secret("absent")}])
 
@@ -318,6 +319,33 @@ class Undelete(ObjectCase):
         for flags in narrow, "-n d":
             self.check_restore({**top, **good}, top, {**top, **good}, flags)
 
+    def test_an_old_backup_does_not_show_that_an_owner_exists(self):
+        top = objects(("ConfigMap", "top", None))
+        for child in objects(("StatefulSet", "db", "top")), objects(("Deployment", "web", "top"), ("ReplicaSet", "web-1", "web"), controller=True):
+            key = next(iter(child))
+            self.store({**top, **child, **secret()})
+            self.save("old.db")
+            for flags, lives in ("-n d", [top, objects(("ConfigMap", "top@new", None))]), ("--kind=sts,deploy,rs,secrets", [top, {}]):
+                self.open("old.db undelete --rev=end " + flags)
+                for live in lives:
+                    self.store(live)
+                    self.assertEqual(self.run_script(1), [{**live, **secret()}])
+                    self.assertIn('left out, and absent: "%s"' % key, self.out)
+                    self.assertIn("--missing-in", self.err)
+                self.store({**top, **child})
+                self.run_script()
+            self.open("old.db undelete " + key, 2)
+            self.assertIn("--missing-in", self.notes)
+            for line, live in ("old.db undelete -n d --rev=end", {}), ("old.db now.db undelete -n d --rev=end --missing-in=now.db", top):
+                self.store(live)
+                self.open(line)
+                self.assertEqual(self.run_script()[-1], {**top, **child, **secret()})
+
+    def test_a_live_workload_keeps_its_dependents_restorable(self):
+        live = {**objects(("ConfigMap", "top", None)), **objects(("Deployment", "web", "top"))}
+        good = {**live, **objects(("Secret", "s", "web"))}
+        self.check_restore(good, live, good, "--kind=deploy,secrets")
+
     def test_the_owner_of_terminating_claims_is_left_out(self):
         self.check_left_out({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING), {"it would replace its terminating claims": stateful_set()})
 
@@ -358,6 +386,15 @@ class Accident(ObjectCase):
         self.open("now.db undelete -n d " + lines[1][0])
         self.assertEqual(self.run_script()[-1], late)
         self.open("now.db undelete %s" % tuple(old))
+
+    def test_since_is_not_ignored(self):
+        target = self.store(secret())
+        self.save("old.db")
+        self.store({})
+        for line in "now.db undelete --rev=%d" % target, "old.db now.db undelete --missing-in=now.db":
+            self.open(line + " -n d")
+            self.open(line + " -n d --since=%d" % target, 2)
+            self.assertIn("--since cannot be combined", self.notes)
 
     def test_a_large_deletion_does_not_date_the_accident(self):
         self.store(secret("old"))

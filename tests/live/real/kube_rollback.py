@@ -145,9 +145,10 @@ class Case:
         output = self.run(self.script("diff end %d --script" % revision), 1, "written: 0,", *texts)
         return [line.replace("SNAPSHOT", "now.db").replace("NAMESPACE", self.ns) for line in re.findall("`(.*)`", output)]
 
-    def follow(self, advice: str, key: str, text: str = " replaced") -> None:
+    def follow(self, advice: str, key: str, text: str = " replaced", succeeds: bool = True) -> None:
         """Runs an advised command for a key.  Its output must have the text."""
-        done = shell(advice.replace("KEY", "/registry/" + key))
+        done = shell("rm -f NEW_FILE; " + advice.replace("KEY", "/registry/" + key))
+        self.check("the advice for %s succeeds" % key, done.returncode == 0, succeeds)
         self.check("the advice for %s (%s)" % (key, done.stderr), text in done.stdout + done.stderr, True)
 
     def check(self, what: str, got, wanted) -> None:
@@ -180,8 +181,8 @@ def spoiled_config(case: Case) -> None:
                                 'surplus Kubernetes object: "/registry/pods/')
     case.run(shell(create).stdout.encode(), 0, "restored: 1,")
     case.follow(replace, "configmaps/%s/conf" % case.ns)
-    case.follow(replace, "services/endpoints/%s/web" % case.ns, "kubectl edit")
-    case.follow(replace, "replicasets/%s/%s" % (case.ns, case.field("rs", ".items[0].metadata.name")), "kubectl edit")
+    case.follow(replace, "services/endpoints/%s/web" % case.ns, "kubectl edit", False)
+    case.follow(replace, "replicasets/%s/%s" % (case.ns, case.field("rs", ".items[0].metadata.name")), "kubectl edit", False)
     case.follow(replace.replace("KEY", "--kind=svc,ep -n " + case.ns).replace("kubectl replace", "kubectl apply"), "", "service/web configured")
     case.check("the ConfigMap", case.field("cm/conf", ".data"), '{"mode":"good"}')
     case.check_service_later()
@@ -214,7 +215,7 @@ def storage_version(case: Case) -> None:
     case.save()
     output = case.run(ours("now.db", "diff end %d --script --kind=crd" % revision), 1, "changed Kubernetes object")
     case.follow(re.findall("`(.*)`", output)[-1].replace("SNAPSHOT", "now.db"),
-                "apiextensions.k8s.io/customresourcedefinitions/widgets.shop.example", "status.storedVersions")
+                "apiextensions.k8s.io/customresourcedefinitions/widgets.shop.example", "status.storedVersions", False)
     case.check_later("the widgets", lambda: case.uids("widgets"), widgets)
 
 
@@ -347,6 +348,16 @@ def replaced_owner(case: Case) -> None:
     case.check_later("the ready Pods", lambda: case.field("sts/db", ".status.readyReplicas"), "2")
 
 
+def owner_replaced_after_backup(case: Case) -> None:
+    """As above, but the backup still has the old owner."""
+    apply_owned_set(case)
+    case.save("backup.db")
+    for line in "delete sts db --cascade=orphan", "delete configmap top", "create configmap top":
+        case.kubectl(line)
+    case.run(case.script("undelete --rev=end", "backup.db"), 1, "--missing-in", 'left out, and absent: "/registry/statefulsets/')
+    case.check_later("the images", case.images, ["db"] * 2)
+
+
 def terminating_claims(case: Case) -> None:
     """The Pods stay, so the claims stay terminating.  The first script must leave room for the second."""
     revision = case.apply_set()
@@ -416,7 +427,7 @@ def retained_volume(case: Case) -> None:
     revision = bind_volume(case, "data")
     release_volume(case, "data")
     case.save()
-    case.follow("etcdscope open now.db undelete KEY --rev=%d -o yaml" % revision, "persistentvolumes/data", "kubectl edit")
+    case.follow("etcdscope open now.db undelete KEY --rev=%d -o yaml" % revision, "persistentvolumes/data", "kubectl edit", False)
     case.kubectl("delete pv data")
     case.save()
     case.run(ours("now.db", "undelete --rev=%d --kind=pv" % revision), 0, "sets persistentVolumeReclaimPolicy to Retain")
@@ -472,8 +483,8 @@ def encrypted_set(case: Case) -> None:
 
 STORIES = {  # by the resource that the API server encrypts
     "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
-                deleted_all, namespace, scaled_down, owned_set, replaced_owner, terminating_claims, pruned_replica_set, old_backup,
-                retained_volume, moved_disk, large, corrupt_set),
+                deleted_all, namespace, scaled_down, owned_set, replaced_owner, owner_replaced_after_backup, terminating_claims,
+                pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
     "statefulsets.apps": (encrypted_set,)}
 
 

@@ -7,8 +7,10 @@
  * 3. Any other object is left out unless an owner exists or returns.  The garbage collector would
  *    delete it, together with the live objects that it had adopted by then.
  * 4. An owner is left out if its claims cannot return with it, because it would create empty ones.
+ * 5. A file that still has an object is older than its deletion, and cannot show that an owner exists.
+ *    So a workload or custom resource from it returns only if the same run creates its owner.
  *
- * Manifests have no owners, so rule 3 does not apply to them, and they omit the kinds of rule 2.
+ * Manifests have no owners, so rules 3 and 5 do not apply to them, and they omit the kinds of rule 2.
  */
 #include "modes/open/commands/restore_plan.h"
 
@@ -287,6 +289,43 @@ static struct family family_of(const struct owners *owners, const struct restore
 	return (struct family){root->last.key, root->stage, generation};
 }
 
+/* ---- files that are older than the deletion ---- */
+
+static bool has_unconfirmed_owner(const struct owners *owners, const struct restore_item *item)
+{
+	return item->stage == STAGE_WORKLOAD && !item->generated && !item->left_out &&
+	       !item->new_owner.n && tree_first(item->identity, "ownerReferences") &&
+	       store_has_key(owners->target, item->last.key);
+}
+
+/* Applies rule 5.  It does not leave out the item's dependents, because the item may still exist. */
+static void require_new_owners(const struct owners *owners)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < owners->plan->items.n; i++) {
+		struct restore_item *item = &owners->plan->items.v[i];
+		if (!has_unconfirmed_owner(owners, item))
+			continue;
+		const struct restore_item *parent = find_parent(owners, item);
+		if (parent) {
+			item->new_owner = parent->last.key;
+			item->required = true;
+			count++;
+		} else {
+			item->left_out =
+			    "if it was deleted after the file was saved, its owner may be "
+			    "gone too; open a new snapshot as well, and name it in "
+			    "--missing-in";
+		}
+	}
+	if (count)
+		buf_printf(&owners->plan->warnings,
+			   "objects that return only together with their owner: %zu; if one stays "
+			   "absent, open a new snapshot as well, and name it in --missing-in\n",
+			   count);
+}
+
 void restore_plan_follow_owners(struct restore_plan *plan, const struct store *target)
 {
 	struct owners owners = {.plan = plan, .target = target};
@@ -302,6 +341,8 @@ void restore_plan_follow_owners(struct restore_plan *plan, const struct store *t
 	}
 	for (size_t i = 0; i < plan->items.n; i++)
 		plan->items.v[i].family = family_of(&owners, &plan->items.v[i]);
+	if (plan->format == RESTORE_SCRIPT)
+		require_new_owners(&owners);
 	vec_free(&live);
 	names_free(&owners.uids);
 	vec_free(&owners.selected);

@@ -348,7 +348,7 @@ static void put_check_of_left_out(struct buf *out, const struct restore_plan *pl
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		const struct restore_item *item = &plan->items.v[i];
-		if (item->left_out && !item->generated) {
+		if ((item->left_out || item->required) && !item->generated) {
 			text_quote(&keys, item->last.key);
 			buf_putc(&keys, '\n');
 		}

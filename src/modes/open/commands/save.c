@@ -84,7 +84,7 @@ static bool check_revision(struct query *q)
 	       query_refuse(q,
 			    "a snapshot has the newest revision, but revision %" PRId64
 			    " is selected: type `goto end` first, or `diff end %" PRId64
-			    " --script` for a script that rolls a cluster back",
+			    " --script` for a script that rolls plain keys back",
 			    selected, selected);
 }
 
