@@ -346,6 +346,20 @@ class Undelete(ObjectCase):
         good = {**live, **objects(("Secret", "s", "web"))}
         self.check_restore(good, live, good, "--kind=deploy,secrets")
 
+    def test_a_version_that_the_definition_lacks_is_left_out(self):
+        def definition(*versions):
+            value, = objects(("CustomResourceDefinition", "crd", None), spec={"versions": [{"name": name} for name in versions]}).values()
+            return {"/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.shop.example": value}
+
+        old, new = ({"/registry/shop.example/widgets/d/" + name: value for value in objects(("Widget", name, None), apiVersion="shop.example/" + name).values()}
+                    for name in ("v1", "v2"))
+        child = objects(("ConfigMap", "conf", "v1"))
+        good = {**old, **new, **child}
+        self.check_left_out(good, definition("v2"), {"its CRD no longer has its version": old, "its owner is left out": child})
+        self.assertIn("apiVersion: shop.example/v1", self.undelete(good, definition("v2"), "-n d -o yaml"))
+        for live in definition("v2", "v1"), {}:
+            self.check_restore(good, live, {**good, **live})
+
     def test_the_owner_of_terminating_claims_is_left_out(self):
         self.check_left_out({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING), {"it would replace its terminating claims": stateful_set()})
 

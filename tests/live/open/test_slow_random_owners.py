@@ -150,7 +150,8 @@ class RandomOwners(ScriptCase):
         elif "--rev" in command and done.stdout:
             absent = (wanted.keys() & set(selected)) - history.state().keys()
             left_out = re.findall('left out, and absent: "(.*)"', out)
-            generated = re.findall('(?:left to its controller|has not created its owner): "(.*)"', done.stdout + out)
+            generated = re.findall('left to its controller: "(.*)"', done.stdout)
+            generated += [key for key in re.findall('has not created its owner: "(/registry/replicasets/.*)"', out) if key not in left_out]
             self.assertEqual((absent - set(generated), status), (set(left_out), int(bool(left_out))))
 
     def test_no_script_changes_a_key_that_holds_an_object(self):

@@ -200,16 +200,18 @@ def new_image(case: Case) -> None:
     case.check_service_later()
 
 
-def storage_version(case: Case) -> None:
-    def define(*versions):
-        schema = {"openAPIV3Schema": {"type": "object"}}
-        case.apply("apiextensions.k8s.io/v1", "CustomResourceDefinition", {"name": "widgets.shop.example"}, spec={
-            "group": "shop.example", "scope": "Namespaced", "names": {"kind": "Widget", "plural": "widgets"},
-            "versions": [{"name": name, "served": True, "storage": name == versions[-1], "schema": schema} for name in versions]})
-        return case.wait_until_idle()
+def define(case: Case, kind: str, *versions: str) -> int:
+    """Applies a CRD whose last version is the stored one.  Returns the revision."""
+    schema, plural = {"openAPIV3Schema": {"type": "object"}}, kind.lower() + "s"
+    case.apply("apiextensions.k8s.io/v1", "CustomResourceDefinition", {"name": plural + ".shop.example"}, spec={
+        "group": "shop.example", "scope": "Namespaced", "names": {"kind": kind, "plural": plural},
+        "versions": [{"name": name, "served": True, "storage": name == versions[-1], "schema": schema} for name in versions]})
+    return case.wait_until_idle()
 
-    revision = define("v1")
-    define("v1", "v2")
+
+def storage_version(case: Case) -> None:
+    revision = define(case, "Widget", "v1")
+    define(case, "Widget", "v1", "v2")
     case.apply("shop.example/v2", "Widget", {"name": "one"})
     widgets = case.uids("widgets")
     case.save()
@@ -358,6 +360,21 @@ def owner_replaced_after_backup(case: Case) -> None:
     case.check_later("the images", case.images, ["db"] * 2)
 
 
+def removed_version(case: Case) -> None:
+    """The CRD is deleted, and a later release of it is installed."""
+    define(case, "Gadget", "v1")
+    case.apply("shop.example/v1", "Gadget", {"name": "old"})
+    case.kubectl("create configmap conf")
+    revision = case.wait_until_idle()
+    case.kubectl("delete crd/gadgets.shop.example configmap/conf")
+    define(case, "Gadget", "v2")
+    case.apply("shop.example/v2", "Gadget", {"name": "new"})
+    case.run(case.undelete("--since=%d" % revision), 1, "its CRD no longer has its version")
+    manifest = case.script("undelete --since=%d --kind=gadgets -o yaml" % revision).decode()
+    case.kubectl("apply --validate=false -f -", input=manifest.replace("shop.example/v1", "shop.example/v2"))
+    case.check_later("the gadgets", lambda: sorted(case.uids("gadgets.v2.shop.example")), ["Gadget/new", "Gadget/old"])
+
+
 def terminating_claims(case: Case) -> None:
     """The Pods stay, so the claims stay terminating.  The first script must leave room for the second."""
     revision = case.apply_set()
@@ -484,7 +501,7 @@ def encrypted_set(case: Case) -> None:
 STORIES = {  # by the resource that the API server encrypts
     "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
                 deleted_all, namespace, scaled_down, owned_set, replaced_owner, owner_replaced_after_backup, terminating_claims,
-                pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
+                removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
     "statefulsets.apps": (encrypted_set,)}
 
 

@@ -3,6 +3,8 @@
  * gets the last version from before its own termination and that of its namespace. */
 #include "modes/open/commands/restore_plan.h"
 
+#include <string.h>
+
 #include "base/names.h"
 #include "base/text.h"
 #include "kube/object/key_path.h"
@@ -159,6 +161,7 @@ static void describe_object(struct restore_item *item, const cJSON *object)
 	struct bytes key = item->last.key;
 
 	item->identity = cJSON_CreateObject();
+	tree_set(item->identity, "apiVersion", tree_copy(object, "apiVersion"));
 	tree_set(item->identity, "uid", tree_copy(object, "metadata.uid"));
 	tree_set(item->identity, "ownerReferences", tree_copy(object, "metadata.ownerReferences"));
 	item->retained = find_deleting_policies(key, object);
@@ -225,6 +228,16 @@ void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *
 
 /* ---- namespaces and CRDs ---- */
 
+/* Appends the key of the CRD of a custom resource.  Returns false for other objects. */
+static bool put_definition_key(struct buf *out, struct key_path p)
+{
+	if (!p.group.n || key_path_is_kind(&p, BYTES("crd,apiservices")))
+		return false;
+	buf_printf(out, "%.*s" CRD_RESOURCE "/%.*s.%.*s", (int)p.root.n, p.root.p, (int)p.plural.n,
+		   p.plural.p, (int)p.group.n, p.group.p);
+	return true;
+}
+
 /* `covered` has the keys that are restored, or were checked. */
 static void require(struct restore_plan *plan, const struct store *target, struct names *covered,
 		    struct buf *key)
@@ -263,13 +276,49 @@ void restore_plan_check(struct restore_plan *plan, const struct store *target)
 			put_namespace_key(&key, plan->items.v[i].last.key);
 			require(plan, target, &covered, &key);
 		}
-		if (p.group.n && !key_path_is_kind(&p, BYTES("crd,apiservices"))) {
-			buf_printf(&key, "%.*s" CRD_RESOURCE "/%.*s.%.*s", (int)p.root.n, p.root.p,
-				   (int)p.plural.n, p.plural.p, (int)p.group.n, p.group.p);
+		if (put_definition_key(&key, p))
 			require(plan, target, &covered, &key);
-		}
 	}
 	names_free(&covered);
+	buf_free(&key);
+}
+
+/* Returns the spec.versions of a CRD for the caller to free; NULL: it is absent or unreadable. */
+static cJSON *read_versions(const struct store *s, struct bytes key)
+{
+	if (!store_has_key(s, key))
+		return NULL;
+	cJSON *definition = restore_read_object(s, s->ops->newest(s, key, INT64_MAX));
+	cJSON *versions = tree_copy(definition, "spec.versions");
+	cJSON_Delete(definition);
+	return versions;
+}
+
+void restore_plan_check_versions(struct restore_plan *plan, const struct store *target)
+{
+	struct names definitions = {0};
+	VEC(cJSON *) versions = {0}; /* of each of `definitions` */
+	struct buf key = {0};
+
+	for (size_t i = 0; i < plan->items.n; i++) {
+		struct restore_item *item = &plan->items.v[i];
+		const char *slash = strchr(tree_text(item->identity, "apiVersion"), '/');
+		buf_clear(&key);
+		if (!slash || !put_definition_key(&key, key_path_of(item->last.key)))
+			continue;
+		uint32_t number =
+		    names_add(&definitions, buf_bytes(&key), bytes_hash(buf_bytes(&key)));
+		if (number == versions.n)
+			vec_push(&versions, read_versions(target, buf_bytes(&key)));
+		if (versions.v[number] && !tree_find(versions.v[number], "", "name", slash + 1))
+			item->left_out =
+			    "its CRD no longer has its version, so Kubernetes could not "
+			    "list the kind; -o yaml prints it for you to convert";
+	}
+	for (size_t i = 0; i < versions.n; i++)
+		cJSON_Delete(versions.v[i]);
+	vec_free(&versions);
+	names_free(&definitions);
 	buf_free(&key);
 }
 

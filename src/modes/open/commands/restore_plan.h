@@ -20,8 +20,8 @@ enum restore_stage {
 struct restore_item {
 	struct change_head last;    /* the change by which the key was selected */
 	const struct change *value; /* NULL: it is compacted */
-	cJSON *identity;	    /* uid and ownerReferences; NULL: it is not a readable object */
-	bool terminating;	    /* no version without a deletionTimestamp is left */
+	cJSON *identity;  /* apiVersion, uid and ownerReferences; NULL: not a readable object */
+	bool terminating; /* no version without a deletionTimestamp is left */
 	bool encrypted;
 	bool detached;	      /* a claim that is written without its ownerReferences */
 	const char *retained; /* the names of the policies that become Retain; NULL: none */
@@ -58,6 +58,9 @@ void restore_plan_add(struct restore_plan *plan, const struct change *c);
 /* Warns of missing namespaces and CRDs.  `target` is the store that the items will be written to, as
  * far as it is known. */
 void restore_plan_check(struct restore_plan *plan, const struct store *target);
+/* Leaves out the custom resources whose version their CRD in `target` lacks.  Call it before
+ * restore_plan_follow_owners, and only for a script. */
+void restore_plan_check_versions(struct restore_plan *plan, const struct store *target);
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text);
 /* Warns if some values are encrypted, so that their owners are unknown. */
 void restore_plan_warn_of_unread(struct restore_plan *plan);

@@ -158,6 +158,8 @@ void undelete_select(struct undelete *u)
 		add_if_matching(u, named);
 	else
 		select_deleted(u);
+	if (u->plan.format == RESTORE_SCRIPT)
+		restore_plan_check_versions(&u->plan, &u->target);
 	restore_plan_follow_owners(&u->plan, &u->target);
 	restore_plan_check(&u->plan, &u->target);
 }
