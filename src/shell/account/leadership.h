@@ -24,8 +24,8 @@ enum leadership_event_kind {
 struct leadership_event {
 	enum leadership_event_kind kind;
 	uint8_t member, peer;
-	uint8_t
-	    deposed; /* the leader that stepped down for this campaign's vote request; 0: none */
+	/* The leader that stepped down for this campaign's vote request; 0: none. */
+	uint8_t deposed;
 	int64_t ms;
 	uint64_t term;		  /* LEADERSHIP_HIGHER_TERM: that of the message */
 	enum fault_kind exit;	  /* LEADERSHIP_EXIT */

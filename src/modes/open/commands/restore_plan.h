@@ -29,8 +29,8 @@ struct restore_item {
 	const char *left_out; /* why it must not be restored; else NULL */
 	/* If not empty, the key of an owner that the same run of the script must create. */
 	struct bytes new_owner;
-	bool
-	    required; /* the script fails if it has not created that owner, and the item is absent */
+	/* The script fails if it has not created that owner, and the item is absent. */
+	bool required;
 	enum restore_stage stage;
 	/* A family is an object and the dependents that the script writes with it or after it. */
 	struct family {
