@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "claim.h"
+#include "etcd/raft/conf_set.h"
 #include "sim/cluster/private.h"
 #include "sim/cluster/sim.h"
 #include "sim/endpoints/proxy/proxy.h"
@@ -233,6 +234,32 @@ static bool entry_is_pending(const struct claim *c)
 	return each_named(c, c->text[2], holds_entry) &&
 	       newest(c->w)->applied < (uint64_t)c->n[1] &&
 	       (!c->text[2][0] || can_follow_applied_entries(c));
+}
+
+/* Returns the term of the entry on a member's disk; 0 if it has none. */
+static uint64_t stored_term(const struct claim *c, unsigned number)
+{
+	const struct member *m = world_member(c->w, number);
+	uint64_t term = 0;
+
+	return storage_term(&m->storage, (uint64_t)c->n[1], &term) == STORAGE_OK ? term : 0;
+}
+
+static bool voter_stores_entry(const struct claim *c, uint64_t term)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (conf_is_voter(server_conf(newest(c->w)), world_member(c->w, i)->id) &&
+		    stored_term(c, i) == term)
+			return true;
+	return false;
+}
+
+static bool only_non_voters_store_entry(const struct claim *c)
+{
+	for (unsigned i = 1; i <= c->w->nmembers; i++)
+		if (stored_term(c, i) && !voter_stores_entry(c, stored_term(c, i)))
+			return entry_is_pending(c);
+	return false;
 }
 
 static bool entry_follows_later_term(const struct claim *c)
@@ -910,6 +937,14 @@ static bool quorum_is(const struct claim *c)
 	return c->n[2] == world_conf(c->w)->nvoters && c->n[1] == c->n[2] / 2 + 1;
 }
 
+static bool added_learner(const struct claim *c)
+{
+	const struct member_info *info =
+	    membership_find(&newest(c->w)->membership, member(c, 2)->id);
+
+	return entry_is_committed(c) && info && info->is_learner;
+}
+
 static bool changed_membership(const struct claim *c)
 {
 	return entry_is_committed(c) &&
@@ -1532,6 +1567,7 @@ static const struct claim_row claims[] = {
     {"The client closed its silent connection after " SECONDS, time_passed},
     {"In force: (.*)", faults_hold},
     {"The quorum is " N " of " N, quorum_is},
+    {"Entry " N " was committed and added S" N " as a learner", added_learner},
     {"Entry " N " was committed and (added|removed) S" N, changed_membership},
     {"S" N " (has been removed|had been removed|stopped, because it was removed)", is_removed},
     {"S" N " (is a member, but has no process|was added and never started|ha. not been started)",
@@ -1564,6 +1600,7 @@ static const struct claim_row claims[] = {
     {"Entry " N " is committed", entry_awaits_apply},
     {"Entry " N " is stored on ([^(]*)", entry_is_pending},
     {"Entry " N " is not on any disk yet()", entry_is_pending},
+    {"Entry " N " is not on any voter's disk()", only_non_voters_store_entry},
     {"Entry " N " of term " N " will never be committed: one of term " N, entry_was_replaced},
     {"Entry " N " of term " N " will never be committed: the committed entry " N " before it",
      entry_follows_later_term},

@@ -709,6 +709,10 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	    {3,
 	     {"disk S3 --delay=30s", "put a 1", "put b 1", "wait 10", "endpoint status --cluster"},
 	     "S3 lags behind entry 3"},
+	    {3,
+	     {"member add S4 --learner --peer-urls=http://127.0.0.1:42380", "start S4", "wait 1",
+	      "kill S2 S3", "disk S1 --delay=6s", "put a 1"},
+	     "is not on any voter's disk"},
 	};
 
 	(void)state;
