@@ -1328,6 +1328,17 @@ static bool lease_exists(const struct claim *c)
 	return lease_in(c->w, hex(c, 1)) || lease_in(c->f->before, hex(c, 1));
 }
 
+static bool is_grant_of_lease(const struct claim *c, const struct trace_record *r)
+{
+	return r->lease.news == LEASE_GRANTED && r->lease.id == hex(c, 1);
+}
+
+/* On a slow link, a lease's whole life may pass while the client waits for the response. */
+static bool lease_existed(const struct claim *c)
+{
+	return lease_exists(c) || claim_find_record(c, IN_COMMAND, TRACE_LEASE, is_grant_of_lease);
+}
+
 static bool lease_remains(const struct claim *c)
 {
 	return lease_in(c->w, hex(c, 1)) != NULL;
@@ -1680,8 +1691,8 @@ static const struct claim_row claims[] = {
     {"Lease " ID " has " N " s left", lease_remains},
     {"Lease " ID " exists, but the response came from the former leader of term " N,
      former_leader_responded},
-    {"The keep-alive renewed lease " ID, lease_exists},
-    {"The leader reports -?[0-9]+ s for lease " ID, lease_exists},
+    {"The keep-alive renewed lease " ID, lease_existed},
+    {"The leader reports -?[0-9]+ s for lease " ID, lease_existed},
     {"The leader has no lease " ID, lease_is_missing},
     {"No lease has the ID " ID, lease_is_missing},
     {"r[0-9]+ holds the lock " KEY ": its key " KEY ", from revision " N, holds_lock},

@@ -713,6 +713,10 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"member add S4 --learner --peer-urls=http://127.0.0.1:42380", "start S4", "wait 1",
 	      "kill S2 S3", "disk S1 --delay=6s", "put a 1"},
 	     "is not on any voter's disk"},
+	    {1,
+	     {"net client S1 --delay=3s", "lock m --ttl=2 &", "kill r1", "wait 0.1",
+	      "lease keep-alive 1 --once --command-timeout=9s"},
+	     "The keep-alive renewed lease 1"},
 	};
 
 	(void)state;
