@@ -169,6 +169,8 @@ static const char *label_of(const struct button *b, const struct app *a)
 		return "Pause";
 	if (player_replays_whatif_run(a->p) && strcmp(b->name, "to-lesson") == 0)
 		return "Leave run";
+	if (player_left_whatif_run(a->p) && strcmp(b->name, "to-lesson") == 0)
+		return "To run";
 	return b->label_in_exercise && player_exercise(a->p) ? b->label_in_exercise : b->label;
 }
 

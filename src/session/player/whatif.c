@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "commands/whatif/print.h"
 #include "commands/whatif/script.h"
+#include "session/player/branches.h"
 #include "session/player/insert.h"
 #include "session/player/inside.h"
 #include "session/player/past.h"
@@ -270,6 +271,13 @@ void player_print_whatif_steps(struct player *p)
 bool player_replays_whatif_run(const struct player *p)
 {
 	return p->b->script && p->b->is_whatif_run;
+}
+
+bool player_left_whatif_run(const struct player *p)
+{
+	const struct branch *left = player_script_ancestor(p);
+
+	return left && left->is_whatif_run;
 }
 
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out)

@@ -54,6 +54,8 @@ bool player_restore_whatif_run(struct player *p, const struct scope *stored, siz
 			       struct buf *err);
 /* Returns true if the branch replays an opened run. */
 bool player_replays_whatif_run(const struct player *p);
+/* Returns true if the branch has left such a run, to which player_back_to_script returns. */
+bool player_left_whatif_run(const struct player *p);
 /* Appends the inputs from `first` up to the present position, if they are such steps. */
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out);
 /* Returns true if a typed command has changed the opened run that the branch replays, so that its

@@ -90,6 +90,20 @@ async function aButtonLeavesAZoomedRun() {
   await returnToTable();
 }
 
+async function aButtonReturnsToARun() {
+  await open(page);
+  await run("whatif put a 1");
+  await click("error, lost");
+  await run("get mine");
+  await reload();
+  await click("To run");
+  await lacks("get mine");
+  await click("Next");
+  await shows("> put a 1");
+  await click("Leave run");
+  await lacks("> put a 1");
+}
+
 async function aFirstRunSurvivesAReload() {
   await open(page);
   await run("whatif put k v");
@@ -219,5 +233,5 @@ async function anExportKeepsAWorkedSolutionAfterAReload() {
 
 check(noButtonErasesAnAnswer, buttonsLeadOnFromAFailedPrediction, anExportOmitsARestoredAttempt, anExportKeepsAWorkedSolutionAfterAReload,
   nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, aButtonLeavesAZoomedRun, aFirstRunSurvivesAReload,
-  answerIsEnabledOnlyWhereItShowsOne,
+  aButtonReturnsToARun, answerIsEnabledOnlyWhereItShowsOne,
   aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aWatchStaysOnACutOffMember);
