@@ -62,9 +62,11 @@ static bool is_listed_answer(const struct exercise *e, struct bytes typed)
 static const char *help_command(const struct exercise *e, struct bytes typed)
 {
 	static const char *const commands[] = {"hint", "=", "undo", "help", "?", "why"};
+	bool is_question = typed.n > 1 && typed.p[typed.n - 1] == '?';
+	struct bytes word = {typed.p, is_question ? typed.n - 1 : typed.n};
 
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-		if (is_same_word(bytes_of(commands[i]), typed) && !is_listed_answer(e, typed))
+		if (is_same_word(bytes_of(commands[i]), word) && !is_listed_answer(e, typed))
 			return commands[i];
 	return NULL;
 }

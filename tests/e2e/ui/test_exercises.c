@@ -105,8 +105,8 @@ static void the_menu_opens_a_prediction(void **state)
 /* SPACE fills in "submit ". */
 static void a_request_for_help_is_no_answer(void **state)
 {
-	static const char *const requests[] = {" hint\r", " =\r",	 " Hint!\r",
-					       " why\r",  " help put\r", " ?\r"};
+	static const char *const requests[] = {" hint\r",     " =\r", " Hint!\r", " why\r",
+					       " help put\r", " ?\r", " hint?\r", "why?\r"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
