@@ -168,10 +168,19 @@ static bool revision_has_content(const struct claim *c)
 	return describes_revision(c->w, c->n[1], c->text[2]);
 }
 
+static bool is_apply_that_kept_revision(const struct claim *c, const struct trace_record *r)
+{
+	return r->apply.index == (uint64_t)c->n[1] && r->apply.revision_before == c->n[2] &&
+	       r->apply.revision_after == c->n[2];
+}
+
+/* A delayed response is told after later writes. */
 static bool entry_changed_nothing(const struct claim *c)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
 
+	if (claim_find_record(c, IN_SESSION, TRACE_APPLY, is_apply_that_kept_revision))
+		return true;
 	return req && req->kind != REQ_PUT && c->n[2] >= newest(c->f->before)->store.current_rev &&
 	       c->n[2] <= newest(c->w)->store.current_rev;
 }

@@ -717,6 +717,10 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"net client S1 --delay=3s", "lock m --ttl=2 &", "kill r1", "wait 0.1",
 	      "lease keep-alive 1 --once --command-timeout=9s"},
 	     "The keep-alive renewed lease 1"},
+	    {3,
+	     {"net client S2 --delay=2s", "del a --endpoints=S2 &", "wait 3",
+	      "put b 1 --endpoints=S1", "wait 2"},
+	     "the revision stays 1"},
 	};
 
 	(void)state;
