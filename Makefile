@@ -72,7 +72,7 @@ libs = $(shell for l in $(1); do $(PKG_CONFIG) --libs $${l%:*} 2>/dev/null || ec
 heads = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell for l in $(1); do $(PKG_CONFIG) --cflags $${l%:*} 2>/dev/null; done))
 
 es_cppflags := -D_GNU_SOURCE -DNCURSES_WIDECHAR=1 -Isrc -I$(B) $(call heads,$(needed) $(loaded))
-es_cflags   := -std=c11 $(warnings) $(if $(filter 0,$(is_clang)),$(warnings_gcc))
+es_cflags   := -std=c23 $(warnings) $(if $(filter 0,$(is_clang)),$(warnings_gcc))
 es_ldlibs   := $(call libs,$(needed)) -lm -ldl $(if $(filter Darwin,$(shell uname -s)),-liconv)
 compile = $(CC) $(es_cppflags) $(CPPFLAGS) $(es_cflags) $(CFLAGS)
 
@@ -124,6 +124,7 @@ $(B)/.libraries:
 	$(Q)touch $@
 
 # The demos, compiled in as a last resort.
+$(B)/demos_builtin.o: es_extra = --embed-dir=.
 $(B)/demos_builtin.o: $(B)/demos_builtin.c $(B)/.flags
 	$(compile_one)
 $(B)/demos_builtin.c: $(demos) $(incidents) $(exercises) $(solutions) src/tools/build/embed.sh $(B)/.files
@@ -208,6 +209,8 @@ web:
 	@$(deps) web
 	@command -v emcc >/dev/null && command -v node >/dev/null && command -v xz >/dev/null || \
 		{ echo 'make web needs emcc, node and xz (Debian: apt-get install emscripten xz-utils)' >&2; exit 1; }
+	@node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' || \
+		{ echo "make web needs Node.js 26 or later, and node is $$(node --version)" >&2; exit 1; }
 	$(Q)$(MAKE) $(jobs) -f src/modes/web/Makefile V=$(V)
 site: all
 	$(Q)test -e $(page) || $(MAKE) web

@@ -171,9 +171,9 @@ fuzz_flags = $(if $(filter bolt wal directory,$(F)),-max_len=64 -len_control=0 -
 fuzz: $(if $(F),$(B)/fuzz-seeds)
 	$(Q)$(if $(F),,echo "F= one of: $(notdir $(fuzzers:.c=))"; exit 2)
 	@$(deps) clang
-	$(Q)$(progress) $(MAKE) $(jobs) B=build/fuzz CC=clang CFLAGS='-O1 -g -fsanitize=fuzzer-no-link,address,undefined' build/fuzz/libetcdscope.a
+	$(Q)$(progress) $(MAKE) $(jobs) B=build/fuzz CC=clang-22 CFLAGS='-O1 -g -fsanitize=fuzzer-no-link,address,undefined' build/fuzz/libetcdscope.a
 	$(Q)BUILD=$(B) tests/fuzz/seeds $(F) build/fuzz/$(F).corpus
-	clang $(es_cppflags) -std=c11 -O1 -g -fsanitize=fuzzer,address,undefined -o build/fuzz/$(F) \
+	clang-22 $(es_cppflags) -std=c23 -O1 -g -fsanitize=fuzzer,address,undefined -o build/fuzz/$(F) \
 		tests/fuzz/$(F).c tests/unit/register.c build/fuzz/libetcdscope.a $(es_ldlibs)
 	$(fuzz_env) build/fuzz/$(F) -max_total_time=$(TIME) $(fuzz_flags) build/fuzz/$(F).corpus
 

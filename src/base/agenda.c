@@ -1,7 +1,5 @@
 #include "base/agenda.h"
 
-#include <stdbool.h>
-
 static bool is_before(struct agenda_item a, struct agenda_item b)
 {
 	return a.at != b.at ? a.at < b.at : a.id < b.id;

@@ -11,7 +11,7 @@ void die_set_hook(void (*hook)(void))
 	last_hook = hook;
 }
 
-_Noreturn void die_at(const char *file, int line, const char *text)
+[[noreturn]] void die_at(const char *file, int line, const char *text)
 {
 	void (*hook)(void) = last_hook;
 

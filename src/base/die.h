@@ -12,7 +12,7 @@
 void die_set_hook(void (*hook)(void));
 
 /* Prints "etcdscope: FILE:LINE: text" and aborts, after the hook. */
-_Noreturn void die_at(const char *file, int line, const char *text);
+[[noreturn]] void die_at(const char *file, int line, const char *text);
 
 #define die(text) die_at(__FILE__, __LINE__, text)
 

@@ -7,8 +7,6 @@
 #ifndef BASE_DIFF_H
 #define BASE_DIFF_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "base/vec.h"
 

@@ -2,7 +2,6 @@
 #ifndef BASE_IDS_H
 #define BASE_IDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,8 +2,6 @@
 #ifndef BASE_MISTAKES_H
 #define BASE_MISTAKES_H
 
-#include <stdbool.h>
-
 #include "base/bytes.h"
 
 /* Typing mistakes between two names: a letter wrong, missing, too many, or two exchanged counts one

@@ -8,7 +8,6 @@
 #ifndef BASE_PVEC_H
 #define BASE_PVEC_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/heap.h"

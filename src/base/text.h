@@ -7,7 +7,6 @@
 #ifndef BASE_TEXT_H
 #define BASE_TEXT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

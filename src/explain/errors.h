@@ -7,7 +7,6 @@
 #ifndef EXPLAIN_ERRORS_H
 #define EXPLAIN_ERRORS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "explain/topic.h"

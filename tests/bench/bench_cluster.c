@@ -7,7 +7,6 @@
  * is kept every CHECKPOINT_EVERY puts, so that both are in the figure; `nocheck` and `nohistory`
  * are the same without the one and without the other.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -4,7 +4,6 @@
  * (count.sh).
  * etcdscope-bench train: a few seconds of all kinds of work, for the profile of `make fast`.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

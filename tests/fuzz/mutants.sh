@@ -28,7 +28,7 @@ int main(int argc, char **argv)
 	return explore_seeds((struct sim_run){.first = 1, .last = atoi(argv[1]), .out = argv[2], .seed = seed});
 }
 END
-compile() { $cc -std=c11 -D_GNU_SOURCE -Isrc -O2 -w "$@"; }
+compile() { $cc -std=c23 -D_GNU_SOURCE -Isrc -O2 -w "$@"; }
 compile -c -o "$work/main.o" "$work/main.c" || exit 1
 
 # name | file | sed script that breaks it | rules that may say so, separated by commas | within so many seeds

@@ -2,7 +2,6 @@
 #ifndef TESTS_SUITE_SEED_H
 #define TESTS_SUITE_SEED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Returns seed number n of the chosen sample, which is n itself by default.  Samples share no seed

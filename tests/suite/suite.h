@@ -23,7 +23,7 @@ void suite_register(struct suite *suite);
 		static struct suite this_suite = {.name = SUITE_NAME(SUITE), .run = SUITE};        \
 		suite_register(&this_suite);                                                       \
 	}                                                                                          \
-	int SUITE(__attribute__((unused)) int argc, __attribute__((unused)) char **argv)
+	int SUITE([[maybe_unused]] int argc, [[maybe_unused]] char **argv)
 #endif
 
 #endif

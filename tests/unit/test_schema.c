@@ -332,9 +332,9 @@ static void goes_round(struct chance *c, const struct schema *s, enum request_ki
 	struct schema_view made = {0}, read = {0};
 	struct buf first = {0};
 
-	_Static_assert(sizeof made >= sizeof(struct request) &&
-			   sizeof made >= sizeof(struct response),
-		       "room for any message");
+	static_assert(sizeof made >= sizeof(struct request) &&
+			  sizeof made >= sizeof(struct response),
+		      "room for any message");
 	memcpy(&made, &kind, sizeof kind);
 	memcpy(&read, &kind, sizeof kind);
 	fill(c, s, &made);

@@ -1,6 +1,7 @@
 #include "base/go/number.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <string.h>
 
 #include "base/go/quote.h"
@@ -76,8 +77,7 @@ static enum number_result magnitude(struct bytes s, int base, uint64_t *out)
 		int d = hex_digit(s.p[i]);
 		if (d < 0 || d >= base)
 			return NUMBER_SYNTAX;
-		if (__builtin_mul_overflow(*out, (uint64_t)base, out) ||
-		    __builtin_add_overflow(*out, (uint64_t)d, out))
+		if (ckd_mul(out, *out, base) || ckd_add(out, *out, d))
 			return NUMBER_RANGE;
 	}
 	return any_base && !underscores_ok(whole) ? NUMBER_SYNTAX : NUMBER_OK;

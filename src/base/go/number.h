@@ -4,7 +4,6 @@
 #ifndef PRINT_GO_NUMBER_H
 #define PRINT_GO_NUMBER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

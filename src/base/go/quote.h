@@ -3,8 +3,6 @@
 #ifndef PRINT_GO_QUOTE_H
 #define PRINT_GO_QUOTE_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 /* %q: the string in double quotes, with Go's escapes. */

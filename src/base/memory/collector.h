@@ -4,7 +4,6 @@
 #ifndef BASE_MEMORY_COLLECTOR_H
 #define BASE_MEMORY_COLLECTOR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The fewest bytes that are allocated between two collections. */

@@ -10,7 +10,7 @@ struct hole {
 	struct hole *next;
 	struct heap_range range;
 };
-_Static_assert(sizeof(struct hole) <= SMALLEST_HOLE, "a hole holds its own record");
+static_assert(sizeof(struct hole) <= SMALLEST_HOLE, "a hole holds its own record");
 
 static unsigned floor_log2(size_t n)
 {

@@ -2,7 +2,6 @@
 #ifndef BASE_MEMORY_PRIVATE_H
 #define BASE_MEMORY_PRIVATE_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/die.h"
@@ -126,7 +125,7 @@ void roots_list(struct range_list *out);
 bool roots_were_listed(void);
 
 /* Ends the program.  Lack of memory is not a bug, so the message names no source file. */
-static inline _Noreturn void die_out_of_memory(void)
+[[noreturn]] static inline void die_out_of_memory(void)
 {
 	die_at(NULL, 0, "out of memory; `etcdscope --restore` recovers an interactive session");
 }

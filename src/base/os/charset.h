@@ -7,7 +7,6 @@
 #ifndef BASE_OS_CHARSET_H
 #define BASE_OS_CHARSET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,8 +2,6 @@
 #ifndef BASE_OS_ECHO_H
 #define BASE_OS_ECHO_H
 
-#include <stdbool.h>
-
 /* Turns the echo of standard input off if `on` is true; otherwise restores it and prints a newline.
  * Does nothing without a terminal.  The program restores the echo however it ends. */
 void echo_hide(bool on);

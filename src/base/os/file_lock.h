@@ -3,8 +3,6 @@
 #ifndef BASE_OS_FILE_LOCK_H
 #define BASE_OS_FILE_LOCK_H
 
-#include <stdbool.h>
-
 /* Waits for an exclusive lock, which closing `fd` releases.  Returns false and sets errno on
  * failure. */
 bool file_lock(int fd);

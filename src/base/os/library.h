@@ -2,8 +2,6 @@
 #ifndef BASE_OS_LIBRARY_H
 #define BASE_OS_LIBRARY_H
 
-#include <stdbool.h>
-
 struct library_symbol {
 	const char *name; /* NULL ends a list */
 	void *pointer;	  /* the address of the function pointer to set */

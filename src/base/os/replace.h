@@ -3,8 +3,6 @@
 #ifndef BASE_OS_REPLACE_H
 #define BASE_OS_REPLACE_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 /* False: *err gets one message that names the file and the reason; the old file is as it was. */

@@ -8,7 +8,6 @@
 #define BASE_OS_SIGNALS_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <termios.h>
 

@@ -2,8 +2,6 @@
 #ifndef BASE_OS_WRITE_ALL_H
 #define BASE_OS_WRITE_ALL_H
 
-#include <stdbool.h>
-
 #include "base/bytes.h"
 
 /* Writes all of `text`.  Returns false and sets errno on failure. */

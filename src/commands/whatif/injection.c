@@ -33,7 +33,7 @@ static const struct injected_row rows[] = {
 			       .repair = REPAIR_BY_HEAL},
 };
 
-_Static_assert(sizeof rows / sizeof *rows == INJECTED_KIND_COUNT, "each kind needs a row");
+static_assert(sizeof rows / sizeof *rows == INJECTED_KIND_COUNT, "each kind needs a row");
 
 const struct injected_row *injected_row(enum injected_kind kind)
 {

@@ -265,7 +265,7 @@ void why_not_allowed(struct buf *out, const struct question *q)
 			buf_puts(out, "A user needs a name.");
 			break;
 		}
-		/* fallthrough */
+		[[fallthrough]];
 	case ERR_MAINTENANCE_NO_USER:
 		put_no_user(out, q, a);
 		break;

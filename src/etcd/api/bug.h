@@ -7,7 +7,6 @@
 #ifndef API_BUG_H
 #define API_BUG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum bug {

@@ -6,7 +6,6 @@
 #ifndef API_ENTRY_H
 #define API_ENTRY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

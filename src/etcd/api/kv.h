@@ -2,7 +2,6 @@
 #ifndef API_KV_H
 #define API_KV_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "etcd/api/row.h"

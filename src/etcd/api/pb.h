@@ -5,7 +5,6 @@
 #ifndef API_PB_H
 #define API_PB_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

@@ -482,7 +482,7 @@ struct status_view {
 	struct member_status s;
 };
 
-_Static_assert(sizeof(struct status_view) <= sizeof(struct schema_view), "the largest view");
+static_assert(sizeof(struct status_view) <= sizeof(struct schema_view), "the largest view");
 
 static const struct field downgrade_status_fields[] = {
     ROW(1, "enabled", BOOL, struct downgrade_status, enabled),

@@ -107,7 +107,7 @@ void member_urls_put_json(struct buf *out, const char *urls);
 
 /* Room for the view of a struct that is laid out otherwise. */
 struct schema_view {
-	_Alignas(8) char room[160];
+	alignas(8) char room[160];
 };
 /* The struct as its rows see it. */
 const void *schema_show(const struct schema *s, const void *from, struct schema_view *view);

@@ -7,8 +7,6 @@
 #ifndef API_VERSION_H
 #define API_VERSION_H
 
-#include <stdbool.h>
-
 /* A version is 10 * major + minor. */
 enum { ETCD_3_4 = 34, ETCD_3_5, ETCD_3_6, ETCD_OLDEST = ETCD_3_4, ETCD_NEWEST = ETCD_3_6 };
 #define ETCD_VERSION_NAMES "3.4|3.5|3.6"

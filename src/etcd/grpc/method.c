@@ -119,7 +119,7 @@ const struct rpc_method rpc_methods[] = {
     {.path = "/grpc.health.v1.Health/Watch", .service = RPC_HEALTH_WATCH},
 };
 const size_t rpc_method_count = sizeof rpc_methods / sizeof *rpc_methods;
-_Static_assert(sizeof rpc_methods <= RPC_METHODS_MAX * sizeof *rpc_methods, "too many methods");
+static_assert(sizeof rpc_methods <= RPC_METHODS_MAX * sizeof *rpc_methods, "too many methods");
 
 static void put_unknown(struct buf *why, struct bytes path)
 {

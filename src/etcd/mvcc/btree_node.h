@@ -72,7 +72,7 @@ static inline uint32_t first_head(const struct btree_node *x, uint64_t h)
 {
 	const uint64_t *p = x->head;
 
-	_Static_assert(BTREE_WIDTH == 32, "five steps and a last look");
+	static_assert(BTREE_WIDTH == 32, "five steps and a last look");
 	p += p[15] < h ? 16 : 0;
 	p += p[7] < h ? 8 : 0;
 	p += p[3] < h ? 4 : 0;
@@ -139,7 +139,7 @@ static inline uint32_t inner_search(const struct btree_node *x, struct bytes key
 /* Fetches the heads of a node together; a search would ask for one line after the other. */
 static inline void fetch(const struct btree_node *x)
 {
-	_Static_assert(offsetof(struct btree_node, slot) <= 320, "heads take more lines");
+	static_assert(offsetof(struct btree_node, slot) <= 320, "heads take more lines");
 	__builtin_prefetch((const char *)x);
 	__builtin_prefetch((const char *)x + 64);
 	__builtin_prefetch((const char *)x + 128);

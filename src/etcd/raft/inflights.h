@@ -6,7 +6,6 @@
 #ifndef RAFT_INFLIGHTS_H
 #define RAFT_INFLIGHTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct inflight {

@@ -8,7 +8,6 @@
 #ifndef RAFT_RAFT_H
 #define RAFT_RAFT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "etcd/api/entry.h"

@@ -10,7 +10,6 @@
 #ifndef SERVER_COMPACTOR_H
 #define SERVER_COMPACTOR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/vec.h"

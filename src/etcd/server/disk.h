@@ -7,7 +7,6 @@
 #ifndef SERVER_DISK_H
 #define SERVER_DISK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* How many of the written but unsynced records a crash loses. */

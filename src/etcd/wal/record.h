@@ -14,7 +14,6 @@
 #ifndef WAL_RECORD_H
 #define WAL_RECORD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "etcd/api/entry.h"

@@ -12,7 +12,7 @@
 
 #include "etcd/wal/wal.h"
 
-enum { WAL_TAG_ENTRY, WAL_TAG_RECORD, WAL_TAGS = _Alignof(struct entry) };
+enum { WAL_TAG_ENTRY, WAL_TAG_RECORD, WAL_TAGS = alignof(struct entry) };
 
 static inline unsigned wal_slot_tag(const char *slot)
 {

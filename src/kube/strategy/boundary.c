@@ -121,7 +121,7 @@ static const struct boundary_row rows[] = {
 };
 
 enum { ROWS = sizeof rows / sizeof *rows };
-_Static_assert(ROWS <= 8 * sizeof(boundary_gaps), "each row needs a bit");
+static_assert(ROWS <= 8 * sizeof(boundary_gaps), "each row needs a bit");
 
 const struct boundary_row *boundary_at(size_t i)
 {

@@ -1,6 +1,7 @@
 #include "kube/strategy/quantity.h"
 
 #include <ctype.h>
+#include <stdckdint.h>
 
 #include "base/go/number.h"
 
@@ -22,8 +23,7 @@ static bool read_suffix(const char *suffix, struct quantity *q)
 	}
 	if (binary && strcmp(suffix + 1, "i") == 0) {
 		q->format = QUANTITY_BINARY;
-		if (__builtin_mul_overflow(
-			q->value, INT64_C(1024) << 10 * (binary - binary_suffixes), &q->value))
+		if (ckd_mul(&q->value, q->value, INT64_C(1024) << 10 * (binary - binary_suffixes)))
 			*q = (struct quantity){INT64_MAX, 0, QUANTITY_BINARY};
 		return true;
 	}

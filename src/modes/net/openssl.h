@@ -77,7 +77,7 @@
 	X(X509_get_subject_name)                                                                   \
 	X(X509_verify_cert_error_string)
 
-#define X(name) __typeof__(name) *name;
+#define X(name) typeof(name) *name;
 struct openssl {
 	OPENSSL_USED(X)
 };

@@ -7,7 +7,6 @@
 #define NET_POLLER_H
 
 #include <ev.h>
-#include <stdbool.h>
 
 #include "modes/net/list.h"
 

@@ -23,7 +23,7 @@ static bool read_all(int fd, void *p, size_t n)
 }
 
 /* The child's rule is a pointer into the same program, so it means the same here. */
-static _Noreturn void child(struct seed *s, bool check, int fd)
+[[noreturn]] static void child(struct seed *s, bool check, int fd)
 {
 	struct seed_result r;
 

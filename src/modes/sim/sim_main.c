@@ -66,8 +66,8 @@ static void run_one(struct page *p, struct desk *d, const struct sim_run *j, uin
 }
 
 /* It ends with the process that waits for it, even if that was killed. */
-static _Noreturn void work(struct page *p, const struct sim_run *j, unsigned i, double start,
-			   pid_t parent)
+[[noreturn]] static void work(struct page *p, const struct sim_run *j, unsigned i, double start,
+			      pid_t parent)
 {
 	struct desk *d = &p->desks[i];
 

@@ -6,10 +6,16 @@ EMCC    ?= emcc
 Q       := $(if $(V),,@)
 say      = @$(if $(V),:,printf '  %-5s %s\n' $(1) $(2))
 
+# The clang of Debian's Emscripten lacks C23, so Emscripten gets a newer LLVM.
+llvm    := 22
+# Emscripten's other tools expect the instructions and the memory layout that were the defaults of LLVM 14.
+target  := -mcpu=mvp
+link     = EM_CLANG_ADD_VERSION=$(llvm) EM_LLVM_ADD_VERSION=$(llvm) $(EMCC) $(target) -Wl,--no-stack-first -sSTANDALONE_WASM
+
 # Some builds of Emscripten cannot link with -flto.  The attempt also makes a new one create its sysroot, which clang needs below.
 ifeq ($(wildcard $(B)/lto-flag),)
 $(shell mkdir -p $(B) && echo 'int main(void) { return 0; }' >$(B)/probe.c && \
-	flag=-flto && { $(EMCC) -Oz -flto -sSTANDALONE_WASM -o $(B)/probe.wasm $(B)/probe.c >$(B)/probe.log 2>&1 || flag=; } && echo $$flag >$(B)/lto-flag)
+	flag=-flto && { $(link) -Oz -flto -o $(B)/probe.wasm $(B)/probe.c >$(B)/probe.log 2>&1 || flag=; } && echo $$flag >$(B)/lto-flag)
 endif
 CFLAGS  := -Oz $(shell cat $(B)/lto-flag)
 
@@ -22,9 +28,10 @@ src     := $(filter-out $(without) src/modes/web/unpack/%,$(sort $(wildcard src/
 libs    := $(addprefix $(B)/libraries/,cjson/cJSON.c sha1.c sha2.c $(addprefix yaml/,api.c reader.c scanner.c parser.c writer.c emitter.c))
 demos   := $(sort $(wildcard demos/*.scope demos/incidents/*.scope demos/exercises/*.scope))
 objects := $(src:%.c=$(B)/obj/%.o) $(libs:%.c=%.o)
-# The compiler that emcc would call, without a start of Python for each file.  Debian's has its version in its name.
-clang   := $(shell em-config LLVM_ROOT)/clang$(addprefix -,$(filter-out None,$(shell em-config CLANG_ADD_VERSION 2>/dev/null))) $(shell $(EMCC) --cflags)
-compile  = $(clang) -std=gnu11 -D_GNU_SOURCE -Isrc -I$(B)/libraries $(CFLAGS)
+# The compiler that emcc would call, without a start of Python for each file.
+clang   := clang-$(llvm) $(shell $(EMCC) --cflags) $(target)
+# Emscripten's <string.h> declares `basename()`, which in C23 contradicts its <libgen.h>.  No code calls that function.
+compile  = $(clang) -std=gnu23 -D_GNU_SOURCE -D'basename(...)=basename(char *)' -Isrc -I$(B)/libraries $(CFLAGS)
 version := $(shell sed -n 's/.define PROGRAM_VERSION "\(.*\)"/\1/p' src/base/os/program.h)
 # Every function of web.h, and one for tests.
 comma   := ,
@@ -41,13 +48,13 @@ $(B)/notices.txt: src/tools/package/notices.sh $(B)/libraries/ready
 
 $(B)/etcdscope.wasm: $(objects) src/modes/web/web.h src/modes/web/Makefile
 	$(call say,LD,$@)
-	$(Q)$(EMCC) $(CFLAGS) --no-entry -sSTANDALONE_WASM -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=1MB -sINLINING_LIMIT \
+	$(Q)$(link) $(CFLAGS) --no-entry -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=1MB -sINLINING_LIMIT \
 		-sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=0,-Oz \
 		-sEXPORTED_FUNCTIONS=$(exported) -o $@ $(objects)
 
 $(B)/unpack.wasm: src/modes/web/unpack/unpack.c src/modes/web/Makefile $(B)/libraries/ready
 	$(call say,LD,$@)
-	$(Q)$(EMCC) -Os -I$(B)/libraries --no-entry -sSTANDALONE_WASM -sALLOW_MEMORY_GROWTH -sMALLOC=emmalloc -sEXPORTED_FUNCTIONS=_unpack,_malloc \
+	$(Q)$(link) -std=gnu23 -Os -I$(B)/libraries --no-entry -sALLOW_MEMORY_GROWTH -sMALLOC=emmalloc -sEXPORTED_FUNCTIONS=_unpack,_malloc \
 		-o $@ $< $(B)/libraries/lzma/LzmaDec.c
 
 $(B)/obj/%.o: %.c | $(B)/libraries/ready

@@ -9,8 +9,8 @@
 
 const char attempt_limit_text[] =
     "The attempt is too long: expected at most 10,000 commands and 200,000 events.";
-_Static_assert(ATTEMPT_COMMANDS_MAX == 10000 && RUN_EVENTS_MAX == 200000,
-	       "attempt_limit_text states it");
+static_assert(ATTEMPT_COMMANDS_MAX == 10000 && RUN_EVENTS_MAX == 200000,
+	      "attempt_limit_text states it");
 
 void exercise_put_title(struct buf *out, const struct exercise *e)
 {

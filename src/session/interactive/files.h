@@ -2,7 +2,6 @@
 #ifndef SESSION_FILES_H
 #define SESSION_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 

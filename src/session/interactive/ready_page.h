@@ -3,8 +3,6 @@
 #ifndef SESSION_READY_PAGE_H
 #define SESSION_READY_PAGE_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 /* Reads the template into `out`.  Returns false if it is missing or of another version; `err` then

@@ -3,8 +3,6 @@
 #ifndef SESSION_SETTINGS_H
 #define SESSION_SETTINGS_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "base/vec.h"
 

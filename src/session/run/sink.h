@@ -6,8 +6,6 @@
 #ifndef SESSION_RUN_SINK_H
 #define SESSION_RUN_SINK_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 struct sink {

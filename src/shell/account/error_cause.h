@@ -3,8 +3,6 @@
 #ifndef SHELL_ACCOUNT_ERROR_CAUSE_H
 #define SHELL_ACCOUNT_ERROR_CAUSE_H
 
-#include <stdbool.h>
-
 #include "etcd/server/refusal.h"
 #include "kube/machinery/storage_error.h"
 #include "sim/cluster/trace/cause.h"

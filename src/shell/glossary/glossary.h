@@ -2,8 +2,6 @@
 #ifndef EXPLAIN_GLOSSARY_H
 #define EXPLAIN_GLOSSARY_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 /* The first two are also pages of the key help, which has room for 21 terms each. */

@@ -657,7 +657,8 @@ void config_get(const struct config *c, const char *name, struct buf *out)
 		if (v < 0) {
 			put_duration(out, -v);
 			break;
-		} /* fall through */
+		}
+		[[fallthrough]];
 	case UNSIGNED:
 	case SIGNED:
 		buf_put_i64(out, v);

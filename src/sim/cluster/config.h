@@ -5,7 +5,6 @@
 #ifndef SIM_CONFIG_H
 #define SIM_CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

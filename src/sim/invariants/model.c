@@ -196,8 +196,6 @@ static void change(struct writing *t, struct version spec)
 
 		v->create = v->rev;
 		v->version = 1;
-		/* Keep the `if`: for `flag ? prev->version + 1 : 1`, GCC 14.2 and 15.2 read through
-		 * prev even if the flag is false and prev is NULL. */
 		if (prev && !prev->tombstone) {
 			v->create = prev->create;
 			v->version = prev->version + 1;

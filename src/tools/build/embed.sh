@@ -3,6 +3,7 @@
 # tree nor an installed folder.
 #
 # usage: embed.sh NAME FILE...   defines builtin_NAME[] and builtin_nNAME, as src/session/interactive/builtin.h declares them
+# Compile the result with --embed-dir=. in the same directory.
 set -eu
 name=$1
 shift
@@ -13,9 +14,11 @@ cat <<END
 const struct builtin builtin_$name[] = {
 END
 for f in "$@"; do
-	printf '\t{ .name = "%s",\n\t  .text =' "${f##*/}"
-	sed -e 's/\\/\\\\/g' -e 's/"/\\"/g' -e 's/	/\\t/g' -e 's/??/?""?/g' -e 's/^/"/' -e 's/$/\\n"/' "$f"
-	printf '\t  , .length = %d },\n' $(($(wc -c <"$f")))
+	cat <<END
+	{.name = "${f##*/}", .length = $(($(wc -c <"$f"))), .text = (const char *)(const unsigned char[]){
+#embed <$f> suffix(,)
+	0}},
+END
 done
 cat <<END
 	{ .name = NULL },

@@ -32,7 +32,7 @@ tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(if $(TIDY_SINCE),$(changed_c),$(linted
 $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
-	$(Q)clang-tidy --quiet $*.c -- $(es_cppflags) $(test_cppflags) -std=c11 $(warnings) \
+	$(Q)clang-tidy-22 --quiet $*.c -- $(es_cppflags) $(test_cppflags) -std=c23 $(warnings) \
 		$(addprefix -Xclang ,-analyzer-config max-nodes=$(TIDY_STATES)) >$@.out 2>&1 || { cat $@.out; exit 1; }
 	$(Q)touch $@
 
@@ -40,7 +40,7 @@ $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 for_macos = $(filter-out $(web) tests/e2e/ui/pty.c $(linux_only_c),$(linted_c))
 $(B)/macos/checked: $(call obj,$(for_macos))
 	$(call say,CHECK,'for macOS')
-	$(Q)CC='$(CC)' src/tools/lint/macos.sh $(@D) $(call quoted,$(es_cppflags) $(llhttp_flags) $(test_cppflags) -std=c11 -Wall) \
+	$(Q)CC='$(CC)' src/tools/lint/macos.sh $(@D) $(call quoted,$(es_cppflags) $(llhttp_flags) $(test_cppflags) -std=c23 -Wall) \
 		$(patsubst $(B)/obj/%.o,%.c,$?); status=$$?; [ $$status = 77 ] || { [ $$status = 0 ] && touch $@; }
 
 circles: $(call obj,$(src))

@@ -46,7 +46,7 @@ eval "set -- \"\$@\" $flags $libraries" # reads quotes in the flags as make's sh
 
 # clang-tidy parses many files in one process, which takes half the time of the compiler.  It needs one check of its own.
 config='{Checks: "-*,clang-diagnostic-*,misc-misleading-identifier", WarningsAsErrors: "*", HeaderFilterRegex: "(src|tests)/"}'
-clang-tidy --quiet --config="$config" "$@" >"$directory/log" 2>&1 && exit 0
+clang-tidy-22 --quiet --config="$config" "$@" >"$directory/log" 2>&1 && exit 0
 echo 'with the headers of macOS:'
 grep -v -e ' generated\.$' -e '^Error while processing' "$directory/log"
 exit 1

@@ -8,7 +8,6 @@
 #ifndef PAINT_CANVAS_H
 #define PAINT_CANVAS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

@@ -7,7 +7,6 @@
 #ifndef PAINT_THEME_H
 #define PAINT_THEME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

@@ -9,7 +9,6 @@
 #ifndef PICTURES_MOMENTS_H
 #define PICTURES_MOMENTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef LINE_LINE_H
 #define LINE_LINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <termios.h>
 #include <wchar.h>

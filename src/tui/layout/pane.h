@@ -6,7 +6,6 @@
 #ifndef SCENE_PANE_H
 #define SCENE_PANE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buf.h"

@@ -3,7 +3,6 @@
 #ifndef SCENE_VIEW_H
 #define SCENE_VIEW_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

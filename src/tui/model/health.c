@@ -104,8 +104,7 @@ struct divergence health_divergence(const struct observation *o)
 {
 	struct divergence d = {0};
 
-	_Static_assert((int)MEMBERS_MAX <= DIVERGENCE_MEMBERS_MAX,
-		       "a divergence holds all members");
+	static_assert((int)MEMBERS_MAX <= DIVERGENCE_MEMBERS_MAX, "a divergence holds all members");
 	for (const struct observed_member *m = o->members; m < o->members + o->nmembers; m++)
 		if (m->compared_revision && (m->listed || !responds_as_member(o, m->id)))
 			divergence_add(&d,

@@ -2,7 +2,6 @@
 #ifndef SCREEN_KEYS_H
 #define SCREEN_KEYS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,7 @@
 set -eu
 benchmark=$1 pairs=${2-11}
 work=$(mktemp -d) && trap 'rm -rf "$work"' EXIT
-if ! ${CC:-cc} -std=c11 -D_GNU_SOURCE -O2 -o "$work/put" "${0%/*}/put.c" -lraft 2>"$work/log"; then
+if ! ${CC:-cc} -std=c23 -D_GNU_SOURCE -O2 -o "$work/put" "${0%/*}/put.c" -lraft 2>"$work/log"; then
 	echo "skipped: this needs libraft 0.15 (Debian 12: apt-get install libraft-dev); $(grep -m 1 -E 'error|cannot' "$work/log")"
 	exit 77
 fi

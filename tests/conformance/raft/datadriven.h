@@ -4,8 +4,6 @@
 #ifndef TESTS_RAFT_DATADRIVEN_H
 #define TESTS_RAFT_DATADRIVEN_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "base/heap.h"
 #include "base/vec.h"

@@ -2,7 +2,7 @@
 . tests/e2e/cli/expect.inc
 mkdir "$work/.ci" && cp .ci/run "$work/.ci" && cd "$work" || exit 1
 mkdir -p bin build tests/live src/tools/build src/tools/lint
-for script in bin/make tests/live/real-etcd.sh src/tools/build/deps src/tools/build/gcc-14.2.sh src/tools/lint/lint; do
+for script in bin/make tests/live/real-etcd.sh src/tools/build/deps src/tools/lint/lint; do
 	echo '#!/bin/sh' >$script && chmod +x $script
 done
 cat >>bin/make <<'END'
@@ -20,32 +20,28 @@ esac
 END
 PATH=$work/bin:$PATH
 
-is 'four failures' "$(UNBUILT=none .ci/run)" 'the log of the linters
+is 'three failures' "$(UNBUILT=none .ci/run)" 'the log of the linters
 FAIL check: 7 cases
 FAIL check-slow: 7 cases
-FAIL check: 7 cases (with clang)
-FAIL check: 7 cases (with gcc-14.2)
-4 passed, 4 failed'
+FAIL check: 7 cases (with clang-22)
+3 passed, 3 failed'
 is 'a suite that does not build' "$(UNBUILT=check-slow .ci/run 2>/dev/null)" 'the log of the linters
 FAIL check: 7 cases
-FAIL check: 7 cases (with clang)
-FAIL check: 7 cases (with gcc-14.2)
-3 passed, 4 failed'
+FAIL check: 7 cases (with clang-22)
+2 passed, 3 failed'
 
 # The real driver runs the job in each suite.
-output_of() { JOB=$1 UNBUILT=none .ci/run | sed '1,/^FAIL.*gcc-14.2/d; s/^     | //'; }
+output_of() { JOB=$1 UNBUILT=none .ci/run | sed '1,/^FAIL.*clang-22/d; s/^     | //'; }
 first_output_of() { output_of "$1" | awk '/^output of / && n++ { exit } { print }'; }
 
 is 'the output in each suite' "$(output_of 'echo the cause; exit 1')" 'output of job:
 the cause
 output of job:
 the cause
-output of job (with clang):
+output of job (with clang-22):
 the cause
-output of job (with gcc-14.2):
-the cause
-4 passed, 4 failed'
-is 'the output of a test that passes' "$(output_of 'echo fine')" '4 passed, 4 failed'
+3 passed, 3 failed'
+is 'the output of a test that passes' "$(output_of 'echo fine')" '3 passed, 3 failed'
 is 'long output' "$(first_output_of 'seq 30; exit 1')" "$(echo 'output of job:' && seq 9 && echo '... 12 lines left out' && seq 22 30)"
 is 'a long line' "$(first_output_of 'printf %01000d 0; exit 1' | tail -n 1)" "$(printf %0400d... 0)"
 is "unittest's output" "$(first_output_of "yes 'test_a ... ok' | head -n 30; echo the cause; exit 1")" 'output of job:
@@ -57,7 +53,7 @@ is 'the first failure of a batch' "$(head -n 3 out)" 'output of first in job:
 the cause
 output of second in job:'
 is 'the failures with output' "$(sed -n 's/^output of \(.*\) in job:$/\1/p' out | xargs)" 'first second third first second'
-is 'the last line' "$(tail -n 1 out)" '4 passed, 4 failed'
+is 'the last line' "$(tail -n 1 out)" '3 passed, 3 failed'
 
 # The format is that of cmocka 1.1.5.
 cat >cmocka.log <<'END'
@@ -84,10 +80,4 @@ output of bad in job:
 [  ERROR   ] --- 0
 [   LINE   ] --- c.c:8: error: Failure!
 output of unprepared in job:'
-
-echo 'echo the reason; exit $GCC_STATUS' >>src/tools/build/gcc-14.2.sh
-is 'no GCC 14.2' "$(UNBUILT=none GCC_STATUS=77 .ci/run | sed -n '1p; $p')" 'skip make check with gcc-14.2: the reason
-3 passed, 3 failed, 1 skipped'
-is 'a failed set-up of GCC 14.2' "$(UNBUILT=none GCC_STATUS=1 .ci/run | tail -n 2)" 'FAIL the set-up of gcc-14.2
-3 passed, 4 failed'
 finish

@@ -50,6 +50,17 @@ deps run CC=nocc
 is 'a compiler that was asked for' "$status $(cat "$work/out" "$work/calls")" \
 	'1 etcdscope cannot be built: the C compiler fails on an empty program: nocc'
 
+# The real preprocessor, with the macros of other versions.
+real_cc=$(command -v "${CC:-cc}")
+for version in 15:0:1 16:0:0 4:21:1 4:22:0; do
+	IFS=: read -r gcc clang is_rejected <<-END
+		$version
+	END
+	stand_in other-cc "[ \$1 != -E ] || PATH='$PATH' '$real_cc' -undef -w -D__GNUC__=$gcc -D__clang_major__=$clang \"\$@\""
+	deps build CC=other-cc
+	is "GCC $gcc, clang $clang" "$status $(grep -c 'other-cc is too old: expected GCC 16, clang 22' "$work/out")" "$is_rejected $is_rejected"
+done
+
 echo gcc >"$work/installed"
 deps build
 is '`make` installs nothing' "$status $(head -n 1 "$work/out")$(cat "$work/calls")" \

@@ -1,6 +1,6 @@
 # `make lint-changed` compiles only the selected files, with warnings, and fails for as long as one remains.
 . tests/e2e/cli/expect.inc
-command -v clang-tidy >/dev/null || { echo 'clang-tidy is not installed' && exit 77; }
+command -v clang-tidy-22 >/dev/null || { echo 'clang-tidy-22 is not installed' && exit 77; }
 run_make() { ${MAKE:-make} B="$work/build" SERVE=no "$@" >"$work/out" 2>&1; }
 
 printf 'int main(void)\n{\n\treturn 0;\n}\n' >"$work/clean.c"

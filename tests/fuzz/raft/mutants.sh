@@ -59,7 +59,7 @@ for n; do
 	file=$(ask "$n" file)
 	rule=$(ask "$n" rule)
 	if ! awk -v n="$n" -v what=source -f tests/fuzz/raft/mutants.awk $tests "src/etcd/raft/$file" >"$dir/mutant.c" ||
-		! $cc -std=c11 -D_GNU_SOURCE -Isrc -O1 -w -c -o "$dir/mutant.o" "$dir/mutant.c"; then
+		! $cc -std=c23 -D_GNU_SOURCE -Isrc -O1 -w -c -o "$dir/mutant.o" "$dir/mutant.c"; then
 		echo "broken   $n $file: $rule"
 		broken=$((broken + 1))
 		continue

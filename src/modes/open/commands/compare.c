@@ -263,8 +263,7 @@ static struct divergence find_groups(struct query *q, const diverged_pairs diver
 	struct divergence d = {0};
 	struct buf name = {0};
 
-	_Static_assert((int)SOURCES_MAX <= DIVERGENCE_MEMBERS_MAX,
-		       "a divergence holds all sources");
+	static_assert((int)SOURCES_MAX <= DIVERGENCE_MEMBERS_MAX, "a divergence holds all sources");
 	for (size_t i = 0; i < q->in->n; i++) {
 		const struct source *s = q->in->sources[i];
 		int64_t group = 0;

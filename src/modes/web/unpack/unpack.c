@@ -7,7 +7,6 @@
  *
  * Both sides know only the usual opcodes.  They misread the others alike, which loses nothing.
  */
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

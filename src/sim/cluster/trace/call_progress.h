@@ -3,7 +3,6 @@
 #ifndef SIM_TRACE_CALL_PROGRESS_H
 #define SIM_TRACE_CALL_PROGRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct response;

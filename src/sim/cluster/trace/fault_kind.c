@@ -33,7 +33,7 @@ static const struct fault_row rows[] = {
     [FAULT_PROGRAM_EXIT] = {.word = "exit"},
 };
 
-_Static_assert(sizeof rows / sizeof *rows == FAULT_KIND_COUNT, "each kind of fault needs a row");
+static_assert(sizeof rows / sizeof *rows == FAULT_KIND_COUNT, "each kind of fault needs a row");
 
 const struct fault_row *fault_row(enum fault_kind kind)
 {

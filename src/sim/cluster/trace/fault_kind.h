@@ -2,8 +2,6 @@
 #ifndef SIM_TRACE_FAULT_KIND_H
 #define SIM_TRACE_FAULT_KIND_H
 
-#include <stdbool.h>
-
 enum fault_kind {
 	/* a member's process */
 	FAULT_KILL,

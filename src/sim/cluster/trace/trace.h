@@ -7,7 +7,6 @@
 #ifndef SIM_TRACE_TRACE_H
 #define SIM_TRACE_TRACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "etcd/api/entry.h"
@@ -212,7 +211,7 @@ struct trace_record {
 	};
 };
 
-_Static_assert(sizeof(struct trace_record) <= 88, "every event writes records: keep them small");
+static_assert(sizeof(struct trace_record) <= 88, "every event writes records: keep them small");
 
 enum { TRACE_RING = 1 << 16 };
 
