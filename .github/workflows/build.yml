@@ -1,4 +1,4 @@
-# Runs the README's two commands on Ubuntu, Debian and macOS, builds the files of a release for main and for tags, and publishes main's site.
+# Runs the README's two commands with GCC, with clang and on macOS, builds the files of a release for main and for tags, and publishes main's site.
 # The job `site` fails until Settings > Pages has the source "GitHub Actions", which a workflow's token cannot set.
 # src/tools/README.md lists the steps.
 name: build
@@ -18,18 +18,24 @@ jobs:
   # These are separate jobs, because `site` could not depend on one part of a matrix.
   linux:
     runs-on: ubuntu-latest
+    container: gcc:16
+    env:
+      CC: gcc
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
+      - run: git config --global --add safe.directory "$PWD"
       - run: make run
       - run: make check
 
   debian:
     runs-on: ubuntu-latest
     container: debian:stable
+    env:
+      CC: clang-22
     timeout-minutes: 45
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make clang-22
       - uses: actions/checkout@v6
       - run: git config --global --add safe.directory "$PWD"
       - run: make run
@@ -37,8 +43,11 @@ jobs:
 
   macos:
     runs-on: macos-latest
+    env:
+      CC: gcc-16
     timeout-minutes: 45
     steps:
+      - run: brew install gcc
       - uses: actions/checkout@v6
       - run: make run
       - run: make check
@@ -48,9 +57,14 @@ jobs:
     runs-on: ubuntu-latest
     # The page needs Debian's source packages, and the program runs on no older glibc than its builder's.
     container: debian:12
+    env:
+      CC: clang-22
     timeout-minutes: 60
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make clang-22 libclang-rt-22-dev llvm-22
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the package's change log
