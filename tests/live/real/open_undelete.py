@@ -146,9 +146,9 @@ class Workload:
         self.save(self.name + "-late.db")
         self.member.kill()
 
-    def judge(self, wanted, required, *flags):
+    def judge(self, wanted, required, selection):
         """Yields each key's verdict.  `wanted` has the right values; None stands for any."""
-        done = attempt("-w", "json", self.name, "undelete", "k", "--prefix", "--since=1", "--exclude=", *flags)
+        done = attempt("-w", "json", self.name, "undelete", "k", "--prefix", "--exclude=", selection)
         assert done.returncode in (0, 2), done
         script = json.loads(done.stdout or "{}").get("script", "")
         got = dict(re.findall(rb'^put -- "(\w+)" "(\w*)"', script.encode(), re.M))
@@ -164,7 +164,7 @@ class Workload:
             verified = attempt(self.name, "verify")
             assert not verified.returncode and b"database lacks its" not in verified.stdout, (self.name, database, verified)
             skipped = dict.fromkeys(self.live)  # the script leaves existing keys alone
-            for key, verdict in self.judge({**self.last, **skipped}, self.in_wal):
+            for key, verdict in self.judge({**self.last, **skipped}, self.in_wal, "--since=1"):
                 yield "deleted keys", database, key, verdict
             for key, verdict in self.judge({key: self.last[key] for key in self.live}, self.live.keys(), "--rev=end"):
                 yield "--rev=end", database, key, verdict

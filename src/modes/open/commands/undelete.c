@@ -28,7 +28,8 @@ static bool read_revisions(struct query *q, struct undelete *u)
 	else if (!rev.set && query_flag(q, "missing-in").set)
 		u->rev = u->now;
 	if (since.set && u->rev)
-		return query_refuse(q, "--since cannot be combined with --rev or --missing-in");
+		return query_refuse(
+		    q, "--since cannot be combined with --rev or --missing-in: omit --since");
 	u->has_since = since.set;
 	return !since.set || store_parse_since(&u->store, since.text, &u->since, q->message);
 }
