@@ -18,7 +18,7 @@
 #include "session/player/player.h"
 #include "tui/screen/picture.h"
 
-enum { SESSION = 10000, LONG_SESSION = 100000, STEPS = 500, JUMPS = 200, VALUE = 1024 };
+constexpr int SESSION = 10000, LONG_SESSION = 100000, STEPS = 500, JUMPS = 200, VALUE = 1024;
 
 static void put_line(struct buf *line, size_t i, size_t keys, size_t value)
 {

@@ -7,7 +7,7 @@
 
 #include "etcd/raft/raft.h"
 
-enum { MEMBERS_MAX = 9, OPERATIONS = 20000, PAYLOAD = 64 };
+constexpr int MEMBERS_MAX = 9, OPERATIONS = 20000, PAYLOAD = 64;
 
 struct group {
 	struct heap *heap;

@@ -6,7 +6,7 @@
 
 #include "bench.h"
 
-enum { SEEDS = 200 };
+constexpr int SEEDS = 200;
 
 struct figures {
 	double seconds, events, virtual_seconds;

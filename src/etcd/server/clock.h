@@ -10,7 +10,7 @@
 #include "base/buf.h"
 
 /* Parts in a million: at twice that, two seconds pass here in one of the world's. */
-enum { CLOCK_RIGHT = 1000000 };
+constexpr int CLOCK_RIGHT = 1000000;
 
 struct clock {
 	int64_t rate_ppm;	  /* 0: right */

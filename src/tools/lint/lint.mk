@@ -32,7 +32,7 @@ tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(if $(TIDY_SINCE),$(changed_c),$(linted
 $(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
-	$(Q)clang-tidy-22 --quiet $*.c -- $(es_cppflags) $(test_cppflags) -std=c23 $(warnings) \
+	$(Q)clang-tidy-22 --quiet --config-file=.clang-tidy $*.c -- $(es_cppflags) $(test_cppflags) -std=c23 $(warnings) \
 		$(addprefix -Xclang ,-analyzer-config max-nodes=$(TIDY_STATES)) >$@.out 2>&1 || { cat $@.out; exit 1; }
 	$(Q)touch $@
 

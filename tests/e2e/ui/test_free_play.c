@@ -442,7 +442,7 @@ static double percent(unsigned part, unsigned whole)
 
 static void random_sessions(void **state)
 {
-	enum { TIMELINES_MIN = 98 };
+	constexpr int TIMELINES_MIN = 98;
 	/* The bounds are percentages that were measured in the default sessions.  moves_up_max is higher
 	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands. */
 	static const struct {

@@ -137,7 +137,7 @@ static struct rgb fill_as_seen(const struct theme *t, enum style style, enum vis
 /* Most sessions show only these two.  `theme --check` asks less, of all eight. */
 static void terms_1_and_2_differ_for_everybody(void **state)
 {
-	enum { DISTANCE_MIN = 20 };
+	constexpr int DISTANCE_MIN = 20;
 	static const char *const names[] = {"dark", "light", "page"};
 	struct theme t;
 
