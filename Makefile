@@ -118,14 +118,14 @@ endef
 $(B)/obj/%.o: %.c $(B)/.flags | $(B)/.libraries
 	$(compile_one)
 
-# Once: are the libraries there?  One line says which are not, not a compiler.
-$(B)/.libraries:
+# Checks the compiler and the libraries whenever the flags change, so that one line says what is wrong.
+$(B)/.libraries: $(B)/.flags
 	@$(deps) build
 	$(Q)touch $@
 
 # The demos, compiled in as a last resort.
 $(B)/demos_builtin.o: es_extra = --embed-dir=.
-$(B)/demos_builtin.o: $(B)/demos_builtin.c $(B)/.flags
+$(B)/demos_builtin.o: $(B)/demos_builtin.c $(B)/.flags | $(B)/.libraries
 	$(compile_one)
 $(B)/demos_builtin.c: $(demos) $(incidents) $(exercises) $(solutions) src/tools/build/embed.sh $(B)/.files
 	$(Q){ sh src/tools/build/embed.sh demos $(demos) $(incidents) $(exercises) && sh src/tools/build/embed.sh solutions $(solutions); } >$@
@@ -204,13 +204,13 @@ docs:
 
 # The program in WebAssembly.  It is never part of `all`: the compiler for it is large, and who lacks it lacks only `export FILE.html`.
 page = build/web/page.html
+can_build_page = { command -v emcc && command -v clang-22 && command -v wasm-ld-22 && command -v xz && \
+	node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; } >/dev/null 2>&1
 .PHONY: web site
 web:
 	@$(deps) web
-	@command -v emcc >/dev/null && command -v node >/dev/null && command -v xz >/dev/null || \
-		{ echo 'make web needs emcc, node and xz (Debian: apt-get install emscripten xz-utils)' >&2; exit 1; }
-	@node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' || \
-		{ echo "make web needs Node.js 26 or later, and node is $$(node --version)" >&2; exit 1; }
+	@$(can_build_page) || \
+		{ echo 'make web needs Node.js 26 or later, emcc, LLVM 22 and xz: see src/tools/README.md' >&2; exit 1; }
 	$(Q)$(MAKE) $(jobs) -f src/modes/web/Makefile V=$(V)
 site: all
 	$(Q)test -e $(page) || $(MAKE) web
@@ -228,7 +228,7 @@ include src/tools/lint/lint.mk
 blank := $(subst ,, )
 place = $(B)/for$(subst $(blank),_,$(datadir))
 $(place)/program.o: es_extra = -DETCDSCOPE_DATADIR='"$(datadir)/etcdscope"'
-$(place)/program.o: src/base/os/program.c $(B)/.flags
+$(place)/program.o: src/base/os/program.c $(B)/.flags | $(B)/.libraries
 	$(compile_one)
 $(place)/etcdscope: $(filter-out %/base/os/program.o,$(program_objects)) $(place)/program.o
 	$(call link)
@@ -288,7 +288,7 @@ uninstall:
 package:
 	@$(if $(network_lacks),echo 'make package: $(network_message) (SERVE=no accepts that)' >&2; exit 1)
 	$(Q)rm -rf '$(B)/package'
-	$(Q)if [ -n "$(with_page)" ] && command -v emcc >/dev/null && command -v node >/dev/null; then $(MAKE) web >/dev/null; fi
+	$(Q)if [ -n "$(with_page)" ] && $(can_build_page); then $(MAKE) web >/dev/null; fi
 	$(Q)$(MAKE) install FAST=$(or $(FAST),yes) DESTDIR=$(B)/package/root PREFIX=/usr zshdir=/usr/share/zsh/vendor-completions >/dev/null
 	@sh src/tools/package/package.sh $(B)/package $(if $(llhttp_objects),$(llhttp_sources))
 

@@ -116,7 +116,7 @@ asan-programs:
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/heap-mistake \
 		$(call if_installed,cmocka,build/asan/alone/test_recordings $(if $(filter Linux,$(shell uname -s)),build/asan/$(page_sessions)))
 page-if-possible:
-	$(Q)if command -v emcc >/dev/null; then $(MAKE) web >/dev/null; fi
+	$(Q)if $(can_build_page); then $(MAKE) web >/dev/null; fi
 
 # The slow suites always need the optimised build.
 ifeq ($(uses_quick),yes)

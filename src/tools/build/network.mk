@@ -19,7 +19,7 @@ else
 llhttp_flags = -isystem $(dir $(llhttp_sources))include/llhttp
 %/transport/http1.o %/transport/http1.clean: es_cppflags += $(llhttp_flags)
 llhttp_objects = $(addprefix $(B)/llhttp/,api.o http.o llhttp.o)
-$(B)/llhttp/%.o: $(llhttp_sources)/%.c $(B)/.flags
+$(B)/llhttp/%.o: $(llhttp_sources)/%.c $(B)/.flags | $(B)/.libraries
 	$(call say,CC,$<)
 	$(Q)mkdir -p $(@D) && $(CC) $(llhttp_flags) $(CPPFLAGS) $(CFLAGS) -w -c -o $@ $<
 endif

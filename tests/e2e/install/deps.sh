@@ -48,11 +48,11 @@ install) [ -e "$work/updated" ] && echo "$*" >>"$work/installed" ;;
 esac'
 deps run CC=nocc
 is 'a compiler that was asked for' "$status $(cat "$work/out" "$work/calls")" \
-	'1 etcdscope cannot be built: the C compiler fails on an empty program: nocc'
+	'1 etcdscope cannot be built: the C compiler is not installed, or fails on an empty program: nocc'
 
 # The real preprocessor, with the macros of other versions.
 real_cc=$(command -v "${CC:-cc}")
-for version in 15:0:1 16:0:0 4:21:1 4:22:0; do
+for version in 16:0:0 4:22:0 4:21:1 15:0:1; do
 	IFS=: read -r gcc clang is_rejected <<-END
 		$version
 	END
@@ -60,6 +60,10 @@ for version in 15:0:1 16:0:0 4:21:1 4:22:0; do
 	deps build CC=other-cc
 	is "GCC $gcc, clang $clang" "$status $(grep -c 'other-cc is too old: expected GCC 16, clang 22' "$work/out")" "$is_rejected $is_rejected"
 done
+mkdir "$work/built" && touch -t 200001010000 "$work/built/.libraries"
+${MAKE:-make} -j4 B="$work/built" CC="$machine/other-cc" program >"$work/out" 2>&1 && complain 'an old compiler builds in a used tree'
+has "$work/out" 'other-cc is too old'
+lacks "$work/out" '  CC  '
 
 echo gcc >"$work/installed"
 deps build

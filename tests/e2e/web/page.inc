@@ -2,7 +2,7 @@
 program=build/web/etcdscope.wasm
 need_page()
 {
-	[ -e build/web/page.html ] || { echo 'make web has not built the page (it needs emcc)' && exit 77; }
+	[ -e build/web/page.html ] || { echo 'make web has not built the page (it needs emcc, LLVM 22 and Node.js 26)' && exit 77; }
 }
 
 need_browser()
