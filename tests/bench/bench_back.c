@@ -18,7 +18,11 @@
 #include "session/player/player.h"
 #include "tui/screen/picture.h"
 
-constexpr int SESSION = 10000, LONG_SESSION = 100000, STEPS = 500, JUMPS = 200, VALUE = 1024;
+constexpr int SESSION = 10000;
+constexpr int LONG_SESSION = 100000;
+constexpr int STEPS = 500;
+constexpr int JUMPS = 200;
+constexpr int VALUE = 1024;
 
 static void put_line(struct buf *line, size_t i, size_t keys, size_t value)
 {

@@ -7,7 +7,9 @@
 
 #include "etcd/raft/raft.h"
 
-constexpr int MEMBERS_MAX = 9, OPERATIONS = 20000, PAYLOAD = 64;
+constexpr int MEMBERS_MAX = 9;
+constexpr int OPERATIONS = 20000;
+constexpr int PAYLOAD = 64;
 
 struct group {
 	struct heap *heap;
