@@ -31,6 +31,7 @@ void *queue_close_gap(void *v, size_t used, size_t at, size_t size)
 {
 	char *p = v;
 
+	check_that(at < used && size <= used - at);
 	if (at < used / 2)
 		return memmove(p + size, p, at);
 	memmove(p + at, p + at + size, used - at - size);
