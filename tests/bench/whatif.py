@@ -20,7 +20,7 @@ SMALL = {'put': 'put k new', 'put.get': 'put k new; get k --consistency=s --endp
          'txn.txn': f'{SWAP}; {SWAP}'}
 LARGE = {'lock': ('', 'lock m put k v'), 'wait.lease': ('lease grant 60\n', 'wait 61'), 'wait.locks': ('lock m &\nlock m &\n', 'wait 15'),
          'wait.kube': ('kube on\n', 'wait 10'), 'wait.members9': ('new --members=9\nlease grant 60\n', 'wait 61'),
-         'refused': ('', 'wait 100h')}
+         'refused': ('', 'wait 100h || true')}
 
 
 def script_cpu(program: str, script: str) -> float:
