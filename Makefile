@@ -258,7 +258,7 @@ remove_files = [ ! -d '$(1)' ] || { CDPATH= cd '$(1)' && rm -f $(2) && { rmdir -
 .PHONY: install install-strip install-built uninstall package clean
 install: $(if $(filter yes,$(FAST)),fast)
 	+$(Q)$(if $(filter yes,$(or $(FAST),$(fast_is_current))),$(make_fast),$(MAKE) $(jobs)) install-built strip_option=$(strip_option)
-	@test -z "$(with_page)" || test -e $(page) || echo 'note: the web page is left out, so `export FILE.html` will fail; `make web` builds it (needs emcc)' >&2
+	@test -z "$(with_page)" || test -e $(page) || echo 'note: the web page is left out, so `export FILE.html` will fail; `make web` builds it (needs emcc, LLVM 22 and Node.js 26)' >&2
 	@$(network_note)
 install-strip: strip_option = -s
 install-strip: install
