@@ -316,6 +316,15 @@ static bool explain_member(const struct shell *s, struct bytes name, struct buf 
 	return true;
 }
 
+static void put_valid_arguments(struct buf *out, const struct world *w)
+{
+	buf_puts(out, "`why` takes ");
+	if (!w->sole_endpoint)
+		buf_printf(out, "`leader`, a member (%s), ", command_member_range(w));
+	buf_puts(out, "a watcher (w1), a background command (r2), a running client's name, a lease "
+		      "(lease 1) or the text of an error.\n");
+}
+
 static void explain_argument(struct shell *s, struct job *j, struct bytes text, struct buf *out)
 {
 	if (explain_lease(s, text, out) || explain_member(s, text, out) ||
@@ -324,11 +333,7 @@ static void explain_argument(struct shell *s, struct job *j, struct bytes text, 
 	if (background_named(s, text).count)
 		background_reject(s, j, text);
 	else if (!error_text_explain(text, out, ""))
-		buf_printf(
-		    out,
-		    "`why` takes %sa watcher (w1), a background command (r2), a running client's "
-		    "name, a lease (lease 1) or the text of an error.\n",
-		    s->w->sole_endpoint ? "" : "`leader`, a member (S1), ");
+		put_valid_arguments(out, s->w);
 }
 
 /* The members' state is not known, so the cluster's own errors are looked up by their text. */

@@ -35,6 +35,16 @@ static bool follows_message(const struct leadership *l, const struct trace_recor
 
 /* ---- campaigns ---- */
 
+/* One cut link does not depose a leader that reaches a quorum, so the lack of a quorum says more. */
+static struct obstacle obstacle_of_timeout(const struct world *w, unsigned leader,
+					   unsigned follower)
+{
+	struct obstacle link = heartbeat_obstacle(w, leader, follower);
+	struct obstacle quorum = quorum_obstacle(w, leader);
+
+	return link.kind == OBSTACLE_LINK_CUT && quorum.kind ? quorum : link;
+}
+
 static struct leadership_event cause_of_campaign(const struct leadership *l, const struct world *w,
 						 const struct trace_record *r)
 {
@@ -46,7 +56,7 @@ static struct leadership_event cause_of_campaign(const struct leadership *l, con
 		return l->end;
 	struct leadership_event timeout = event_at(r, LEADERSHIP_TIMEOUT, l->leader);
 
-	timeout.obstacle = heartbeat_obstacle(w, l->leader, r->member);
+	timeout.obstacle = obstacle_of_timeout(w, l->leader, r->member);
 	/* A campaign of several rounds may outlast the fault that began it. */
 	if (!timeout.obstacle.kind && r->role.state_before != STATE_FOLLOWER && earlier->kind)
 		return *earlier;
