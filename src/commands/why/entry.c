@@ -80,15 +80,12 @@ static bool is_in_a_log(const struct world *w, const struct call *c)
 	return false;
 }
 
-/* A proposal under way has no index yet, and may be a second copy of this one. */
 static bool is_on_a_link(const struct world *w, const struct call *c)
 {
 	for (size_t i = w->net_head; i < w->net.n; i++) {
 		const struct message *m = &w->net.v[i].m;
 		if (!shares_log(w, c, w->net.v[i].to))
 			continue;
-		if (m->type == MSG_PROP)
-			return true;
 		for (size_t k = 0; k < m->nentries; k++)
 			if (m->entries[k]->index == c->progress.index &&
 			    m->entries[k]->term == c->progress.term)
@@ -97,12 +94,44 @@ static bool is_on_a_link(const struct world *w, const struct call *c)
 	return false;
 }
 
-/* A follower forwards the client's latest attempt only after its fsync. */
-static bool may_await_forwarding(const struct world *w, const struct call *c)
+static bool is_entry_of(const struct entry *e, const struct call *c)
 {
-	const struct member *m = c->at ? world_member(w, c->at) : NULL;
+	return e->payload && e->payload->call == c->id;
+}
 
-	return m && m->raft && m->cycle.busy && !m->cycle.synced && c->at != c->progress.author;
+static bool has_unsent_proposal(const struct member *m, const struct call *c)
+{
+	const struct message *msg;
+
+	for (size_t i = 0; (msg = server_unsent_message(m, i)); i++)
+		if (msg->type == MSG_PROP && is_entry_of(msg->entries[0], c))
+			return true;
+	return false;
+}
+
+/* Whether a leader has appended the write in memory, and the call's progress does not follow that entry yet. */
+static bool has_unwritten_entry(const struct world *w, const struct member *m, const struct call *c)
+{
+	for (uint64_t i = raft_last_index(m->raft); i > raft_stable_index(m->raft); i--) {
+		const struct entry *e = server_entry(m, i);
+
+		if (e && is_entry_of(e, c))
+			return e->term > c->progress.term &&
+			       e->term >= most_applied_member(w)->applied_term;
+	}
+	return false;
+}
+
+/* Returns a member in whose memory an attempt of the write waits, as during an fsync or a pause; 0 if there is none. */
+static unsigned member_with_queued_write(const struct world *w, const struct call *c)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++) {
+		const struct member *m = world_member(w, i);
+
+		if (m->raft && (has_unsent_proposal(m, c) || has_unwritten_entry(w, m, c)))
+			return i;
+	}
+	return 0;
 }
 
 bool why_entry_is_done(const struct world *w, const struct call *c)
@@ -150,6 +179,7 @@ static unsigned put_holders(struct buf *out, const struct world *w, const struct
 
 static void put_open_entry(struct buf *out, const struct world *w, const struct call *c)
 {
+	buf_printf(out, "Entry %" PRIu64 " ", c->progress.index);
 	unsigned stored = put_holders(out, w, c, true, "is stored on ");
 	const struct conf_state *conf = server_conf(newest_in_log(w, c));
 	unsigned voters = conf->nvoters;
@@ -166,35 +196,78 @@ static void put_open_entry(struct buf *out, const struct world *w, const struct 
 		buf_putc(out, '.');
 }
 
-bool why_entry_is_lost(const struct world *w, const struct call *c)
+static bool is_replaced(const struct world *w, const struct call *c)
 {
 	uint64_t term = committed_term(w, c);
 
 	return term && term != c->progress.term;
 }
 
-void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
+bool why_write_is_lost(const struct world *w, const struct call *c)
+{
+	return is_replaced(w, c) && !forward_is_in_flight(w, c->id) &&
+	       !member_with_queued_write(w, c);
+}
+
+/* Tells of an attempt that has no entry yet.  It may be a retry, which can outlive the entry of an earlier one.
+ * Returns false if there is none. */
+static bool put_pending_attempt(struct buf *out, const struct world *w, const struct call *c)
+{
+	unsigned member = member_with_queued_write(w, c);
+
+	if (forward_is_in_flight(w, c->id))
+		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
+	else if (member)
+		buf_printf(out, "The write is queued on S%u, and may still be committed.", member);
+	else
+		return false;
+	return true;
+}
+
+static bool follows_later_term(const struct member *newest, const struct call *c)
+{
+	return newest && newest->applied < c->progress.index &&
+	       newest->applied_term > c->progress.term;
+}
+
+static void put_lost_entry(struct buf *out, const struct world *w, const struct call *c)
 {
 	const struct member *newest = newest_in_log(w, c);
 
 	buf_printf(out, "Entry %" PRIu64 " ", c->progress.index);
-	if (why_entry_is_lost(w, c)) {
+	if (is_replaced(w, c)) {
 		buf_printf(out,
 			   "of term %" PRIu64 " will never be committed: one of term %" PRIu64
 			   " was committed at that index.",
 			   c->progress.term, committed_term(w, c));
-	} else if (newest && newest->applied < c->progress.index &&
-		   newest->applied_term > c->progress.term) {
+	} else if (follows_later_term(newest, c)) {
 		buf_printf(out,
 			   "of term %" PRIu64
 			   " will never be committed: the committed entry %" PRIu64
 			   " before it has term %" PRIu64 ".",
 			   c->progress.term, newest->applied, newest->applied_term);
-	} else if (!is_in_a_log(w, c) && !is_on_a_link(w, c) && !may_await_forwarding(w, c)) {
-		buf_puts(out, "is neither in a log nor in flight; it will never be committed.");
 	} else {
-		put_open_entry(out, w, c);
+		buf_puts(out, "is neither in a log nor in flight; it will never be committed.");
 	}
+}
+
+void why_put_entry(struct buf *out, const struct world *w, const struct call *c)
+{
+	bool is_open = !is_replaced(w, c) && !follows_later_term(newest_in_log(w, c), c) &&
+		       (is_in_a_log(w, c) || is_on_a_link(w, c));
+
+	if (is_open)
+		put_open_entry(out, w, c);
+	else if (!put_pending_attempt(out, w, c))
+		put_lost_entry(out, w, c);
+}
+
+static void put_write_without_entry(struct buf *out, const struct world *w, const struct call *c)
+{
+	if (put_pending_attempt(out, w, c))
+		return;
+	buf_printf(out, "The write %s, but the client cannot know that.",
+		   c->forward.forward == FORWARD_LOST ? "is lost" : "has not been committed");
 }
 
 /* The only voter commits before its fsync, so a crash can still take the entry. */
@@ -202,7 +275,7 @@ static bool is_committed(const struct world *w, const struct call *c)
 {
 	if (why_entry_is_done(w, c))
 		return committed_term(w, c) || stage_is_passed(&c->progress, STAGE_COMMIT);
-	return stage_is_passed(&c->progress, STAGE_COMMIT) && !why_entry_is_lost(w, c) &&
+	return stage_is_passed(&c->progress, STAGE_COMMIT) && !is_replaced(w, c) &&
 	       is_on_a_disk(w, c);
 }
 
@@ -247,12 +320,8 @@ void why_put_write_outcome(struct buf *out, const struct question *q)
 			   c->progress.index);
 	} else if (call_is_applied_late(failure) && has_certain_effect(&c->progress)) {
 		put_late_commit(out, failure);
-	} else if (!c->progress.index && forward_is_in_flight(q->w, c->id)) {
-		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
-	} else if (!c->progress.index && c->forward.forward == FORWARD_LOST) {
-		buf_puts(out, "The write is lost, but the client cannot know that.");
 	} else if (!c->progress.index) {
-		buf_puts(out, "The write has not been committed, but the client cannot know that.");
+		put_write_without_entry(out, q->w, c);
 	} else if (is_committed(q->w, c)) {
 		put_unreported_commit(out, &c->progress);
 	} else if (why_entry_is_done(q->w, c)) {

@@ -128,8 +128,8 @@ void why_failed_compare(struct buf *out, const struct question *q, bool advises)
 
 /* ---- a read that found nothing ---- */
 
-/* A revoke deletes all keys of its lease in one revision. */
-static void put_deletion(struct buf *out, const struct question *q, const struct row *tombstone)
+/* A revoke deletes all keys of its lease in one revision.  Returns that lease, or 0. */
+static int64_t put_deletion(struct buf *out, const struct question *q, const struct row *tombstone)
 {
 	const struct row *before = mvcc_row_before(&q->m->store, tombstone);
 	int64_t lease = before ? row_lease(before) : 0;
@@ -140,34 +140,33 @@ static void put_deletion(struct buf *out, const struct question *q, const struct
 		   with_lease ? " with its lease" : "", tombstone->main);
 	if (with_lease)
 		why_put_lease_end(out, q->account, lease, tombstone->main);
+	return with_lease ? lease : 0;
 }
 
-/* The key or another one of the range was there once.  False: the index knows none. */
-static bool put_deleted(struct buf *out, const struct question *q, struct key_range r, int64_t rev)
+/* Explains why a key of the index did not exist at a revision.  Returns the lease whose end it tells, or 0. */
+static int64_t put_absent_key(struct buf *out, const struct question *q,
+			      const struct key_index_view *view, int64_t rev)
 {
-	const struct mvcc *store = &q->m->store;
-	struct key_index_view view;
+	int64_t changed = view->latest->main, created = view->generations[0].created;
 
-	if (!mvcc_index_seek(store, r.key, &view) || !key_range_has(r, view.key))
-		return false;
-	int64_t changed = view.latest->main, created = view.generations[0].created;
-	why_put_key(out, view.key);
+	why_put_key(out, view->key);
 	if (created > rev) {
 		buf_printf(out, " was created at revision %" PRId64 ", after %" PRId64 ".", created,
 			   rev);
-		return true;
+		return 0;
 	}
-	if (!row_is_tombstone(view.latest) || changed > rev) {
+	if (!row_is_tombstone(view->latest) || changed > rev) {
 		buf_printf(out,
 			   " did not exist at revision %" PRId64
 			   ": it had been deleted, and was created again later.",
 			   rev);
-		return true;
+		return 0;
 	}
-	put_deletion(out, q, view.latest);
-	if (changed - 1 >= store->compact_rev)
+	int64_t lease = put_deletion(out, q, view->latest);
+
+	if (changed - 1 >= q->m->store.compact_rev)
 		buf_printf(out, "--rev=%" PRId64 " reads its last value.", changed - 1);
-	return true;
+	return lease;
 }
 
 /* What the first SEARCH_MAX keys of a range's index show. */
@@ -444,7 +443,7 @@ static void put_unknown_range(struct buf *out, const struct mvcc *store, struct 
 	}
 }
 
-void why_nothing(struct buf *out, const struct question *q, const char *verb)
+int64_t why_nothing(struct buf *out, const struct question *q, const char *verb)
 {
 	const struct range_request *r = &q->c->req->range;
 	const struct mvcc *store = &q->m->store;
@@ -453,16 +452,19 @@ void why_nothing(struct buf *out, const struct question *q, const char *verb)
 	    r->revision > 0 || !q->c->response ? r->revision : q->c->response->header.revision;
 
 	if (r->min_mod || r->max_mod || r->min_create || r->max_create)
-		return;
+		return 0;
 	if (q->c->response && (why_put_meant_revision(out, r->range) || why_stale(out, q)))
-		return;
+		return 0;
 	struct question newest = *q;
+	struct key_index_view view;
 
 	newest.m = why_newest_member(q);
-	if (put_deleted(out, &newest, r->range, rev) ||
-	    why_put_longer_keys(out, store, r->range, verb) ||
-	    put_key_with_slash(out, store, r->range.key) || put_unfinished(out, q->w, r->range) ||
-	    why_put_range_mistake(out, r->range))
-		return;
-	put_unknown_range(out, &newest.m->store, r->range);
+	if (mvcc_index_seek(&newest.m->store, r->range.key, &view) &&
+	    key_range_has(r->range, view.key))
+		return put_absent_key(out, &newest, &view, rev);
+	if (!why_put_longer_keys(out, store, r->range, verb) &&
+	    !put_key_with_slash(out, store, r->range.key) && !put_unfinished(out, q->w, r->range) &&
+	    !why_put_range_mistake(out, r->range))
+		put_unknown_range(out, &newest.m->store, r->range);
+	return 0;
 }

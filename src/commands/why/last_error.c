@@ -165,7 +165,8 @@ static bool explain_error(struct buf *out, const struct shell *s, const struct c
 	return is_outage;
 }
 
-static const char *explain_read(struct buf *out, const struct shell *s, const struct call *c)
+static const char *explain_read(struct buf *out, const struct shell *s, const struct call *c,
+				int64_t *lease)
 {
 	const struct response *r = c->response;
 	bool deletes = c->req->kind == REQ_DELETE_RANGE;
@@ -187,7 +188,7 @@ static const char *explain_read(struct buf *out, const struct shell *s, const st
 	const struct call as_read = {.req = &read};
 
 	q.c = deletes ? &as_read : q.c;
-	why_nothing(out, &q, deletes ? "deletes" : "reads");
+	*lease = why_nothing(out, &q, deletes ? "deletes" : "reads");
 	trim_spaces(out);
 	return "found nothing";
 }

@@ -31,13 +31,8 @@ static bool forwards_revoke(const struct message *msg, int64_t lease)
 /* A leader that is deposed during an fsync forwards its revoke to the new leader afterwards. */
 static bool has_unsent_revoke(const struct member *m, int64_t lease)
 {
-	if (!m->raft || !m->cycle.busy)
-		return false;
-	for (size_t i = 0; raft_queued_message(m->raft, i); i++)
-		if (forwards_revoke(raft_queued_message(m->raft, i), lease))
-			return true;
-	for (size_t i = 0; !m->cycle.sent && i < m->cycle.messages.n; i++)
-		if (forwards_revoke(&m->cycle.messages.v[i], lease))
+	for (size_t i = 0; server_unsent_message(m, i); i++)
+		if (forwards_revoke(server_unsent_message(m, i), lease))
 			return true;
 	return false;
 }

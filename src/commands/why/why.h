@@ -84,11 +84,11 @@ void why_put_check(struct buf *out, const struct question *q, const struct comma
 /* Names the demo that teaches the subject of the result. */
 void why_put_demo(struct buf *out, const struct question *q);
 
-/* Appends which members have the uncommitted entry of a write, or why it will never be committed.
- * c->progress.index must not be 0. */
+/* Appends which members have the uncommitted entry of a write, where its retry waits, or why it will
+ * never be committed.  c->progress.index must not be 0. */
 void why_put_entry(struct buf *out, const struct world *w, const struct call *c);
-/* Whether another entry has been committed at the index of a write's entry. */
-bool why_entry_is_lost(const struct world *w, const struct call *c);
+/* Whether another entry has been committed at the index of a write's entry, and no retry is pending. */
+bool why_write_is_lost(const struct world *w, const struct call *c);
 /* Returns true if the entry of a write is committed, or if its index has been applied and compacted
  * out of the logs. */
 bool why_entry_is_done(const struct world *w, const struct call *c);
@@ -115,8 +115,9 @@ bool why_range_has_keys(const struct mvcc *store, struct key_range r);
 bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
 			 const char *verb);
 /* Appends why a read found no key, or nothing if the read filters by revisions.  `verb` says what --prefix
- * would do in the user's command: "reads" or "deletes".  A read without a response must name its revision. */
-void why_nothing(struct buf *out, const struct question *q, const char *verb);
+ * would do in the user's command: "reads" or "deletes".  A read without a response must name its revision.
+ * Returns the lease whose end it has told; 0 if there is none. */
+int64_t why_nothing(struct buf *out, const struct question *q, const char *verb);
 
 enum tense { PRESENT, PAST };
 /* Appends a sentence on what blocks a request, such as "S2 is down".  Returns false, and appends

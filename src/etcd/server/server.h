@@ -525,6 +525,8 @@ uint64_t server_first_index(const struct member *m);
 uint64_t server_last_index(const struct member *m);
 /* The entry at an index of its log; NULL if it has none there. */
 const struct entry *server_entry(const struct member *m, uint64_t index);
+/* Returns message i, from 0, of those that its Raft has made and the server has yet to send; NULL after the last. */
+const struct message *server_unsent_message(const struct member *m, size_t i);
 /* Its term and commit index: from Raft while it runs, otherwise from the hard state on its disk. */
 uint64_t server_term(const struct member *m);
 uint64_t server_commit_index(const struct member *m);

@@ -119,6 +119,23 @@ static void add_failure(struct account *a, const struct world *w, const struct c
 	a->failures[0] = keep_call(w, c, heap_alloc(w->heap, sizeof *c));
 }
 
+/* A client whose lease the leader reports as missing has not given up for lack of a response.  Its failed
+ * keep-alives are then of use only to explain an expiry. */
+static void read_missing_lease(struct account *a, int64_t lease)
+{
+	size_t kept = 0;
+
+	if (lease_history_end(&a->leases, lease, 0).revoke)
+		return;
+	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
+		const struct call *c = a->failures[i];
+
+		a->failures[i] = NULL;
+		if (!is_keep_alive(c) || c->req->keep_alive.id != lease)
+			a->failures[kept++] = c;
+	}
+}
+
 /* A command's first request takes the place of the previous command's, unless a copy of the world
  * may refer to that. */
 static struct call *place_of_first_request(struct account *a, struct heap *heap)
@@ -152,6 +169,8 @@ static void read_reply(struct account *a, const struct world *w, const struct tr
 		return;
 	if (reply->response->error && !(is_keep_alive(c) && reply->ending == ENDED_BY_INTERRUPT))
 		add_failure(a, w, c);
+	if (!reply->response->error && is_keep_alive(c) && reply->response->keep_alive.ttl <= 0)
+		read_missing_lease(a, c->req->keep_alive.id);
 	if (!is_own(a, c)) {
 		if (c->number && !is_keep_alive(c))
 			own->background = keep_call(w, c, heap_alloc(w->heap, sizeof *c));

@@ -192,6 +192,18 @@ static enum active_kind undone_as(const struct world *w, const struct active_fau
 	return f->kind;
 }
 
+/* If only removed members have applied the latest removal, the others may wait for their votes for ever. */
+static bool remaining_member_knows_removals(const struct world *w)
+{
+	const struct membership *newest = &most_applied_member(w)->membership;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->membership.nremoved == newest->nremoved &&
+		    !membership_is_removed(newest, w->members[i]->id))
+			return true;
+	return false;
+}
+
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w)
 {
 	for (size_t i = 0; i < faults->n; i++) {
@@ -201,7 +213,7 @@ bool active_faults_are_simple(const struct active_faults *faults, const struct w
 		    !(f->kind == ACTIVE_CRASH && f->command && can_restart(w, f->address)))
 			return false;
 	}
-	return true;
+	return remaining_member_knows_removals(w);
 }
 
 size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,

@@ -98,12 +98,14 @@ static void explain_read(struct shell *s)
 	const struct call *c = world_call(s->w, s->unexplained_read);
 	const struct label *label = c && !yields_to_error(s, c) ? label_of(s, c) : NULL;
 	struct buf cause = {0};
-	const char *surprise = label ? explainer->of_read(&cause, s, c) : NULL;
+	int64_t lease = 0;
+	const char *surprise = label ? explainer->of_read(&cause, s, c, &lease) : NULL;
 
 	s->unexplained_read = 0;
 	if (surprise) {
 		struct explanation *e = begin_explanation(s, c->id);
 
+		e->lease = lease;
 		put_command(&e->subject, bytes_of(label->text));
 		buf_printf(&e->subject, " %s.", surprise);
 		buf_put_bytes(&e->cause, buf_bytes(&cause));

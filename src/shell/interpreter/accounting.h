@@ -9,8 +9,9 @@ struct explainer {
 	/* Returns true if the error is an outage: one that the faults in force may have caused. */
 	bool (*of_error)(struct buf *cause, const struct shell *s, const struct command_error *e);
 	/* For a get or del that succeeded.  Returns what is surprising, such as "found nothing"; NULL
-	 * if nothing is. */
-	const char *(*of_read)(struct buf *cause, const struct shell *s, const struct call *c);
+	 * if nothing is.  If the cause tells the end of a lease, it sets *lease. */
+	const char *(*of_read)(struct buf *cause, const struct shell *s, const struct call *c,
+			       int64_t *lease);
 };
 /* Sets the explainer of this process, which must be static.  Call it before any command runs. */
 void accounting_register(const struct explainer *explainer);

@@ -80,6 +80,18 @@ bool claim_each_lease(const struct claim *c, int capture,
 	return true;
 }
 
+const struct call *oldest_ended_request(const struct step_facts *f)
+{
+	for (size_t i = 0; i < f->before->calls.n; i++) {
+		const struct call *call = &f->before->calls.v[i];
+		const struct call *now = world_call(f->after, call->id);
+
+		if (call->state == CALL_OPEN && (!now || now->state != CALL_OPEN))
+			return call;
+	}
+	return NULL;
+}
+
 bool call_is_committed(const struct world *w, uint64_t call)
 {
 	for (uint64_t index = 2; index <= newest(w)->applied; index++) {

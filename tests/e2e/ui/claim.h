@@ -54,6 +54,10 @@ const struct trace_record *claim_find_record(const struct claim *c, enum trace_s
 bool claim_each_lease(const struct claim *c, int capture,
 		      bool (*holds)(const struct claim *c, int64_t lease));
 
+/* Returns the oldest request that began before the command and ended during it, as f->before has it; NULL if
+ * there is none. */
+const struct call *oldest_ended_request(const struct step_facts *f);
+
 /* Returns whether m takes the peer for a voter. */
 bool is_voter_for(const struct member *m, const struct member *peer);
 /* Counts the running voters that S(from) is connected to, itself included, among those that `view` knows. */

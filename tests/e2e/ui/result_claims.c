@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "claim.h"
 #include "sim/cluster/client/obstacle.h"
 #include "story_advice.h"
 #include "tui/model/lease_life.h"
@@ -160,17 +161,20 @@ static void put_expiry_times(struct buf *out, const struct trace *trace, int64_t
 	}
 }
 
-/* Wherever the text dates the end of the lease, it does so once, and as the pane does. */
+/* The text dates the end of the lease as the pane does.  It does so once, unless the result of an earlier
+ * request repeats it. */
 static void check_same_end(struct result_check *c, const struct buf *text, const char *id,
 			   const char *status)
 {
 	char start[48];
 	size_t length = (size_t)snprintf(start, sizeof start, "Lease %s expired at ", id);
-	const char *told = strstr(buf_str(text), start);
+	const char *first = strstr(buf_str(text), start);
 	const char *time = status + strlen("EXPIRED at ");
 
-	if (told && (strncmp(told + length, time, strlen(time)) != 0 || strstr(told + 1, start)))
-		buf_printf(c->problems, "lease %s is %s, but: %s\n", id, status, text->p);
+	for (const char *told = first; told; told = strstr(told + 1, start))
+		if (strncmp(told + length, time, strlen(time)) != 0 ||
+		    (told != first && !oldest_ended_request(c->facts)))
+			buf_printf(c->problems, "lease %s is %s, but: %s\n", id, status, text->p);
 }
 
 static void check_lease(struct result_check *c, int64_t lease)

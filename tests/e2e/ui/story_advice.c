@@ -166,16 +166,16 @@ static void undo_all_faults(struct shell *sh)
 	}
 }
 
-static bool has_slow_disk_or_client_link(const struct world *w)
+static bool has_slow_client_link(const struct world *w)
 {
 	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (awaits_fsync(world_member(w, i)) || w->link[LINK_CLIENT][i].delay_max_ms)
+		if (w->link[LINK_CLIENT][i].delay_max_ms)
 			return true;
 	return false;
 }
 
 /* "Has not been committed" reads as final, so it may be said only of a write that is lost, or that a
- * delay keeps from Raft. */
+ * slow link has yet to deliver. */
 static bool tells_loss(const struct world *w, struct bytes text)
 {
 	static const char *const phrases[] = {"The write is lost", "will never be committed",
@@ -185,7 +185,7 @@ static bool tells_loss(const struct world *w, struct bytes text)
 		if (bytes_find(text, bytes_of(phrases[i])))
 			return true;
 	return bytes_find(text, BYTES("The write has not been committed")) &&
-	       !has_slow_disk_or_client_link(w);
+	       !has_slow_client_link(w);
 }
 
 bool story_lost_write_returns(struct shell *sh, struct bytes text, uint64_t call, unsigned *tried)

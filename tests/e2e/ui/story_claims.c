@@ -26,14 +26,18 @@ static const struct request *committed_request(const struct world *w, int64_t in
 	return e && e->payload && e->index <= newest(w)->applied ? e->payload->req : NULL;
 }
 
-static size_t rows_of(const struct world *w, int64_t revision, const struct row **first)
+static size_t rows_in(const struct mvcc *store, int64_t revision, const struct row **first)
 {
-	const struct mvcc *store = &newest(w)->store;
 	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = revision});
 	uint64_t end = mvcc_row_at_or_after(store, (struct revision){.main = revision + 1});
 
 	*first = i < end ? mvcc_row(store, i) : NULL;
 	return (size_t)(end - i);
+}
+
+static size_t rows_of(const struct world *w, int64_t revision, const struct row **first)
+{
+	return rows_in(&newest(w)->store, revision, first);
 }
 
 const struct row *oldest_key_under(const struct world *w, const char *name)
@@ -67,14 +71,14 @@ static bool each_named(const struct claim *c, const char *list,
 /* ---- the log and the store ---- */
 
 /* The words that follow "revision N". */
-static bool describes_revision(const struct world *w, int64_t revision, const char *words)
+static bool describes_revision(const struct mvcc *store, int64_t revision, const char *words)
 {
 	const struct row *row;
-	size_t n = rows_of(w, revision, &row);
+	size_t n = rows_in(store, revision, &row);
 	char expected[CAPTURE_BYTES], lease[48] = "";
 
 	if (!words[0])
-		return revision <= newest(w)->store.compact_rev;
+		return revision <= store->compact_rev;
 	if (!n)
 		return false;
 	struct bytes key = row_key(row);
@@ -139,9 +143,22 @@ static bool entry_wrote_revision(const struct claim *c, int64_t revision)
 	       (req->kind != REQ_PUT || !row || bytes_eq(req->put.key, row_key(row)));
 }
 
+/* An injected bug can make a member skip an entry, and number the later revisions differently. */
+static bool is_apply_under_bug(const struct claim *c, const struct trace_record *r)
+{
+	const struct member *m = world_member(c->w, r->member);
+
+	return c->w->cfg.bugs && r->apply.index == (uint64_t)c->n[1] &&
+	       r->apply.revision_before < c->n[2] && r->apply.revision_after == c->n[2] &&
+	       describes_revision(&m->store, c->n[2], c->text[3]);
+}
+
 static bool entry_made_revision(const struct claim *c)
 {
-	return entry_wrote_revision(c, c->n[2]) && describes_revision(c->w, c->n[2], c->text[3]);
+	if (claim_find_record(c, IN_COMMAND, TRACE_APPLY, is_apply_under_bug))
+		return true;
+	return entry_wrote_revision(c, c->n[2]) &&
+	       describes_revision(&newest(c->w)->store, c->n[2], c->text[3]);
 }
 
 static bool holds_entry(const struct claim *c, unsigned number)
@@ -165,7 +182,7 @@ static bool quorum_made_revision(const struct claim *c)
 
 static bool revision_has_content(const struct claim *c)
 {
-	return describes_revision(c->w, c->n[1], c->text[2]);
+	return describes_revision(&newest(c->w)->store, c->n[1], c->text[2]);
 }
 
 static bool is_apply_that_kept_revision(const struct claim *c, const struct trace_record *r)
@@ -298,6 +315,15 @@ static bool compacted(const struct claim *c)
 	       (!no_other_write || written - left == (uint64_t)c->n[3]);
 }
 
+/* A later compaction of the same command hides the number of rows. */
+static bool compacted_earlier(const struct claim *c)
+{
+	const struct request *req = committed_request(c->w, c->n[1]);
+
+	return req && req->kind == REQ_COMPACTION && req->compaction.revision == c->n[2] &&
+	       newest(c->w)->store.compact_rev > c->n[2];
+}
+
 static bool is_compacted_below(const struct claim *c)
 {
 	return newest(c->w)->store.compact_rev >= c->n[1];
@@ -413,6 +439,39 @@ static bool write_is_uncommitted(const struct claim *c)
 {
 	return claim_find_record(c, c->f->call ? IN_SESSION : IN_COMMAND, TRACE_REPLY,
 				 is_uncommitted_write);
+}
+
+static bool is_proposal_of(const struct entry *e, uint64_t call)
+{
+	return e->payload && e->payload->call == call;
+}
+
+/* The member has the failed write in a message that it has not sent, or in its log but not on its disk. */
+static bool is_queued_write(const struct claim *c, const struct trace_record *r)
+{
+	const struct member *m = member(c, 1);
+	const struct message *msg;
+
+	if (!r->reply.response->error || (c->f->call && r->reply.call != c->f->call) ||
+	    call_is_committed(c->w, r->reply.call))
+		return false;
+	for (size_t i = 0; (msg = server_unsent_message(m, i)); i++)
+		if (msg->type == MSG_PROP && is_proposal_of(msg->entries[0], r->reply.call))
+			return true;
+	for (uint64_t i = server_committed(m) + 1; i <= server_last_index(m); i++) {
+		const struct entry *e = server_entry(m, i);
+		uint64_t term = 0;
+
+		if (is_proposal_of(e, r->reply.call))
+			return storage_term(&m->storage, i, &term) != STORAGE_OK || term != e->term;
+	}
+	return false;
+}
+
+static bool write_is_queued(const struct claim *c)
+{
+	return claim_find_record(c, c->f->call ? IN_SESSION : IN_COMMAND, TRACE_REPLY,
+				 is_queued_write);
 }
 
 static bool has_just_lost_its_forward(const struct claim *c, const struct trace_record *r)
@@ -773,13 +832,14 @@ static bool is_paused(const struct claim *c)
 	return member(c, 1)->condition == MEMBER_PAUSED;
 }
 
-/* A paused member that has got SIGTERM exits as soon as it continues. */
+/* A paused member that has got SIGTERM, or has been removed, exits as soon as it continues. */
 static bool continues(const struct claim *c)
 {
 	const struct member *old = world_member(c->f->before, (unsigned)c->n[1]);
 
 	return old->condition == MEMBER_PAUSED &&
-	       (runs(member(c, 1)) || (old->kill_at == KILL_WHEN_RESUMED && !is_paused(c)));
+	       (runs(member(c, 1)) || member(c, 1)->condition == MEMBER_REMOVED ||
+		(old->kill_at == KILL_WHEN_RESUMED && !is_paused(c)));
 }
 
 static bool is_down(const struct claim *c)
@@ -817,13 +877,13 @@ static const struct call *new_success(const struct claim *c)
 	return NULL;
 }
 
-/* The member that responded was in the new term by then. */
+/* A former leader may respond after an election of which it does not know. */
 static bool was_elected_earlier(const struct claim *c)
 {
+	const struct trace_record *r = claim_find_record(c, IN_COMMAND, TRACE_ROLE, is_election);
 	const struct call *own = new_success(c);
 
-	return was_elected(c) && own &&
-	       server_term(world_member(c->w, own->at)) >= (uint64_t)c->n[2];
+	return r && own && r->event < own->done_event;
 }
 
 /* Whether this step applied a request's entry below the index `end`.  If `revision` is not 0,
@@ -943,7 +1003,7 @@ static bool no_leader_runs(const struct claim *c)
 
 static bool quorum_is(const struct claim *c)
 {
-	return c->n[2] == world_conf(c->w)->nvoters && c->n[1] == c->n[2] / 2 + 1;
+	return c->n[2] == server_conf(newest(c->w))->nvoters && c->n[1] == c->n[2] / 2 + 1;
 }
 
 static bool added_learner(const struct claim *c)
@@ -970,9 +1030,12 @@ static bool is_unstarted(const struct claim *c)
 	return member(c, 1)->condition == MEMBER_UNSTARTED;
 }
 
+/* A member that is cut off counts the voters of its own, older membership. */
 static bool too_few_present(const struct claim *c)
 {
-	return c->n[2] < c->n[4] && c->n[4] <= world_conf(c->w)->nvoters + 1;
+	const struct conf_state *conf = c->n[2] ? server_conf(member(c, 2)) : world_conf(c->w);
+
+	return c->n[3] < c->n[5] && c->n[5] <= conf->nvoters + 1;
 }
 
 static bool has_deferred_kill(const struct claim *c)
@@ -1164,17 +1227,10 @@ static bool replaced_entry(const struct claim *c)
 /* Since the step began, or since a background request began that ended in it. */
 static bool time_passed(const struct claim *c)
 {
-	const struct world *before = c->f->before;
-	int64_t start_ms = before->now_ms;
+	const struct call *earlier = oldest_ended_request(c->f);
 
-	for (size_t i = 0; i < before->calls.n; i++) {
-		const struct call *call = &before->calls.v[i], *now = world_call(c->w, call->id);
-
-		if (call->state == CALL_OPEN && (!now || now->state != CALL_OPEN) &&
-		    call->start_ms < start_ms)
-			start_ms = call->start_ms;
-	}
-	return milliseconds(c, 1) <= c->w->now_ms - start_ms;
+	return milliseconds(c, 1) <=
+	       c->w->now_ms - (earlier ? earlier->start_ms : c->f->before->now_ms);
 }
 
 static bool was_interrupted_after(const struct claim *c)
@@ -1342,10 +1398,10 @@ static bool is_grant_of_lease(const struct claim *c, const struct trace_record *
 	return r->lease.news == LEASE_GRANTED && r->lease.id == hex(c, 1);
 }
 
-/* On a slow link, a lease's whole life may pass while the client waits for the response. */
+/* On a slow link, the lease may end long before the client gets the response. */
 static bool lease_existed(const struct claim *c)
 {
-	return lease_exists(c) || claim_find_record(c, IN_COMMAND, TRACE_LEASE, is_grant_of_lease);
+	return lease_exists(c) || claim_find_record(c, IN_SESSION, TRACE_LEASE, is_grant_of_lease);
 }
 
 static bool lease_remains(const struct claim *c)
@@ -1408,12 +1464,27 @@ static unsigned previous_member_of_watcher(const struct claim *c)
 	return r ? r->member : first_member_of_watcher(c);
 }
 
+static bool is_role_of_member(const struct claim *c, const struct trace_record *r)
+{
+	return r->member == c->n[0];
+}
+
+static bool may_have_lacked_leader(const struct claim *c, unsigned number)
+{
+	const struct member *old = world_member(c->f->before, number);
+	struct claim one = *c;
+
+	one.n[0] = number;
+	return !old->raft || !raft_lead(old->raft) ||
+	       claim_find_record(&one, IN_COMMAND, TRACE_ROLE, is_role_of_member);
+}
+
 /* That member ran throughout the step, and the watcher is now at another. */
 static bool left_working_member(const struct claim *c, unsigned number)
 {
 	if (!number || number == watcher(c)->at)
 		return false;
-	if (watcher(c)->informer && has_faulty_link(c->w, number))
+	if (watcher(c)->informer && may_have_lacked_leader(c, number))
 		return false; /* a member without a leader ends its watch */
 	if (world_member(c->w, number)->kill_at == KILL_WHEN_FOLLOWER)
 		return false; /* a leader that hands over closes its streams */
@@ -1524,16 +1595,40 @@ static bool lock_is_free(const struct claim *c)
 	return !oldest || !row_lease(oldest) || row_key(oldest).n > strlen(c->text[1]) + 3;
 }
 
-static bool output_has_lines(const struct claim *c)
+static int64_t count_in_output(const struct claim *c, const char *part)
 {
-	const char *part = strstr(c->text[2], "canceled") ? ": canceled: "
-			   : strstr(c->text[2], "failed") ? ": Error: "
-							  : " expired or revoked.";
 	int64_t count = 0;
 
 	for (const char *p = strstr(c->f->output, part); p; p = strstr(p + 1, part))
 		count++;
+	return count;
+}
+
+static bool output_has_lines(const struct claim *c)
+{
+	int64_t count = count_in_output(c, " expired or revoked.");
+
+	if (strstr(c->text[2], "canceled"))
+		count = count_in_output(c, ": canceled: ");
+	else if (strstr(c->text[2], "failed"))
+		count = count_in_output(c, ": Error: ") + count_in_output(c, ": Failed to ");
 	return count == c->n[1] || (c->f->omits_one_result && count == c->n[1] + 1);
+}
+
+static bool is_success_of_command(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.command == c->n[0] && !r->reply.response->error;
+}
+
+static bool commands_finished(const struct claim *c)
+{
+	struct claim one = *c;
+	int64_t count = 0;
+
+	for (one.n[0] = 1; one.n[0] < c->f->command; one.n[0]++)
+		count +=
+		    claim_find_record(&one, IN_COMMAND, TRACE_REPLY, is_success_of_command) != NULL;
+	return c->n[1] <= count;
 }
 
 static bool leases_existed(const struct claim *c)
@@ -1592,7 +1687,7 @@ static const struct claim_row claims[] = {
     {"S" N " (has been removed|had been removed|stopped, because it was removed)", is_removed},
     {"S" N " (is a member, but has no process|was added and never started|ha. not been started)",
      is_unstarted},
-    {"(S. counts the voters|After the change)[^:]*: " N " (connected|started), " N " needed",
+    {"(S" N " counts the voters|After the change)[^:]*: " N " (connected|started), " N " needed",
      too_few_present},
     {"(Pending kill:|Also) S" N " just before its next ([a-z]+)", has_deferred_kill},
     {"The link from " END " to " END " is cut, in that direction only", is_cut_one_way},
@@ -1615,6 +1710,7 @@ static const struct claim_row claims[] = {
     {"The revoke of lease [0-9a-f]+ became revision " N "(.*)", revision_has_content},
     {"Entry " N " was committed, but changed no key: the revision stays " N, entry_changed_nothing},
     {"Entry " N " was committed and compacted the store at revision " N ", removing " N, compacted},
+    {"Entry " N " was committed and compacted the store at revision " N "$", compacted_earlier},
     {"Entry " N " was committed and created lease " ID " with a TTL of " N, lease_was_created},
     {"Entry " N " was committed and revoked lease " ID, lease_was_revoked},
     {"Entry " N " is committed", entry_awaits_apply},
@@ -1714,6 +1810,7 @@ static const struct claim_row claims[] = {
     {KEY " was created at revision " N ", after " N, created_later},
     {"The write (has not been committed|is lost)", write_is_uncommitted},
     {"The forwarded write (is in flight)", write_is_uncommitted},
+    {"The write is queued on S" N, write_is_queued},
     {"The command was interrupted after " SECONDS, was_interrupted_after},
     {"(The command was|The server's request timeout|Its session "
      "has ended)",
@@ -1740,6 +1837,7 @@ static const struct claim_row claims[] = {
     {"It keeps lease " ID, lease_exists},
     {"There are no leases", has_no_lease},
     {N " (watchers were canceled|commands failed|commands stopped)", output_has_lines},
+    {N " commands finished", commands_finished},
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
@@ -1748,7 +1846,8 @@ static const struct claim_row claims[] = {
     /* story_numbers.c checks these. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
-     "Its client waits|The connection times out|"
+     "It (needed|resumed at) revision [0-9]+, and revisions below|Its client waits|The connection "
+     "times out|"
      "[0-9] other watchers? also|Existing leases|--rev=|A put without --lease|"
      "The leader, S., was paused for)",
      NULL},
@@ -1780,15 +1879,6 @@ const char *story_claim_error(const struct step_facts *f, const char *sentence)
 	return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";
 }
 
-/* The obstacle of an error is recorded when the member responds. */
-static bool has_reply_in_flight(const struct world *w)
-{
-	for (size_t i = 0; i < w->calls.n; i++)
-		if (w->calls.v[i].state == CALL_OPEN && w->calls.v[i].replied)
-			return true;
-	return false;
-}
-
 enum claim_time story_claim_time(const struct step_facts *f, const char *sentence,
 				 const char *previous)
 {
@@ -1796,13 +1886,17 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 	    "(S. (was|had|could|entered|exited|continues)|"
 	    "S. forwarded .* (was|had|led|went|dropped) |The link .* was |TCP had |After a start)";
 	static const char keep_alive[] = "(A later keep-alive|The client gave up lease)";
-	static struct compiled_pattern compiled[4];
+	static struct compiled_pattern compiled[5];
+	enum claim_time of_request =
+	    oldest_ended_request(f) ? CLAIM_DURING_REQUEST : CLAIM_DURING_COMMAND;
 	struct claim c;
 
 	if (claim_match(&c, "S. counted the TTL", &compiled[0], sentence))
 		return CLAIM_DURING_SESSION;
 	if (claim_match(&c, "(There are no|Existing) leases", &compiled[3], sentence))
 		return CLAIM_DURING_COMMAND; /* a cause is put into words when its request fails */
+	if (claim_match(&c, "(Entry [0-9]+ was committed once|S. read )", &compiled[4], sentence))
+		return of_request;
 	if (strstr(sentence, " continues") && strstr(previous, " went down"))
 		return CLAIM_PRESENT; /* the order of the sentences says so */
 	if (!claim_match(&c, obstacle, &compiled[1], sentence))
@@ -1812,6 +1906,5 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 	bool is_earlier_forward =
 	    strstr(sentence, " forwarded ") && has_open_request(f->before, sentence[1] - '0');
 
-	return is_earlier_forward || has_reply_in_flight(f->before) ? CLAIM_DURING_SESSION
-								    : CLAIM_DURING_COMMAND;
+	return is_earlier_forward ? CLAIM_DURING_SESSION : of_request;
 }

@@ -11,7 +11,8 @@ struct step_facts {
 	uint32_t command; /* its number in the shell, which its calls carry */
 	/* The failed request that a sentence is about; 0: any that has failed during the command. */
 	uint64_t call;
-	bool omits_one_result; /* a count may leave out the client that a heading of `why` names */
+	/* A count may leave out the command's own watcher, or the client that a heading of `why` names. */
+	bool omits_one_result;
 };
 
 #define CLAIM_HAS_NO_CHECK "has no check: add one to claims[] in tests/e2e/ui/why_claims.c"
@@ -22,6 +23,7 @@ const char *story_claim_error(const struct step_facts *f, const char *sentence);
 enum claim_time {
 	CLAIM_PRESENT,	      /* it describes the state after the command */
 	CLAIM_DURING_COMMAND, /* it may describe the state after any event of the command */
+	CLAIM_DURING_REQUEST, /* the same since the start of oldest_ended_request */
 	CLAIM_DURING_SESSION /* the same for any event so far, because it is about an earlier request */
 };
 /* Returns the time that a sentence is about.  `previous` is the one that introduces it, or "". */

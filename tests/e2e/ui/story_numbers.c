@@ -113,13 +113,25 @@ static bool counts_holders(const struct claim *c)
 	       c->n[4] == c->n[3] / 2 + 1;
 }
 
+static bool precedes_tombstone_in(const struct mvcc *store, int64_t revision)
+{
+	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = revision + 1});
+
+	return revision >= store->compact_rev && i < mvcc_row_count(store) &&
+	       row_is_tombstone(mvcc_row(store, i));
+}
+
+/* The member that served a serializable read may have missed a compaction. */
+static bool is_read_before_compaction(const struct claim *c, const struct trace_record *r)
+{
+	return is_success(r, REQ_RANGE) && r->reply.req->range.serializable && r->member &&
+	       precedes_tombstone_in(&world_member(c->w, r->member)->store, c->n[1]);
+}
+
 static bool precedes_tombstone(const struct claim *c)
 {
-	const struct mvcc *store = &newest(c->w)->store;
-	uint64_t i = mvcc_row_at_or_after(store, (struct revision){.main = c->n[1] + 1});
-
-	return c->n[1] >= store->compact_rev && i < mvcc_row_count(store) &&
-	       row_is_tombstone(mvcc_row(store, i));
+	return precedes_tombstone_in(&newest(c->w)->store, c->n[1]) ||
+	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_read_before_compaction);
 }
 
 static bool is_compaction(const struct claim *c, const struct trace_record *r)

@@ -28,7 +28,7 @@ static const char *const versions[] = {"set etcd 3.4", "set etcd 3.6"};
 struct past_claim {
 	char sentence[256];
 	enum claim_time time;
-	int64_t ms; /* the only instant at which it may hold, or ANY_TIME */
+	int64_t first_ms, last_ms; /* it must hold at some time in this range */
 };
 
 struct session_check {
@@ -186,6 +186,14 @@ static void report(const struct session_check *s, const char *what, const char *
 	totals.wrong++;
 }
 
+static bool holds_now(const struct player *p, struct step_facts facts,
+		      const struct past_claim *claim)
+{
+	facts.after = player_world(p);
+	return facts.after->now_ms >= claim->first_ms && facts.after->now_ms <= claim->last_ms &&
+	       !story_claim_error(&facts, claim->sentence);
+}
+
 /* Replays the events up to the present, and returns whether the sentence holds after one of them. */
 static bool was_true(struct player *p, struct step_facts facts, const struct past_claim *claim)
 {
@@ -198,10 +206,10 @@ static bool was_true(struct player *p, struct step_facts facts, const struct pas
 	do {
 		if (player_at(p).event == 0)
 			player_begin_command(p);
-		facts.after = player_world(p);
-		holds = (claim->ms == ANY_TIME || claim->ms == facts.after->now_ms) &&
-			!story_claim_error(&facts, claim->sentence);
-	} while (!holds && player_step_event(p) && player_at(p).input < end.input);
+		holds = holds_now(p, facts, claim);
+		if (!holds && player_at(p).input < end.input)
+			holds = player_step_event(p) && holds_now(p, facts, claim);
+	} while (!holds && player_at(p).input < end.input);
 	player_seek(p, end);
 	return holds;
 }
@@ -228,10 +236,13 @@ static void check_claim(struct session_check *s, const struct step_facts *facts,
 		return;
 	}
 	struct past_claim claim = {.time = story_claim_time(facts, sentence, previous),
-				   .ms = ANY_TIME};
+				   .last_ms = INT64_MAX};
 
+	if (claim.time == CLAIM_DURING_REQUEST)
+		claim.first_ms = oldest_ended_request(facts)->start_ms;
 	if (claim.time == CLAIM_PRESENT && s->cause_ms != ANY_TIME)
-		claim = (struct past_claim){.time = CLAIM_DURING_COMMAND, .ms = s->cause_ms};
+		claim = (struct past_claim){
+		    .time = CLAIM_DURING_COMMAND, .first_ms = s->cause_ms, .last_ms = s->cause_ms};
 	snprintf(claim.sentence, sizeof claim.sentence, "%s", sentence);
 	if (claim.time == CLAIM_PRESENT)
 		report(s, sentence, problem);
@@ -316,7 +327,7 @@ static void check_why_line(struct session_check *s, const struct why_reader *r,
 	bool is_new = !is_repeated(s, r);
 
 	own.call = r->kind == WHY_PRESENT || !sh->explanation.is_error ? 0 : sh->explanation.call;
-	own.omits_one_result = r->heading.n > 0;
+	own.omits_one_result |= r->heading.n > 0;
 	buf_put_bytes(&line, r->line);
 	if (story_lost_write_returns(sh, r->line, own.call, &totals.losses))
 		report(s, line.p, "tells of a write that the repair commits");
@@ -395,6 +406,16 @@ static void check_stages(struct session_check *s)
 		report(s, "the strip", problem);
 }
 
+static bool attaches_key(const struct world *w, const struct trace_record *r, uint64_t lease)
+{
+	const struct mvcc *store = &world_member(w, r->member)->store;
+	uint64_t i =
+	    mvcc_row_at_or_after(store, (struct revision){.main = r->apply.revision_after});
+
+	return r->apply.revision_after > r->apply.revision_before && i < mvcc_row_count(store) &&
+	       (uint64_t)row_lease(mvcc_row(store, i)) == lease;
+}
+
 static bool has_lease_changed(const struct step_facts *facts, uint64_t lease)
 {
 	const struct trace *trace = facts->after->trace;
@@ -403,6 +424,8 @@ static bool has_lease_changed(const struct step_facts *facts, uint64_t lease)
 		const struct trace_record *r = trace_get(trace, i);
 
 		if (r->kind == TRACE_LEASE && (uint64_t)r->lease.id == lease)
+			return true;
+		if (r->kind == TRACE_APPLY && attaches_key(facts->after, r, lease))
 			return true;
 	}
 	return false;
@@ -487,6 +510,18 @@ static bool can_check_results(const struct session_check *s)
 	return !alarms_have(&newest(player_world(s->rig.p))->alarms, ALARM_CORRUPT);
 }
 
+/* A jump may begin at a checkpoint, and so leave the trace without the older records that the checks search. */
+static void complete_trace(struct player *p)
+{
+	size_t inputs = player_at(p).input;
+
+	if (player_trace(p)->first == 0)
+		return;
+	assert_true(player_seek(p, (struct player_position){0}));
+	while (player_at(p).input < inputs)
+		assert_true(player_step_command(p));
+}
+
 static void type_and_check(struct session_check *s, const char *command)
 {
 	struct shell *before = shell_copy(player_mutable_shell(s->rig.p));
@@ -496,12 +531,14 @@ static void type_and_check(struct session_check *s, const char *command)
 
 	assert_true(command_line_read(&line, bytes_of(command), &err));
 	assert_int_equal(player_line(s->rig.p, &line, &out, &err), SHELL_OK);
-	struct step_facts facts = {before->w,
-				   player_world(s->rig.p),
-				   buf_str(&out),
-				   player_shell(s->rig.p)->account.command.start.number,
-				   0,
-				   false};
+	if (!s->is_in_lesson)
+		complete_trace(s->rig.p);
+	const struct command_start *start = &player_shell(s->rig.p)->account.command.start;
+	struct step_facts facts = {.before = before->w,
+				   .after = player_world(s->rig.p),
+				   .output = buf_str(&out),
+				   .command = start->number,
+				   .omits_one_result = start->watcher != 0};
 
 	if (player_shell(s->rig.p)->commands != before->commands) {
 		buf_printf(&s->typed, "; %s", command);
@@ -686,7 +723,7 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 {
 	static const struct {
 		unsigned members;
-		const char *commands[7], *sentence;
+		const char *commands[10], *sentence;
 	} cases[] = {
 	    {5,
 	     {"partition S1,S2", "put a 1", "heal", "disk S3 --delay=2s", "put b 1"},
@@ -721,6 +758,56 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"net client S2 --delay=2s", "del a --endpoints=S2 &", "wait 3",
 	      "put b 1 --endpoints=S1", "wait 2"},
 	     "the revision stays 1"},
+	    {3,
+	     {"partition S1", "put a 1 --endpoints=S1 --command-timeout=30s &", "wait 6",
+	      "cut client S1", "wait 2", "heal", "wait 5"},
+	     "S1 was cut off from every other voter"},
+	    {3,
+	     {"net client S2 --delay=3s", "put b v --endpoints=S2 --command-timeout=9s &", "wait 4",
+	      "member add S4 --peer-urls=http://127.0.0.1:42380 --endpoints=S1", "wait 3"},
+	     "had it on disk (2 of 3)"},
+	    {3,
+	     {"cut S2 S1 --oneway", "net S1 --delay=200ms", "disk S1 --delay=6s",
+	      "put a 1 --command-timeout=9s"},
+	     "Earlier, S2 became the leader"},
+	    {1,
+	     {"lease grant 5", "net client S1 --delay=3s", "lease timetolive 1 &", "wait 5.5",
+	      "wait 1"},
+	     "The leader reports"},
+	    {3,
+	     {"put c v", "del c", "partition S3", "compact 3",
+	      "get c --consistency=s --endpoints=S3"},
+	     "--rev=2 reads its last value"},
+	    {3,
+	     {"net S1 --delay=200ms", "lock m &", "del a", "interrupt r1", "del a"},
+	     "The lock m is taken by r1"},
+	    {3,
+	     {"disk S1 --delay=300ms", "put a 1 &", "put a 2 &", "put a 3 &", "put a 4 &",
+	      "wait 2"},
+	     "4 commands finished"},
+	    {3,
+	     {"put a 1", "net S1 --delay=200ms", "compact 1 &", "compact 2"},
+	     "compacted the store at revision 1. "},
+	    {3,
+	     {"put a 1", "put a 2", "net S1 --delay=200ms", "get b --rev=2 &", "compact 3"},
+	     "at the past revision 2"},
+	    {3,
+	     {"set etcd 3.4", "member remove S3", "member remove S2", "lock n &", "pause S3",
+	      "kill S1 --term", "del m/x", "lock n &", "resume S3"},
+	     "S3 continues. S3 stopped"},
+	    {5,
+	     {"disk S1 --delay=2s", "disk S4 --delay=2s", "disk S5 --delay=300ms",
+	      "member remove S4"},
+	     "The quorum is 3 of 4 voters"},
+	    {5,
+	     {"set etcd 3.4", "partition S1,S2", "txn then 'put a 1' 'put b 1'", "member remove S1",
+	      "member remove S3", "kill S5 --term", "del c",
+	      "member add S6 --peer-urls=http://127.0.0.1:62380"},
+	     "2 connected, 5 needed"},
+	    {3,
+	     {"member remove S3", "kill S2 --at=apply", "member remove S1", "wait 2", "restart S2",
+	      "put a 1"},
+	     "S2 could reach no other voter"},
 	};
 
 	(void)state;
@@ -730,6 +817,32 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 
 		rig_open_bare(&s.rig, cases[i].members);
 		rig_type(&s.rig, "set etcd 3.6");
+		for (const char *const *command = cases[i].commands; *command; command++)
+			type_and_check(&s, *command);
+		assert_is_told(&s.rig, cases[i].sentence);
+		session_check_free(&s);
+	}
+	assert_int_equal(totals.wrong, 0);
+}
+
+static void true_sentences_about_a_lessons_state_are_accepted(void **state)
+{
+	static const struct {
+		int lesson;
+		size_t step;
+		const char *commands[3], *sentence;
+	} cases[] = {
+	    {9, 4, {"disk S2 --delay=2s", "del a"}, "w1 resumed on S2"},
+	    {-16, 2, {"put a v --endpoints=S3"}, "became revision 2"},
+	};
+
+	(void)state;
+	totals.wrong = 0;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct session_check s = {.is_in_lesson = true, .cause_ms = ANY_TIME};
+
+		rig_open_demo_at(&s.rig, cases[i].lesson, cases[i].step);
+		skip_earlier_causes(&s);
 		for (const char *const *command = cases[i].commands; *command; command++)
 			type_and_check(&s, *command);
 		assert_is_told(&s.rig, cases[i].sentence);
@@ -765,6 +878,10 @@ static void a_command_is_explained_by_the_state_in_which_it_was_served(void **st
 	    {"set leader-send after-fsync; disk S1 --delay=60ms; net S1 --delay=5ms; "
 	     "put k a &; wait 0.02; put j b &; wait 0.07",
 	     "get k --consistency=s", "is committed, but no member has applied it yet"},
+	    {"lease grant 3; put c v --lease=1; kill S1 S2 S3 --at=apply; wait 7; restart S1 S2 S3",
+	     "get c", "was deleted with its lease"},
+	    {"lease grant 3; put c v --lease=1; kill S1 S2 S3 --at=apply; wait 7; restart S1 S2 S3",
+	     "del c", "was deleted with its lease"},
 	    {"lease grant 50; lease grant 5; wait 6",
 	     "txn then put a 1 --lease=1 put b 1 --lease=2", "Lease 2 expired"},
 	    {"lease grant 50",
@@ -1251,6 +1368,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_result_of_a_client_or_lease_is_told),
 	    cmocka_unit_test(slow_side_questions_in_lessons_get_true_answers),
 	    cmocka_unit_test(true_sentences_about_passing_states_are_accepted),
+	    cmocka_unit_test(true_sentences_about_a_lessons_state_are_accepted),
 	    cmocka_unit_test(a_command_is_explained_by_the_state_in_which_it_was_served),
 	    cmocka_unit_test(a_lease_of_another_cluster_is_not_a_late_grant),
 	    cmocka_unit_test(a_failure_names_the_only_fault),

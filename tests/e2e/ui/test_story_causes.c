@@ -1319,6 +1319,83 @@ static void a_leader_appends_before_it_sends(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define NO_RESPONSE "its keep-alives got no response"
+
+static void a_client_that_is_told_of_a_missing_lease_has_not_given_up(void **state)
+{
+	static const struct session sessions[] = {
+	    {"kill S2 S3; wait 3; lease keep-alive 9 &; kill S1; restart S1 S2 S3; wait 3",
+	     "r1 stopped renewing lease 9", NULL, "gave up"},
+	    {"kill S1 S2 S3; lease keep-alive 9 &; wait 4; restart S1 S2 S3; wait 3; "
+	     "net client --delay=1s; lease keep-alive 9 &; wait 3",
+	     "r2 stopped renewing lease 9", NULL, "gave up"},
+	    {"kill S1 S2 S3; lease keep-alive 9 &; wait 4", NO_RESPONSE, NO_RESPONSE, NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define QUEUED_ON(member) "The write is queued on " member ", and may still be committed."
+#define RETRIED_GRANT                                                                              \
+	"new --members=5; disk S2 --delay=6s; put b w; kill S1 --at=fsync; lease grant 20"
+
+static void a_write_that_a_member_has_queued_may_be_committed(void **state)
+{
+	static const struct session sessions[] = {
+	    {RETRIED_GRANT, QUEUED_ON("S2"), QUEUED_ON("S2"), "never"},
+	    {RETRIED_GRANT "; disk S2 --reset; restart S1; wait 5", NULL, "applied anyway",
+	     "queued"},
+	    {RETRIED_GRANT "; wait 20", NULL, "will never be committed", "queued"},
+	    {"disk S2 --delay=9s; put a 1; put b 1 --endpoints=S2", QUEUED_ON("S2"),
+	     QUEUED_ON("S2"), "not been committed"},
+	    {"disk S2 --delay=9s; put a 1; put b 1 --endpoints=S2; kill S2", NULL,
+	     "The write has not been committed", "queued"},
+	    {"new --members=1; disk S1 --delay=9s; put a 1 &; put b 1", QUEUED_ON("S1"),
+	     QUEUED_ON("S1"), "not been committed"},
+	    {"stepping on; put c v --endpoints=S3; step; stepping off; pause S3; wait 6", NULL,
+	     QUEUED_ON("S3"), "not been committed"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define UNKNOWN_REMOVAL "member remove S3; kill S2 --at=apply; member remove S1; wait 2; "
+
+static void nothing_is_promised_if_only_a_removed_member_knows_of_its_removal(void **state)
+{
+	static const struct session sessions[] = {
+	    {UNKNOWN_REMOVAL "restart S2", "No running member leads", NULL, "wait leader"},
+	    {UNKNOWN_REMOVAL "put a 1", NULL, "Undo the faults with `restart S2`", "can succeed"},
+	    {UNKNOWN_REMOVAL "restart S2; put a 1", "a quorum is 2 of 2", NULL, "can succeed"},
+	    {"member remove S3; member remove S1; wait 3; kill S2; put a 1 --endpoints=S2", NULL,
+	     "can succeed", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void a_delayed_response_has_the_revision_of_its_entry(void **state)
+{
+	static const struct session session = {
+	    "role add root; net client S2 --delay=2s; role get root --endpoints=S2 &; wait 3; "
+	    "put b 1 --endpoints=S1; wait 2",
+	    "the revision stays 1", NULL, "stays 2"};
+
+	(void)state;
+	expect_sessions(&session, 1);
+}
+
+static void a_write_on_a_diverged_member_is_told_once(void **state)
+{
+	(void)state;
+	expect_detour(-16, 2,
+		      (struct session){"put a v --endpoints=S3", "became revision 2", NULL,
+				       "The latest write"});
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1383,6 +1460,11 @@ int main(void)
 	    cmocka_unit_test(a_slow_disk_or_a_pending_dial_gets_no_false_assurance),
 	    cmocka_unit_test(no_removal_is_advised_while_a_removed_member_leads),
 	    cmocka_unit_test(a_leader_appends_before_it_sends),
+	    cmocka_unit_test(a_client_that_is_told_of_a_missing_lease_has_not_given_up),
+	    cmocka_unit_test(a_write_that_a_member_has_queued_may_be_committed),
+	    cmocka_unit_test(nothing_is_promised_if_only_a_removed_member_knows_of_its_removal),
+	    cmocka_unit_test(a_delayed_response_has_the_revision_of_its_entry),
+	    cmocka_unit_test(a_write_on_a_diverged_member_is_told_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,14 +3,16 @@
 
 #include "commands/etcdctl/rows.h"
 #include "commands/why/story/sentences.h"
+#include "sim/cluster/client/obstacle.h"
 
 /* ---- members ---- */
 
+/* A leader with a slow disk may apply the change later than the member that responded. */
 static void tell_quorum(struct narrator *n)
 {
-	unsigned voters = world_conf(n->w)->nvoters;
+	unsigned voters = server_conf(most_applied_member(n->w))->nvoters;
 
-	buf_printf(n->out, "The quorum is %u of %u voter%s. ", world_quorum(n->w), voters,
+	buf_printf(n->out, "The quorum is %u of %u voter%s. ", voters / 2 + 1, voters,
 		   plural(voters));
 }
 

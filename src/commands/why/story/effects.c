@@ -277,7 +277,7 @@ static void tell_lost_write(struct narrator *n)
 		const struct call *c = n->account->failures[i];
 
 		if (c->progress.index <= n->account->command.start_index ||
-		    is_told_elsewhere(n, c) || !why_entry_is_lost(n->w, c))
+		    is_told_elsewhere(n, c) || !why_write_is_lost(n->w, c))
 			continue;
 		buf_puts(n->out, "The failed ");
 		put_request(n->out, c->req);
@@ -445,11 +445,14 @@ static bool is_expiry(const struct trace_record *commit, int64_t revision)
 static void tell_other_writes(struct narrator *n)
 {
 	const struct command_account *own = &n->account->command;
+	const struct call_progress *success = told_success(n);
 	int64_t revision = newest_member(n->w)->store.current_rev;
 	bool wrote = account_effect(n->account, EFFECT_COMMIT) || n->w->sole_endpoint == ADDRESS_K1;
 
 	if (n->is_for_why || n->told.lock)
 		return;
+	if (success && n->told.revision && success->index == n->account->newest_commit.apply.index)
+		return; /* a member that has skipped an entry gives the same write another revision */
 	if (!wrote || revision <= own->start_revision || revision <= n->told.revision ||
 	    server_has_bad_store(newest_member(n->w)))
 		return;

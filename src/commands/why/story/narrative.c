@@ -315,7 +315,7 @@ static void tell_results_for_why(struct narrator *n)
 
 	tell_own_outcome(n);
 	buf_clear(n->out);
-	n->told.lease = e->is_error ? explained_lease(n->sh, &error) : 0;
+	n->told.lease = e->is_error ? explained_lease(n->sh, &error) : e->lease;
 	tell_cluster_changes(n);
 	narrator_accept(n);
 	tell_results(n);

@@ -217,7 +217,10 @@ static void tell_read(struct narrator *n, const struct call *c)
 		return;
 	}
 	buf_puts(n->out, " and found nothing. ");
-	why_nothing(n->out, &q, "reads");
+	int64_t lease = why_nothing(n->out, &q, "reads");
+
+	if (lease)
+		n->told.lease = lease;
 	buf_putc(n->out, ' ');
 }
 
@@ -339,7 +342,7 @@ static void tell_other(struct narrator *n, const struct call *c)
 		buf_printf(n->out,
 			   "Entry %" PRIu64
 			   " was committed, but changed no key: the revision stays %" PRId64 ". ",
-			   c->progress.index, m->store.current_rev);
+			   c->progress.index, c->progress.revision_after);
 	else
 		buf_printf(n->out,
 			   "%s responded without a log entry; its store is at revision %" PRId64

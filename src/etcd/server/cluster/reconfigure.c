@@ -425,6 +425,15 @@ const struct entry *server_entry(const struct member *m, uint64_t index)
 	return m->raft ? raft_entry(m->raft, index) : pvec_get(&m->storage.entries, index);
 }
 
+const struct message *server_unsent_message(const struct member *m, size_t i)
+{
+	if (!m->raft)
+		return NULL;
+	size_t in_ready = m->cycle.busy && !m->cycle.sent ? m->cycle.messages.n : 0;
+
+	return i < in_ready ? &m->cycle.messages.v[i] : raft_queued_message(m->raft, i - in_ready);
+}
+
 uint64_t server_term(const struct member *m)
 {
 	return m->raft ? raft_term(m->raft) : m->storage.hard_state.term;
