@@ -364,10 +364,26 @@ class Undelete(ObjectCase):
         self.check_left_out({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING), {"it would replace its terminating claims": stateful_set()})
 
     def test_unreadable_objects_that_may_need_a_rule_are_left_out(self):
-        kinds = "Pod", "Job", "EndpointSlice", "ReplicaSet", "ControllerRevision", CLAIM, "PersistentVolume", "StatefulSet"
-        keys = [key_of(kind, "x") for kind in kinds]
+        kinds = "Pod", "Job", "EndpointSlice", "ReplicaSet", "ControllerRevision", CLAIM, "PersistentVolume", "StatefulSet", "Deployment", "DaemonSet"
+        keys = [*(key_of(kind, "x") for kind in kinds), "/registry/controllers/d/x", "/registry/shop.example/widgets/d/x"]
+        others = [key_of(kind, "x") for kind in ("Secret", "ConfigMap", "CronJob")]
         for value, reason in ("k8s:enc:aescbc:v1:k:x", "it is encrypted"), ("k8s\0\x12\x7f", "it cannot be decoded"), ("text", "it cannot be decoded"):
-            self.check_left_out(dict.fromkeys([*keys, key_of("ConfigMap", "x")], value), {}, {reason: keys})
+            self.check_left_out(dict.fromkeys(keys + others, value), {}, {reason: keys})
+
+    def test_a_stateful_set_waits_for_its_unreadable_claims(self):
+        db = stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": name}} for name in ("data", "log")]})
+        own = encrypted(objects((CLAIM, "log-db-10", None)))
+        reasons = {"it is encrypted": own, "its claims are left out": db}
+        self.check_left_out({**db, **own}, {}, reasons)
+        self.check_left_out({**db, **encrypted(objects((CLAIM, "log-db-0", None))), **own}, objects((CLAIM, "log-db-0", None)), reasons)
+        for live, flags in (own, "-n d"), ({}, "-n d " + self.write_keys()):
+            self.check_restore({**db, **own}, live, {**db, **{key: value.decode("latin-1") for key, value in own.items()}}, flags)
+        foreign = encrypted(objects(*((CLAIM, name, None) for name in ("log-db-old", "log-db2-0", "other-db-0"))))
+        self.check_left_out({**db, **foreign}, {}, {"it is encrypted": foreign})
+        self.store({**db, **own, **secret()})
+        self.open("now.db undelete -n d --rev=end")
+        self.store({})
+        self.assertEqual(self.run_script(1), [secret()])
 
     def test_an_encrypted_object_returns_unless_it_needs_an_edit(self):
         flags = "-n d " + self.write_keys()

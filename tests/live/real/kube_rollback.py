@@ -485,24 +485,83 @@ def large(case: Case) -> None:
     case.run(script, 0)
 
 
+def undelete_without_key(case: Case, flags: str) -> bytes:
+    case.save()
+    return ours("now.db", "undelete -n %s %s" % (case.ns, flags))
+
+
 def encrypted_set(case: Case) -> None:
     """Without the key, only the claims return.  With it, so does the manifest of the StatefulSet."""
     revision = case.apply_set()
     case.expect("pvc")
     case.kubectl("delete sts db")
     wait_for(lambda: not case.listed("pvc,pods"))
-    case.save()
-    script = ours("now.db", "undelete -n %s --since=%d" % (case.ns, revision))
+    script = undelete_without_key(case, "--since=%d" % revision)
     case.run(script, 1, "db: left out: it is encrypted", 'left out, and absent: "/registry/statefulsets/')
     case.kubectl("apply --validate=false -f -", input=case.script("undelete --since=%d --kind=sts -o yaml" % revision).decode())
     case.check_later("the images", case.images, ["db"] * 2)
 
 
-STORIES = {  # by the resource that the API server encrypts
+def encrypted_workloads(case: Case) -> None:
+    """Each would adopt its live Pod, and be deleted with it because its owner is replaced.  The Secret and the ConfigMap return."""
+    for line in "serviceaccount top", "secret generic password", "configmap conf":
+        case.kubectl("create " + line)
+    owner = {"apiVersion": "v1", "kind": "ServiceAccount", "name": "top", "uid": case.field("sa/top", ".metadata.uid")}
+    kinds = {"deploy": ("apps/v1", "Deployment"), "ds": ("apps/v1", "DaemonSet"), "rc": ("v1", "ReplicationController")}
+    for name, (version, kind) in kinds.items():
+        labels = {"app": name}
+        case.apply(version, kind, {"name": name, "ownerReferences": [owner]}, spec={
+            "selector": labels if name == "rc" else {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "c", "image": name}]}}})
+    wait_for(lambda: case.images() == list(kinds))
+    revision = case.wait_until_idle()
+    case.expect("secret,cm")
+    for line in "delete deploy,ds,rc --all --cascade=orphan", "delete sa/top secret/password cm/conf", "create serviceaccount top":
+        case.kubectl(line)
+    case.run(undelete_without_key(case, "--rev=%d" % revision), 1, "restored: 2,", *("/%s: left out: it is encrypted" % name for name in kinds))
+
+
+def encrypted_version(case: Case) -> None:
+    """If the old Gadget returned, Kubernetes could not list the kind, and no namespace could finish terminating."""
+    define(case, "Gadget", "v1")
+    case.apply("shop.example/v1", "Gadget", {"name": "old"})
+    case.kubectl("create configmap conf")
+    revision = case.wait_until_idle()
+    case.kubectl("delete crd/gadgets.shop.example configmap/conf")
+    define(case, "Gadget", "v2")
+    case.apply("shop.example/v2", "Gadget", {"name": "new"})
+    case.run(undelete_without_key(case, "--since=%d" % revision), 1, "old: left out: it is encrypted")
+    case.check_later("the gadgets", lambda: case.get("gadgets.v2.shop.example -o name").split(), ["gadget.shop.example/new"])
+
+
+def encrypted_claims(case: Case) -> None:
+    """The StatefulSet would create an empty claim.  It returns after the user has bound a new one to the volume, as the manual says."""
+    spec, size = {"accessModes": ["ReadWriteOnce"]}, {"storage": "1Gi"}
+    case.apply("v1", "PersistentVolume", {"name": "disk"}, spec={**spec, "capacity": size, "hostPath": {"path": os.path.abspath(case.ns)}})
+    case.kubectl("create configmap conf")
+    case.apply_set(1)
+    wait_for(lambda: volume_field("disk", ".status.phase") == "Bound")
+    revision = case.wait_until_idle()
+    case.expect("sts,cm")
+    case.kubectl("delete sts/db cm/conf")
+    wait_for(lambda: not case.listed("pvc,pods") and volume_field("disk", ".status.phase") == "Released")
+    case.run(undelete_without_key(case, "--rev=%d" % revision), 1, "db: left out: its claims are left out")
+    case.wait_until_idle()
+    case.check("the new claims", case.uids("pvc"), {})
+    case.apply("v1", "PersistentVolumeClaim", {"name": "d-db-0"}, spec={**spec, "resources": {"requests": size}, "volumeName": "disk"})
+    case.kubectl('patch pv disk -p {"spec":{"claimRef":{"uid":null}}}')
+    case.run(undelete_without_key(case, "--rev=%d" % revision), 0)
+    case.check_later("the claim", lambda: [case.field("pvc/d-db-0", path) for path in (".status.phase", ".spec.volumeName")], ["Bound", "disk"])
+    case.check_later("the images", case.images, ["db"])
+
+
+STORIES = {  # by the resources that the API server encrypts
     "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
                 deleted_all, namespace, scaled_down, owned_set, replaced_owner, owner_replaced_after_backup, terminating_claims,
                 removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
-    "statefulsets.apps": (encrypted_set,)}
+    "statefulsets.apps": (encrypted_set,),
+    "secrets,configmaps,persistentvolumeclaims,replicationcontrollers,deployments.apps,daemonsets.apps,gadgets.shop.example": (
+        encrypted_workloads, encrypted_version, encrypted_claims)}
 
 
 def run_stories(stack: contextlib.ExitStack, encrypted: str, stories: list[Callable]) -> list[str]:

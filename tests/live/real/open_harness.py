@@ -95,11 +95,11 @@ def restored(name, snapshot, *flags, wait=True):
 
 
 def history_flags(encrypted="secrets"):
-    """Writes encryption.json, and returns the flags with which an API server encrypts one resource and never compacts."""
+    """Writes encryption.json, and returns the flags with which an API server encrypts these resources and never compacts."""
     provider = {"aesgcm": {"keys": [{"name": "k", "secret": b64(os.urandom(32))}]}}
     with open("encryption.json", "w") as file:
         json.dump({"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
-                   "resources": [{"resources": [encrypted], "providers": [provider]}]}, file)
+                   "resources": [{"resources": encrypted.split(","), "providers": [provider]}]}, file)
     return "--encryption-provider-config=encryption.json", "--etcd-compaction-interval=0"
 
 

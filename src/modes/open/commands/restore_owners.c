@@ -7,6 +7,7 @@
  * 3. Any other object is left out unless an owner exists or returns.  The garbage collector would
  *    delete it, together with the live objects that it had adopted by then.
  * 4. An owner is left out if its claims cannot return with it, because it would create empty ones.
+ *    So is a StatefulSet, which finds its claims by their names.
  * 5. A file that still has an object is older than its deletion, and cannot show that an owner exists.
  *    So a workload or custom resource from it returns only if the same run creates its owner.
  *
@@ -139,6 +140,64 @@ static void leave_out_owners_of_lost_claims(const struct owners *owners, const c
 					 "when they are gone, undelete both from a new snapshot");
 		cJSON_Delete(claim);
 	}
+}
+
+static struct bytes without_ordinal(struct bytes key)
+{
+	while (key.n && key.p[key.n - 1] >= '0' && key.p[key.n - 1] <= '9')
+		key.n--;
+	return key;
+}
+
+/* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL.  `claims` has keys without ordinals. */
+static bool uses_any_claim(const struct store *s, const struct restore_item *set,
+			   const struct names *claims)
+{
+	struct key_path p = key_path_of(set->last.key);
+	cJSON *object = restore_read_object(s, set->value);
+	struct buf key = {0};
+	bool found = false;
+	uint32_t ignored;
+
+	tree_each (claim, object, "spec.volumeClaimTemplates") {
+		buf_clear(&key);
+		buf_printf(&key, "%.*spersistentvolumeclaims/%.*s/%s-%.*s-", (int)p.root.n,
+			   p.root.p, (int)p.ns.n, p.ns.p, tree_text(claim, "metadata.name"),
+			   (int)p.name.n, p.name.p);
+		found = found || names_find(claims, buf_bytes(&key), &ignored);
+	}
+	buf_free(&key);
+	cJSON_Delete(object);
+	return found;
+}
+
+static void leave_out_sets_of_lost_claims(const struct owners *owners)
+{
+	struct restore_plan *plan = owners->plan;
+	struct names left_out = {0}, absent = {0};
+
+	for (size_t i = 0; i < plan->items.n; i++) {
+		struct bytes key = plan->items.v[i].last.key;
+		if (!plan->items.v[i].left_out || !restore_is_claim(key))
+			continue;
+		add_name(&left_out, without_ordinal(key));
+		if (!store_has_key(owners->target, key))
+			add_name(&absent, without_ordinal(key));
+	}
+	for (size_t i = 0; i < plan->items.n && left_out.ends.n; i++) {
+		struct restore_item *item = &plan->items.v[i];
+		if (item->left_out ||
+		    !bytes_is(key_path_of(item->last.key).resource, "statefulsets"))
+			continue;
+		/* A file that still has the set cannot show that its claims have survived it. */
+		if (uses_any_claim(plan->store, item,
+				   store_has_key(owners->target, item->last.key) ? &left_out
+										 : &absent))
+			item->left_out = "its claims are left out, and it would create empty ones; "
+					 "when they exist, undelete it with a new snapshot";
+	}
+	names_free(&left_out);
+	names_free(&absent);
 }
 
 /* Appends the last puts of the claims that were deleted with the items, or later. */
@@ -336,6 +395,7 @@ void restore_plan_follow_owners(struct restore_plan *plan, const struct store *t
 		list_objects(target, INT64_MAX, &live);
 		add_existing(&owners, &live);
 		leave_out_owners_of_lost_claims(&owners, &live);
+		leave_out_sets_of_lost_claims(&owners);
 		follow_all(&owners);
 		warn_of_unselected_claims(&owners);
 	}

@@ -169,17 +169,36 @@ static void describe_object(struct restore_item *item, const cJSON *object)
 			 !is_ephemeral(key, object);
 }
 
+static bool is_custom_resource(const struct key_path *path)
+{
+	return path->group.n && !key_path_is_kind(path, BYTES("crd,apiservices"));
+}
+
+/* Returns true for the kinds that can do harm unless their value is checked.  A workload whose owner is
+ * gone is deleted with the Pods that it has adopted, and a custom resource may have a removed version. */
+static bool must_be_read(struct bytes key)
+{
+	struct key_path path = key_path_of(key);
+
+	return is_custom_resource(&path) ||
+	       key_path_is_kind(
+		   &path,
+		   BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,sts,deploy,ds,rc"));
+}
+
 /* Returns why a script must not write the stored bytes of an object, and cannot edit them; or NULL. */
 static const char *find_obstacle(const struct restore_item *item)
 {
-	struct key_path path = key_path_of(item->last.key);
-
-	if (!item->identity &&
-	    key_path_is_kind(&path,
-			     BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,sts")))
-		return item->encrypted
-			   ? "it is encrypted, so its owners and policies are unknown"
-			   : "it cannot be decoded, so its owners and policies are unknown";
+	if (!item->identity && must_be_read(item->last.key)) {
+		if (!item->encrypted)
+			return "it cannot be decoded, so it cannot be checked; try an earlier "
+			       "--rev";
+		if (restore_is_claim(item->last.key))
+			return "it is encrypted, so it cannot be checked; give "
+			       "--encryption-provider-config, or bind a new claim to its volume";
+		return "it is encrypted, so it cannot be checked; give "
+		       "--encryption-provider-config, or create it again with kubectl";
+	}
 	if (item->encrypted && (item->retained || item->detached || item->terminating))
 		return "it needs an edit, but is encrypted; `undelete -o yaml` restores it";
 	return NULL;
@@ -231,7 +250,7 @@ void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *
 /* Appends the key of the CRD of a custom resource.  Returns false for other objects. */
 static bool put_definition_key(struct buf *out, struct key_path p)
 {
-	if (!p.group.n || key_path_is_kind(&p, BYTES("crd,apiservices")))
+	if (!is_custom_resource(&p))
 		return false;
 	buf_printf(out, "%.*s" CRD_RESOURCE "/%.*s.%.*s", (int)p.root.n, p.root.p, (int)p.plural.n,
 		   p.plural.p, (int)p.group.n, p.group.p);
