@@ -65,7 +65,7 @@ static bool request_succeeds(const struct trial *t)
 
 static bool write_fails(const struct trial *t)
 {
-	return !type(t->sh, BYTES("put probe 1"));
+	return !type(t->sh, BYTES("put probe 1")) || membership_has_changed(t);
 }
 
 /* Advice does not foresee a compaction that is in doubt either. */

@@ -513,12 +513,12 @@ static bool can_check_results(const struct session_check *s)
 /* A jump may begin at a checkpoint, and so leave the trace without the older records that the checks search. */
 static void complete_trace(struct player *p)
 {
-	size_t inputs = player_at(p).input;
+	struct player_position end = player_at(p);
 
-	if (player_trace(p)->first == 0)
-		return;
+	if (player_trace(p)->first == 0 || end.event)
+		return; /* a rejected command leaves the player inside another, and is not checked */
 	assert_true(player_seek(p, (struct player_position){0}));
-	while (player_at(p).input < inputs)
+	while (player_at(p).input < end.input)
 		assert_true(player_step_command(p));
 }
 
