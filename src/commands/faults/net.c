@@ -176,7 +176,8 @@ const struct command_row cmd_net = {
 	"Each <end> is a member, or `client` for all clients. If you give two ends, the command "
 	"changes the link between them. If you give one, it changes the links between that end and "
 	"every member. By default it changes all links between members. "
-	"`net --reset` removes these faults; `heal` does not.",
+	"`net --reset` removes the faults between members, and `net client --reset` those of the "
+	"clients; `heal` does not.",
     .example = "net S1 S2 --delay=50ms",
     .arguments = "@end @end",
     .flags = flags,

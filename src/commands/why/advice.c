@@ -195,7 +195,8 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 	} else if (why_has_leader_again(s, c)) {
 		buf_printf(out, "S%u leads now, so a new request can succeed. ",
 			   world_leader(s->w));
-	} else if (promised_member(s, c)) {
+	} else if (promised_member(s, c) && s->w->cfg.pre_vote) {
+		/* Without pre-vote, a candidate with an outdated log can spoil any number of elections. */
 		why_put_recovery(out, s);
 		buf_puts(out, "a new request can succeed. ");
 	} else if (came_too_early(s, c)) {

@@ -122,13 +122,16 @@ static bool has_unwritten_entry(const struct world *w, const struct member *m, c
 	return false;
 }
 
-/* Returns a member in whose memory an attempt of the write waits, as during an fsync or a pause; 0 if there is none. */
+/* Returns a member in whose memory an attempt of the write waits, as during an fsync or a pause; 0 if there
+ * is none.  A removed member cannot pass it on. */
 static unsigned member_with_queued_write(const struct world *w, const struct call *c)
 {
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
 
-		if (m->raft && (has_unsent_proposal(m, c) || has_unwritten_entry(w, m, c)))
+		if (!m->raft || membership_is_removed(&most_applied_member(w)->membership, m->id))
+			continue;
+		if (has_unsent_proposal(m, c) || has_unwritten_entry(w, m, c))
 			return i;
 	}
 	return 0;

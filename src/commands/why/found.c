@@ -428,7 +428,7 @@ static bool put_unfinished(struct buf *out, const struct world *w, struct key_ra
 }
 
 /* The store's index has no key in the range. */
-static void put_unknown_range(struct buf *out, const struct mvcc *store, struct key_range r)
+static void put_unknown_range(struct buf *out, const struct question *q, struct key_range r)
 {
 	if (is_all_keys(r)) {
 		buf_puts(out, "The store is empty.");
@@ -439,7 +439,11 @@ static void put_unknown_range(struct buf *out, const struct mvcc *store, struct 
 	} else {
 		buf_puts(out, "Nothing was ever written to ");
 		why_put_range(out, r);
-		buf_puts(out, store->compact_rev > 0 ? ", or it was deleted and compacted." : ".");
+		if (q->m->store.compact_rev > 0)
+			buf_puts(out, ", or it was deleted and compacted");
+		if (world_restored_between(q->w, 0, q->m->cluster))
+			buf_puts(out, ", or the restored snapshot lacks it");
+		buf_putc(out, '.');
 	}
 }
 
@@ -465,6 +469,6 @@ int64_t why_nothing(struct buf *out, const struct question *q, const char *verb)
 	if (!why_put_longer_keys(out, store, r->range, verb) &&
 	    !put_key_with_slash(out, store, r->range.key) && !put_unfinished(out, q->w, r->range) &&
 	    !why_put_range_mistake(out, r->range))
-		put_unknown_range(out, &newest.m->store, r->range);
+		put_unknown_range(out, &newest, r->range);
 	return 0;
 }

@@ -61,13 +61,15 @@ static void put_skew(struct buf *out, const struct lease_end *end)
 			   end->expiry->member);
 }
 
-/* The latest keep-alive of a lease that failed; NULL: none is known. */
-static const struct call *failed_keep_alive(const struct account *a, int64_t lease)
+/* The latest keep-alive of a lease that failed, of that command unless it is 0; NULL: none is known. */
+static const struct call *failed_keep_alive(const struct account *a, int64_t lease,
+					    uint32_t command)
 {
 	for (size_t i = 0; i < ACCOUNT_FAILURES && a->failures[i]; i++) {
 		const struct call *c = a->failures[i];
 
-		if (c->req->kind == REQ_LEASE_KEEP_ALIVE && c->req->keep_alive.id == lease)
+		if (c->req->kind == REQ_LEASE_KEEP_ALIVE && c->req->keep_alive.id == lease &&
+		    (!command || c->command == command))
 			return c;
 	}
 	return NULL;
@@ -191,7 +193,7 @@ bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct
 	put_skew(out, end);
 	if (put_denied_keep_alive(out, a, end) || put_pause(out, end))
 		return false;
-	return put_held_keep_alive(out, failed_keep_alive(a, end->revoke->lease), end);
+	return put_held_keep_alive(out, failed_keep_alive(a, end->revoke->lease, 0), end);
 }
 
 bool why_put_lease_end(struct buf *out, const struct account *a, int64_t lease, int64_t revision)
@@ -237,10 +239,11 @@ static const char *and_its_keys(const struct lease *lease)
 	return lease->keys.n > 1 ? " and its keys" : " and its key";
 }
 
-void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease)
+void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease,
+			     uint32_t command)
 {
 	const struct lease *live = lessor_find(&most_applied_member(s->w)->lessor, lease);
-	const struct call *c = failed_keep_alive(&s->account, lease);
+	const struct call *c = failed_keep_alive(&s->account, lease, command);
 	const struct call *denied = standing_denial(&s->account, lease);
 
 	if (denied) {

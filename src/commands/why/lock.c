@@ -103,7 +103,7 @@ bool why_session_ended(struct buf *out, const struct shell *s, int64_t lease)
 {
 	buf_puts(out, "Its session has ended. ");
 	if (!why_put_lease_end(out, &s->account, lease, 0))
-		why_put_unrenewed_lease(out, s, lease);
+		why_put_unrenewed_lease(out, s, lease, 0);
 	else if (lease_history_end(&s->account.leases, lease, 0).expiry)
 		why_put_faults(out, &s->account, (struct obstacle){0});
 	else

@@ -157,7 +157,9 @@ void why_no_answer(struct buf *out, const struct question *q)
 		break;
 	case ERR_PROPOSAL_DROPPED:
 		buf_puts(out, "Raft dropped the proposal, as a leader does while it transfers its "
-			      "leadership. No log has the write, so it is safe to retry.");
+			      "leadership.");
+		if (!q->c->progress.index) /* an earlier attempt may have an entry */
+			buf_puts(out, " No log has the write, so it is safe to retry.");
 		break;
 	case ERR_TOO_MANY_REQUESTS:
 		buf_printf(out,

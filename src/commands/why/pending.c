@@ -45,7 +45,7 @@ static bool put_abandoned_lease(struct buf *out, const struct shell *s)
 	if (revoke && revoke->event > s->account.command.start_event)
 		return false; /* the narrative tells its end */
 	if (!why_put_lease_end(out, &s->account, newest->req->keep_alive.id, 0))
-		why_put_unrenewed_lease(out, s, newest->req->keep_alive.id);
+		why_put_unrenewed_lease(out, s, newest->req->keep_alive.id, newest->command);
 	return true;
 }
 

@@ -160,8 +160,9 @@ const struct lease_change *why_last_keep_alive(const struct account *a, int64_t 
  * and returns false, if that clock is right. */
 bool why_put_skewed_expiry(struct buf *out, const struct world *w, const struct lease *lease);
 /* For a lease that its client has given up, appends what blocked the keep-alives, the faults in
- * force, and, if the lease remains, how to keep it. */
-void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease);
+ * force, and, if the lease remains, how to keep it.  `command` is the client's; 0: any that renewed the lease. */
+void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lease,
+			     uint32_t command);
 
 /* Appends the state of a watcher: what it watches and whether it is synced, or why it gets no
  * events. */

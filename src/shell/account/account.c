@@ -121,8 +121,9 @@ static void add_failure(struct account *a, const struct world *w, const struct c
 
 /* A client whose lease the leader reports as missing has not given up for lack of a response.  Its failed
  * keep-alives are then of use only to explain an expiry. */
-static void read_missing_lease(struct account *a, int64_t lease)
+static void read_missing_lease(struct account *a, const struct call *told)
 {
+	int64_t lease = told->req->keep_alive.id;
 	size_t kept = 0;
 
 	if (lease_history_end(&a->leases, lease, 0).revoke)
@@ -131,7 +132,8 @@ static void read_missing_lease(struct account *a, int64_t lease)
 		const struct call *c = a->failures[i];
 
 		a->failures[i] = NULL;
-		if (!is_keep_alive(c) || c->req->keep_alive.id != lease)
+		if (!is_keep_alive(c) || c->command != told->command ||
+		    c->req->keep_alive.id != lease)
 			a->failures[kept++] = c;
 	}
 }
@@ -170,7 +172,7 @@ static void read_reply(struct account *a, const struct world *w, const struct tr
 	if (reply->response->error && !(is_keep_alive(c) && reply->ending == ENDED_BY_INTERRUPT))
 		add_failure(a, w, c);
 	if (!reply->response->error && is_keep_alive(c) && reply->response->keep_alive.ttl <= 0)
-		read_missing_lease(a, c->req->keep_alive.id);
+		read_missing_lease(a, c);
 	if (!is_own(a, c)) {
 		if (c->number && !is_keep_alive(c))
 			own->background = keep_call(w, c, heap_alloc(w->heap, sizeof *c));

@@ -192,15 +192,30 @@ static enum active_kind undone_as(const struct world *w, const struct active_fau
 	return f->kind;
 }
 
-/* If only removed members have applied the latest removal, the others may wait for their votes for ever. */
-static bool remaining_member_knows_removals(const struct world *w)
+/* If no remaining voter has applied the latest removal, they may wait for ever for the removed member's vote. */
+static bool a_voter_knows_removals(const struct world *w)
 {
 	const struct membership *newest = &most_applied_member(w)->membership;
 
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (w->members[i]->membership.nremoved == newest->nremoved &&
-		    !membership_is_removed(newest, w->members[i]->id))
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct member_info *info = membership_find(newest, w->members[i]->id);
+
+		if (info && !info->is_learner &&
+		    w->members[i]->membership.nremoved == newest->nremoved)
 			return true;
+	}
+	return !newest->nremoved;
+}
+
+/* An fsync that has begun outlasts `disk --reset`. */
+static bool has_slow_fsync(const struct world *w)
+{
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct member *m = w->members[i];
+
+		if (m->raft && m->cycle.busy && !m->cycle.synced && m->cycle.fsync_ms)
+			return true;
+	}
 	return false;
 }
 
@@ -213,7 +228,7 @@ bool active_faults_are_simple(const struct active_faults *faults, const struct w
 		    !(f->kind == ACTIVE_CRASH && f->command && can_restart(w, f->address)))
 			return false;
 	}
-	return remaining_member_knows_removals(w);
+	return a_voter_knows_removals(w) && !has_slow_fsync(w);
 }
 
 size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,

@@ -35,7 +35,7 @@ static bool follows_message(const struct leadership *l, const struct trace_recor
 
 /* ---- campaigns ---- */
 
-/* One cut link does not depose a leader that reaches a quorum, so the lack of a quorum says more. */
+/* With check-quorum, one cut link does not depose a leader, so the lack of a quorum says more. */
 static struct obstacle obstacle_of_timeout(const struct world *w, unsigned leader,
 					   unsigned follower)
 {

@@ -446,18 +446,26 @@ static bool is_proposal_of(const struct entry *e, uint64_t call)
 	return e->payload && e->payload->call == call;
 }
 
+static bool has_unsent_proposal(const struct member *m, uint64_t call)
+{
+	const struct message *msg;
+
+	for (size_t i = 0; (msg = server_unsent_message(m, i)); i++)
+		if (msg->type == MSG_PROP && is_proposal_of(msg->entries[0], call))
+			return true;
+	return false;
+}
+
 /* The member has the failed write in a message that it has not sent, or in its log but not on its disk. */
 static bool is_queued_write(const struct claim *c, const struct trace_record *r)
 {
 	const struct member *m = member(c, 1);
-	const struct message *msg;
 
 	if (!r->reply.response->error || (c->f->call && r->reply.call != c->f->call) ||
 	    call_is_committed(c->w, r->reply.call))
 		return false;
-	for (size_t i = 0; (msg = server_unsent_message(m, i)); i++)
-		if (msg->type == MSG_PROP && is_proposal_of(msg->entries[0], r->reply.call))
-			return true;
+	if (has_unsent_proposal(m, r->reply.call))
+		return true;
 	for (uint64_t i = server_committed(m) + 1; i <= server_last_index(m); i++) {
 		const struct entry *e = server_entry(m, i);
 		uint64_t term = 0;
@@ -476,8 +484,9 @@ static bool write_is_queued(const struct claim *c)
 
 static bool has_just_lost_its_forward(const struct claim *c, const struct trace_record *r)
 {
-	return is_uncommitted_write(c, r) && (is_forwarded_now(c->f->before, r->reply.call) ||
-					      awaits_fsync(world_member(c->f->before, r->member)));
+	return is_uncommitted_write(c, r) &&
+	       (is_forwarded_now(c->f->before, r->reply.call) ||
+		has_unsent_proposal(world_member(c->f->before, r->member), r->reply.call));
 }
 
 static bool forward_was_lost(const struct claim *c)
@@ -536,9 +545,17 @@ static bool has_running_leader(const struct claim *c)
 	return world_leader(c->w) && world_member(c->w, world_leader(c->w))->condition == MEMBER_UP;
 }
 
+static bool is_status_without_leader(const struct claim *c, const struct trace_record *r)
+{
+	return r->reply.req->kind == REQ_STATUS && !r->reply.response->error &&
+	       r->member == c->n[1] && !r->reply.response->status->leader;
+}
+
+/* A member in a long fsync reports the status of its last Ready. */
 static bool has_no_leader(const struct claim *c)
 {
-	return member(c, 1)->raft && !raft_lead(member(c, 1)->raft);
+	return (member(c, 1)->raft && !raft_lead(member(c, 1)->raft)) ||
+	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_status_without_leader);
 }
 
 /* A member is not ready from its crash until it has caught up. */
@@ -845,6 +862,11 @@ static bool continues(const struct claim *c)
 static bool is_down(const struct claim *c)
 {
 	return member(c, 1)->condition == MEMBER_DOWN;
+}
+
+static bool has_exited(const struct claim *c)
+{
+	return is_down(c) || member(c, 1)->condition == MEMBER_REMOVED;
 }
 
 /* A client learns of a power failure only when the machine is back. */
@@ -1654,7 +1676,8 @@ static const struct claim_row claims[] = {
      transfers_leadership},
     {"S" N " forwarded the write to S" N ", which dropped it", drops_proposals},
     {"S. forwarded the write to S" N ", which (is|was) paused", is_paused},
-    {"S. forwarded the write to S" N ", which ((is|was|then went) down|ha. no power)", is_down},
+    {"S. forwarded the write to S" N ", which ((is|was) down|ha. no power)", is_down},
+    {"S. forwarded the write to S" N ", which then went down", has_exited},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now", leads},

@@ -1328,7 +1328,10 @@ static void a_client_that_is_told_of_a_missing_lease_has_not_given_up(void **sta
 	     "r1 stopped renewing lease 9", NULL, "gave up"},
 	    {"kill S1 S2 S3; lease keep-alive 9 &; wait 4; restart S1 S2 S3; wait 3; "
 	     "net client --delay=1s; lease keep-alive 9 &; wait 3",
-	     "r2 stopped renewing lease 9", NULL, "gave up"},
+	     "r2 stopped renewing lease 9", NULL, "lease 9. The client gave up"},
+	    {"kill S3; net client S1 --delay=500ms; lease keep-alive 9 --endpoints=S3 &; wait 2.5; "
+	     "lease keep-alive 9 --endpoints=S1 &; wait 5",
+	     NO_RESPONSE ". S3 was down", NULL, NULL},
 	    {"kill S1 S2 S3; lease keep-alive 9 &; wait 4", NO_RESPONSE, NO_RESPONSE, NULL},
 	};
 
@@ -1351,6 +1354,11 @@ static void a_write_that_a_member_has_queued_may_be_committed(void **state)
 	     QUEUED_ON("S2"), "not been committed"},
 	    {"disk S2 --delay=9s; put a 1; put b 1 --endpoints=S2; kill S2", NULL,
 	     "The write has not been committed", "queued"},
+	    {"disk S2 --delay=30s; put a 1; put b 1 --endpoints=S2; member remove S2", NULL,
+	     "The write has not been committed", "queued"},
+	    {"new --members=5; disk S1 --delay=6s; lock m --ttl=5 &; kill S4; kill S3; lock n &; "
+	     "get c --rev=1; put c w; kill S1 --term; get a --rev=2",
+	     NULL, "Raft dropped the proposal", "No log has the write"},
 	    {"new --members=1; disk S1 --delay=9s; put a 1 &; put b 1", QUEUED_ON("S1"),
 	     QUEUED_ON("S1"), "not been committed"},
 	    {"stepping on; put c v --endpoints=S3; step; stepping off; pause S3; wait 6", NULL,
@@ -1367,10 +1375,45 @@ static void nothing_is_promised_if_only_a_removed_member_knows_of_its_removal(vo
 {
 	static const struct session sessions[] = {
 	    {UNKNOWN_REMOVAL "restart S2", "No running member leads", NULL, "wait leader"},
+	    {"member add S4 --learner --peer-urls=http://127.0.0.1:42380; start S4; wait "
+	     "2; " UNKNOWN_REMOVAL "put a 1 --endpoints=S2",
+	     NULL, "Undo the faults", "can succeed"},
 	    {UNKNOWN_REMOVAL "put a 1", NULL, "Undo the faults with `restart S2`", "can succeed"},
 	    {UNKNOWN_REMOVAL "restart S2; put a 1", "a quorum is 2 of 2", NULL, "can succeed"},
 	    {"member remove S3; member remove S1; wait 3; kill S2; put a 1 --endpoints=S2", NULL,
 	     "can succeed", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote(void **state)
+{
+	static const struct session sessions[] = {
+	    {"disk S1 S2 S3 --delay=60s; put k a; disk S1 S2 S3 --reset; get k",
+	     "waiting for an fsync", NULL, "can succeed"},
+	    {"set pre-vote off; partition S3; put a 1; kill S2; put b 1", NULL,
+	     "Undo the faults with `restart S2`, `heal`", "can succeed"},
+	    {"partition S3; put a 1; kill S2; put b 1", NULL, "can succeed", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+#define RESTORE_S1                                                                                 \
+	"kill S1 S2 S3; etcdutl snapshot restore s.db --name=S1 "                                  \
+	"--initial-cluster=S1=http://127.0.0.1:12380 "                                             \
+	"--initial-advertise-peer-urls=http://127.0.0.1:12380; start S1; wait 3; "
+
+static void a_key_that_a_restore_has_lost_may_have_been_written(void **state)
+{
+	static const struct session sessions[] = {
+	    {"snapshot save s.db; put k a; " RESTORE_S1 "get k",
+	     "or the restored snapshot lacks it", "or the restored snapshot lacks it", NULL},
+	    {"kill S1 S2 S3; restart S1 --force-new-cluster; wait 3; get k",
+	     "Nothing was ever written", NULL, "snapshot"},
 	};
 
 	(void)state;
@@ -1463,6 +1506,8 @@ int main(void)
 	    cmocka_unit_test(a_client_that_is_told_of_a_missing_lease_has_not_given_up),
 	    cmocka_unit_test(a_write_that_a_member_has_queued_may_be_committed),
 	    cmocka_unit_test(nothing_is_promised_if_only_a_removed_member_knows_of_its_removal),
+	    cmocka_unit_test(no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote),
+	    cmocka_unit_test(a_key_that_a_restore_has_lost_may_have_been_written),
 	    cmocka_unit_test(a_delayed_response_has_the_revision_of_its_entry),
 	    cmocka_unit_test(a_write_on_a_diverged_member_is_told_once),
 	};

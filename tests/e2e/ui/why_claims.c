@@ -181,7 +181,7 @@ static bool put_is_uncommitted(const struct claim *c)
 static bool is_dropped_proposal(const struct claim *c, const struct trace_record *r)
 {
 	return r->reply.response->error == ERR_PROPOSAL_DROPPED &&
-	       !call_is_committed(c->w, r->reply.call);
+	       (!c->text[2][0] || !call_is_committed(c->w, r->reply.call));
 }
 
 static bool proposal_was_dropped(const struct claim *c)
@@ -376,7 +376,7 @@ static const struct claim_row claims[] = {
      store_advanced_after_rejection},
     {"The leader did not have lease " ID " yet", grant_was_overtaken},
     {"The lease exists, but was missing", a_grant_was_overtaken},
-    {"(Raft dropped the proposal|No log has the write)", proposal_was_dropped},
+    {"(Raft dropped the proposal|(No log has the write))", proposal_was_dropped},
     {"The command will still fail while alarm (NOSPACE|CORRUPT) is set", has_alarm},
     {"The request was never delivered", request_was_undelivered},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},

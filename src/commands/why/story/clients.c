@@ -163,9 +163,9 @@ static void put_label(struct narrator *n, const struct client_result *r)
 }
 
 /* The client reports an expiry, so the correction is told even if its cause has no room. */
-static void tell_unrenewed_lease(struct narrator *n, int64_t lease)
+static void tell_unrenewed_lease(struct narrator *n, int64_t lease, uint32_t command)
 {
-	why_put_unrenewed_lease(n->out, n->sh, lease);
+	why_put_unrenewed_lease(n->out, n->sh, lease, command);
 	n->told.outage = true;
 	if (narrator_offer(n) || unapplied_expiry_of(n->sh, lease))
 		return;
@@ -189,7 +189,7 @@ static void tell_lost_lease(struct narrator *n, const struct client_result *r)
 	if (is_new_expiry || r->lost_lease == n->told.lease)
 		return;
 	if (!why_put_lease_end(n->out, n->account, r->lost_lease, 0)) {
-		tell_unrenewed_lease(n, r->lost_lease);
+		tell_unrenewed_lease(n, r->lost_lease, r->command);
 	} else if (!n->told.lease) {
 		n->told.lease = r->lost_lease;
 	}

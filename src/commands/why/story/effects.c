@@ -496,7 +496,7 @@ static void tell_abandoned_lease(struct narrator *n)
 		return;
 	if (lease_history_end(&n->account->leases, c->req->keep_alive.id, 0).revoke)
 		return;
-	why_put_unrenewed_lease(n->out, n->sh, c->req->keep_alive.id);
+	why_put_unrenewed_lease(n->out, n->sh, c->req->keep_alive.id, c->command);
 	n->told.outage = true;
 }
 
