@@ -26,11 +26,13 @@ static struct leadership_event event_at(const struct trace_record *r,
 	    .kind = kind, .member = r->member, .peer = (uint8_t)peer, .ms = r->ms};
 }
 
-/* Whether the record's event delivered a message of that type. */
+/* Whether the record's event delivered a message of that type to its member.  The record of a typed
+ * `timeout` has the number of the last event, which may be another member's. */
 static bool follows_message(const struct leadership *l, const struct trace_record *r,
 			    enum message_type type)
 {
-	return l->message.event == r->event && l->message.type == type;
+	return l->message.event == r->event && l->message.receiver == r->member &&
+	       l->message.type == type;
 }
 
 /* ---- campaigns ---- */
@@ -133,7 +135,7 @@ static void read_fault(struct leadership *l, const struct trace_record *r)
 void leadership_read_receipt(struct leadership *l, const struct trace_record *r)
 {
 	if (r->msg.term > l->term || r->msg.type == MSG_TIMEOUT_NOW)
-		l->message = (struct decisive_message){r->event, r->msg.type, r->peer};
+		l->message = (struct decisive_message){r->event, r->msg.type, r->peer, r->member};
 }
 
 void leadership_read(struct leadership *l, const struct world *w, const struct trace_record *r)

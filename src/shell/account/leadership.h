@@ -36,7 +36,7 @@ struct leadership_event {
 struct decisive_message {
 	uint64_t event; /* the event that delivered it */
 	uint8_t type;	/* enum message_type */
-	uint8_t sender;
+	uint8_t sender, receiver;
 };
 
 /* It owns nothing, so assignment copies it. */

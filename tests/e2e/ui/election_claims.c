@@ -47,7 +47,8 @@ struct reading {
 	unsigned last_leader;
 	bool awaits_cause;
 	unsigned campaigner; /* whose campaign has been told, and has yet to explain the answer */
-	const struct world *past; /* when the event of this line happened; NULL: it tells none */
+	/* The states after the event of this line.  Several rounds of a campaign may have the same time. */
+	VEC(const struct world *) pasts;
 };
 
 /* ---- the trace ---- */
@@ -172,6 +173,23 @@ static bool has_always_led(struct reading *g)
 	return g->subject == 1 && highest_elected_term(g) == 1;
 }
 
+/* Whether another member won after the last campaign of the election's winner.  Only the latest leadership
+ * is recorded, so that campaign's cause is gone. */
+static bool overtook_election(const struct reading *g, size_t election)
+{
+	const struct turning_point *points = g->facts->points.v;
+
+	for (size_t i = election; i-- > 0;) {
+		const struct trace_record *r = &points[i].record;
+
+		if (r->kind == TRACE_ROLE && r->member == points[election].record.member)
+			return false;
+		if (is_election(r))
+			return points[election].record.role.state_before == STATE_CANDIDATE;
+	}
+	return false;
+}
+
 static bool was_elected_at(struct reading *g)
 {
 	size_t i =
@@ -180,6 +198,7 @@ static bool was_elected_at(struct reading *g)
 	if (i == SIZE_MAX)
 		return false;
 	expect_cause_before(g, i);
+	g->awaits_cause = !overtook_election(g, i);
 	return g->facts->points.v[i].record.ms == milliseconds(&g->c, 1);
 }
 
@@ -208,12 +227,10 @@ static bool is_cause(struct reading *g, point_test *test)
 		const struct turning_point *p = &g->facts->points.v[i];
 
 		if (p->record.ms == milliseconds(&g->c, 1) && p->record.member == g->c.n[2] &&
-		    test(g, p)) {
-			g->past = p->after;
-			return true;
-		}
+		    test(g, p))
+			vec_push(&g->pasts, p->after);
 	}
-	return false;
+	return is_due && g->pasts.n;
 }
 
 static bool is_step_down(const struct trace_record *r)
@@ -355,23 +372,30 @@ static const struct {
 };
 
 /* STORY's checks know the sentences on obstacles and faults. */
+static const char *error_in_state(const struct world *w, const char *sentence)
+{
+	return story_claim_error(&(struct step_facts){.before = w, .after = w, .output = ""},
+				 sentence);
+}
+
 static const char *sentence_error(struct reading *g, const char *sentence)
 {
 	static struct compiled_pattern compiled[sizeof rows / sizeof *rows];
-	const struct world *then = g->past ? g->past : g->w;
 
 	g->c = (struct claim){.w = g->w, .sentence = sentence};
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
 		if (claim_match(&g->c, rows[i].pattern, &compiled[i], sentence))
 			return rows[i].holds(g) ? NULL : "is false";
-	return story_claim_error(&(struct step_facts){.before = then, .after = then, .output = ""},
-				 sentence);
+	for (size_t i = 1; i < g->pasts.n; i++)
+		if (!error_in_state(g->pasts.v[i], sentence))
+			return NULL;
+	return error_in_state(g->pasts.n ? g->pasts.v[0] : g->w, sentence);
 }
 
 /* It changes the line. */
 static void check_line(struct reading *g, char *line, struct buf *problems)
 {
-	g->past = NULL;
+	g->pasts.n = 0;
 	for (char *sentence = line, *end; (end = strstr(sentence, ". ")); sentence = end + 2) {
 		*end = 0;
 		const char *problem = sentence_error(g, sentence);
@@ -402,5 +426,6 @@ void election_claims_check(const struct election_facts *f, const struct world *w
 			   answer[length - 1] == '.' ? "" : ".");
 		check_line(&g, line.p, problems);
 	}
+	vec_free(&g.pasts);
 	buf_free(&line);
 }

@@ -226,6 +226,27 @@ static void the_checks_reject_a_wrong_cause(void **state)
 	run_end(&run);
 }
 
+static void the_checks_accept_campaigns_that_overlap(void **state)
+{
+	static const char *const sessions_with_overlap[][9] = {
+	    {"set members 5", "set pre-vote off", "set election random", "kill S1", "timeout S3",
+	     "cut S3 S2", "wait 4"},
+	    {"set members 5", "set pre-vote off", "set check-quorum off", "wait 0.5",
+	     "partition S2", "wait 2", "heal", "timeout S2"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof sessions_with_overlap / sizeof *sessions_with_overlap; i++) {
+		struct run run;
+
+		run_begin(&run);
+		for (const char *const *command = sessions_with_overlap[i]; *command; command++)
+			type(&run, *command);
+		assert_true(is_answered_right(&run, "why leader", true));
+		run_end(&run);
+	}
+}
+
 /* ---- time travel ---- */
 
 static void put_answer(struct buf *out, struct rig *rig)
@@ -274,6 +295,7 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_answer_agrees_with_the_trace),
 	    cmocka_unit_test(the_checks_reject_a_wrong_cause),
+	    cmocka_unit_test(the_checks_accept_campaigns_that_overlap),
 	    cmocka_unit_test(an_answer_is_the_same_after_going_back),
 	};
 
