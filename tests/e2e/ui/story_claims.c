@@ -1871,7 +1871,7 @@ static const struct claim_row claims[] = {
     {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
      "It (needed|resumed at) revision [0-9]+, and revisions below|Its client waits|The connection "
      "times out|"
-     "[0-9] other watchers? also|Existing leases|--rev=|A put without --lease|"
+     "[0-9]+ other watchers? also|Existing leases|--rev=|A put without --lease|"
      "The leader, S., was paused for)",
      NULL},
     /* These add to the sentence before them. */
@@ -1916,8 +1916,9 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 
 	if (claim_match(&c, "S. counted the TTL", &compiled[0], sentence))
 		return CLAIM_DURING_SESSION;
-	if (claim_match(&c, "(There are no|Existing) leases", &compiled[3], sentence))
-		return CLAIM_DURING_COMMAND; /* a cause is put into words when its request fails */
+	if (claim_match(&c, "((There are no|Existing) leases|S. started no election)", &compiled[3],
+			sentence))
+		return CLAIM_DURING_COMMAND; /* these describe the moment of a failure or a refusal */
 	if (claim_match(&c, "(Entry [0-9]+ was committed once|S. read )", &compiled[4], sentence))
 		return of_request;
 	if (strstr(sentence, " continues") && strstr(previous, " went down"))
