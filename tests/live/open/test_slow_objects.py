@@ -14,6 +14,7 @@ CLAIM = "PersistentVolumeClaim"
 TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 NOT_NEW = "this run has not created its owner"
 AES_KEY = bytes(range(32))
+UNREADABLE_CLAIM = {"/registry/persistentvolumeclaims/d/data-db-0": "k8s:enc:aescbc:v1:k:x"}
 
 
 def key_of(kind, name):
@@ -35,6 +36,10 @@ def objects(*rows, metadata=(), controller=False, **fields):
 
 def stateful_set(uid="db", **fields):
     return objects(("StatefulSet", uid, None), **fields)
+
+
+def set_with_template():
+    return stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": "data"}}]})
 
 
 def claims(owner, count=2, **fields):
@@ -384,6 +389,36 @@ class Undelete(ObjectCase):
         self.open("now.db undelete -n d --rev=end")
         self.store({})
         self.assertEqual(self.run_script(1), [secret()])
+
+    def test_a_live_set_with_unreadable_claims_keeps_its_dependents_restorable(self):
+        live, conf = {**set_with_template(), **UNREADABLE_CLAIM}, objects(("ConfigMap", "conf", "db"))
+        self.check_restore({**live, **conf}, live, {**live, **conf})
+        self.check_left_out({**live, **conf}, {}, {"its claims are left out": stateful_set(), "its owner is left out": conf, "it is encrypted": UNREADABLE_CLAIM})
+
+    def test_it_warns_of_unselected_claims_by_their_names(self):
+        db, foreign = set_with_template(), encrypted(objects((CLAIM, "data-db2-0", None)))
+        for claim in UNREADABLE_CLAIM, objects((CLAIM, "data-db-0", None)):
+            for live in {}, claim:
+                target = self.store({**db, **claim, **foreign, **secret()})
+                self.store(live)
+                for flags in *db, "-n d --rev=%d --kind=sts" % target, "--since=%d --kind=sts -o yaml" % target:
+                    self.open("now.db undelete " + flags)
+                    self.assertEqual(re.findall(r"WARNING: (.*): it is not selected", self.notes), [] if live else list(claim))
+                self.open("now.db undelete -n d --rev=%d" % target)
+                self.assertNotIn("it is not selected", self.notes)
+
+    def test_manifests_omit_a_set_until_its_unreadable_claims_exist(self):
+        good = {**set_with_template(), **encrypted(objects((CLAIM, "data-db-0", "db"))), **secret()}
+        for live, flags, names in ({}, "", ["s"]), (UNREADABLE_CLAIM, "", ["s", "db"]), ({}, self.write_keys(), ["data-db-0", "s", "db"]):
+            self.assertEqual(re.findall("(?m)^  name: (.*)", self.undelete(good, live, "-n d -o yaml " + flags)), names)
+            self.assertEqual("db: left out: its claims are left out" in self.notes, "db" not in names)
+            self.assertEqual("bind a new claim to its volume" in self.notes, not flags)
+            self.assertNotIn("may restore it", self.notes)
+
+    def test_the_advice_for_an_encrypted_set_begins_with_its_claims(self):
+        for flags in "-n d", "-n d -o yaml":
+            self.undelete({**encrypted(stateful_set()), **secret()}, {}, flags)
+            self.assertRegex(self.notes, "db: left out: it is encrypted.* restore its claims first")
 
     def test_an_encrypted_object_returns_unless_it_needs_an_edit(self):
         flags = "-n d " + self.write_keys()

@@ -149,55 +149,55 @@ static struct bytes without_ordinal(struct bytes key)
 	return key;
 }
 
-/* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL.  `claims` has keys without ordinals. */
-static bool uses_any_claim(const struct store *s, const struct restore_item *set,
-			   const struct names *claims)
+/* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL.  If the item is a set that is not left
+ * out, adds their keys without the ordinals. */
+static void add_claim_stems(const struct store *s, const struct restore_item *item,
+			    struct names *stems)
 {
-	struct key_path p = key_path_of(set->last.key);
-	cJSON *object = restore_read_object(s, set->value);
+	struct key_path p = key_path_of(item->last.key);
 	struct buf key = {0};
-	bool found = false;
-	uint32_t ignored;
 
+	if (item->left_out || !bytes_is(p.resource, "statefulsets"))
+		return;
+	cJSON *object = restore_read_object(s, item->value);
 	tree_each (claim, object, "spec.volumeClaimTemplates") {
 		buf_clear(&key);
 		buf_printf(&key, "%.*spersistentvolumeclaims/%.*s/%s-%.*s-", (int)p.root.n,
 			   p.root.p, (int)p.ns.n, p.ns.p, tree_text(claim, "metadata.name"),
 			   (int)p.name.n, p.name.p);
-		found = found || names_find(claims, buf_bytes(&key), &ignored);
+		add_name(stems, buf_bytes(&key));
 	}
 	buf_free(&key);
 	cJSON_Delete(object);
-	return found;
 }
 
-static void leave_out_sets_of_lost_claims(const struct owners *owners)
+/* Checks the sets that the target has if `existing`, and else the others.  A file that still has a set
+ * cannot show that its claims have survived it, so they count as lost even if the file has them. */
+static void leave_out_sets_of_lost_claims(const struct owners *owners, bool existing)
 {
 	struct restore_plan *plan = owners->plan;
-	struct names left_out = {0}, absent = {0};
+	struct names lost = {0};
+	uint32_t ignored;
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct bytes key = plan->items.v[i].last.key;
-		if (!plan->items.v[i].left_out || !restore_is_claim(key))
-			continue;
-		add_name(&left_out, without_ordinal(key));
-		if (!store_has_key(owners->target, key))
-			add_name(&absent, without_ordinal(key));
+		if (plan->items.v[i].left_out && restore_is_claim(key) &&
+		    (existing || !store_has_key(owners->target, key)))
+			add_name(&lost, without_ordinal(key));
 	}
-	for (size_t i = 0; i < plan->items.n && left_out.ends.n; i++) {
+	for (size_t i = 0; i < plan->items.n && lost.ends.n; i++) {
 		struct restore_item *item = &plan->items.v[i];
-		if (item->left_out ||
-		    !bytes_is(key_path_of(item->last.key).resource, "statefulsets"))
-			continue;
-		/* A file that still has the set cannot show that its claims have survived it. */
-		if (uses_any_claim(plan->store, item,
-				   store_has_key(owners->target, item->last.key) ? &left_out
-										 : &absent))
-			item->left_out = "its claims are left out, and it would create empty ones; "
-					 "when they exist, undelete it with a new snapshot";
+		struct names stems = {0};
+		if (store_has_key(owners->target, item->last.key) == existing)
+			add_claim_stems(plan->store, item, &stems);
+		for (uint32_t n = 0; n < stems.ends.n; n++)
+			if (names_find(&lost, names_at(&stems, n), &ignored))
+				item->left_out =
+				    "its claims are left out, and it would create empty ones; "
+				    "when they exist, undelete it with a new snapshot";
+		names_free(&stems);
 	}
-	names_free(&left_out);
-	names_free(&absent);
+	names_free(&lost);
 }
 
 /* Appends the last puts of the claims that were deleted with the items, or later. */
@@ -228,7 +228,11 @@ static void warn_of_unselected_claims(const struct owners *owners)
 {
 	const struct store *s = owners->plan->store;
 	change_list puts = {0};
+	struct names stems = {0};
+	uint32_t ignored;
 
+	for (size_t i = 0; i < owners->plan->items.n; i++)
+		add_claim_stems(s, &owners->plan->items.v[i], &stems);
 	if (owners->plan->revision)
 		list_objects(s, owners->plan->revision, &puts);
 	else
@@ -239,12 +243,16 @@ static void warn_of_unselected_claims(const struct owners *owners)
 			continue;
 		cJSON *claim = restore_read_object(s, puts.v[i]);
 		const cJSON *metadata = tree_get(claim, "metadata");
-		if (has_written_owner(owners, metadata) && !find_selected(owners, metadata))
+		bool needed = has_written_owner(owners, metadata) ||
+			      names_find(&stems, without_ordinal(key), &ignored);
+		/* An unreadable claim that is selected has left its set out, so it is not needed. */
+		if (needed && !(claim && find_selected(owners, metadata)))
 			restore_plan_warn(owners->plan, key,
 					  "it is not selected, so its owner may create an empty "
 					  "claim: select both, with -n NAMESPACE");
 		cJSON_Delete(claim);
 	}
+	names_free(&stems);
 	vec_free(&puts);
 }
 
@@ -395,8 +403,10 @@ void restore_plan_follow_owners(struct restore_plan *plan, const struct store *t
 		list_objects(target, INT64_MAX, &live);
 		add_existing(&owners, &live);
 		leave_out_owners_of_lost_claims(&owners, &live);
-		leave_out_sets_of_lost_claims(&owners);
+		leave_out_sets_of_lost_claims(&owners, false);
 		follow_all(&owners);
+		/* As in rule 5, a set that may still exist does not leave out its dependents. */
+		leave_out_sets_of_lost_claims(&owners, true);
 		warn_of_unselected_claims(&owners);
 	}
 	for (size_t i = 0; i < plan->items.n; i++)

@@ -186,8 +186,8 @@ static bool must_be_read(struct bytes key)
 		   BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,sts,deploy,ds,rc"));
 }
 
-/* Returns why a script must not write the stored bytes of an object, and cannot edit them; or NULL. */
-static const char *find_obstacle(const struct restore_item *item)
+/* Returns why the stored bytes of an object must not be restored, and cannot be edited; or NULL. */
+static const char *find_obstacle(const struct restore_item *item, enum restore_format format)
 {
 	if (!item->identity && must_be_read(item->last.key)) {
 		if (!item->encrypted)
@@ -196,10 +196,15 @@ static const char *find_obstacle(const struct restore_item *item)
 		if (restore_is_claim(item->last.key))
 			return "it is encrypted, so it cannot be checked; give "
 			       "--encryption-provider-config, or bind a new claim to its volume";
+		if (bytes_is(key_path_of(item->last.key).resource, "statefulsets"))
+			return "it is encrypted, so it cannot be checked; give "
+			       "--encryption-provider-config, or restore its claims first, and "
+			       "only then create it with kubectl";
 		return "it is encrypted, so it cannot be checked; give "
 		       "--encryption-provider-config, or create it again with kubectl";
 	}
-	if (item->encrypted && (item->retained || item->detached || item->terminating))
+	if (format == RESTORE_SCRIPT && item->encrypted &&
+	    (item->retained || item->detached || item->terminating))
 		return "it needs an edit, but is encrypted; `undelete -o yaml` restores it";
 	return NULL;
 }
@@ -218,8 +223,8 @@ void restore_plan_add(struct restore_plan *plan, const struct change *c)
 	if (object)
 		describe_object(&item, object);
 	item.stage = restore_is_plain(&item) ? STAGE_DATA : stage_of(item.last.key, object);
-	if (plan->format == RESTORE_SCRIPT && store_is_object(s, item.value))
-		item.left_out = find_obstacle(&item);
+	if (store_is_object(s, item.value))
+		item.left_out = find_obstacle(&item, plan->format);
 	cJSON_Delete(object);
 	vec_push(&plan->items, item);
 }
