@@ -407,6 +407,16 @@ class Undelete(ObjectCase):
                 self.open("now.db undelete -n d --rev=%d" % target)
                 self.assertNotIn("it is not selected", self.notes)
 
+    def test_a_claim_that_was_deleted_twice_is_not_called_unselected(self):
+        claim = objects((CLAIM, "data-db-0", None))
+        target = self.store({**set_with_template(), **claim})
+        self.store(claim)
+        self.store({})
+        self.store(objects((CLAIM, "data-db-0", None), metadata={"uid": "another"}))
+        self.store({})
+        self.open("now.db undelete -n d --since=%d" % target)
+        self.assertNotIn("it is not selected", self.notes)
+
     def test_manifests_omit_a_set_until_its_unreadable_claims_exist(self):
         good = {**set_with_template(), **encrypted(objects((CLAIM, "data-db-0", "db"))), **secret()}
         for live, flags, names in ({}, "", ["s"]), (UNREADABLE_CLAIM, "", ["s", "db"]), ({}, self.write_keys(), ["data-db-0", "s", "db"]):

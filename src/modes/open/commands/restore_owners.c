@@ -228,31 +228,35 @@ static void warn_of_unselected_claims(const struct owners *owners)
 {
 	const struct store *s = owners->plan->store;
 	change_list puts = {0};
-	struct names stems = {0};
+	struct names stems = {0}, selected = {0};
 	uint32_t ignored;
 
-	for (size_t i = 0; i < owners->plan->items.n; i++)
-		add_claim_stems(s, &owners->plan->items.v[i], &stems);
+	for (size_t i = 0; i < owners->plan->items.n; i++) {
+		const struct restore_item *item = &owners->plan->items.v[i];
+
+		add_claim_stems(s, item, &stems);
+		if (restore_is_claim(item->last.key))
+			add_name(&selected, item->last.key);
+	}
 	if (owners->plan->revision)
 		list_objects(s, owners->plan->revision, &puts);
 	else
 		list_deleted_claims(owners->plan, &puts);
 	for (size_t i = 0; i < puts.n; i++) {
 		struct bytes key = s->ops->head(s, puts.v[i]).key;
-		if (!restore_is_claim(key) || store_has_key(owners->target, key))
+		if (!restore_is_claim(key) || store_has_key(owners->target, key) ||
+		    names_find(&selected, key, &ignored))
 			continue;
 		cJSON *claim = restore_read_object(s, puts.v[i]);
-		const cJSON *metadata = tree_get(claim, "metadata");
-		bool needed = has_written_owner(owners, metadata) ||
-			      names_find(&stems, without_ordinal(key), &ignored);
-		/* An unreadable claim that is selected has left its set out, so it is not needed. */
-		if (needed && !(claim && find_selected(owners, metadata)))
+		if (has_written_owner(owners, tree_get(claim, "metadata")) ||
+		    names_find(&stems, without_ordinal(key), &ignored))
 			restore_plan_warn(owners->plan, key,
 					  "it is not selected, so its owner may create an empty "
 					  "claim: select both, with -n NAMESPACE");
 		cJSON_Delete(claim);
 	}
 	names_free(&stems);
+	names_free(&selected);
 	vec_free(&puts);
 }
 
