@@ -183,6 +183,19 @@ static void put_alarm(struct buf *out, const struct shell *s, const struct call 
 		   is_corrupt ? "CORRUPT" : "NOSPACE");
 }
 
+/* Without pre-vote, a candidate with an outdated log can spoil any number of elections.  An fsync that has
+ * begun outlasts `disk --reset`. */
+static bool recovers_quickly(const struct world *w)
+{
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct member *m = w->members[i];
+
+		if (m->raft && m->cycle.busy && !m->cycle.synced && m->cycle.fsync_ms)
+			return false;
+	}
+	return w->cfg.pre_vote;
+}
+
 void why_put_next_step(struct buf *out, const struct shell *s, const struct call *c)
 {
 	if (c && c->progress.index && why_entry_is_done(s->w, c) &&
@@ -195,8 +208,7 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 	} else if (why_has_leader_again(s, c)) {
 		buf_printf(out, "S%u leads now, so a new request can succeed. ",
 			   world_leader(s->w));
-	} else if (promised_member(s, c) && s->w->cfg.pre_vote) {
-		/* Without pre-vote, a candidate with an outdated log can spoil any number of elections. */
+	} else if (promised_member(s, c) && recovers_quickly(s->w)) {
 		why_put_recovery(out, s);
 		buf_puts(out, "a new request can succeed. ");
 	} else if (came_too_early(s, c)) {

@@ -207,18 +207,6 @@ static bool a_voter_knows_removals(const struct world *w)
 	return !newest->nremoved;
 }
 
-/* An fsync that has begun outlasts `disk --reset`. */
-static bool has_slow_fsync(const struct world *w)
-{
-	for (unsigned i = 0; i < w->nmembers; i++) {
-		const struct member *m = w->members[i];
-
-		if (m->raft && m->cycle.busy && !m->cycle.synced && m->cycle.fsync_ms)
-			return true;
-	}
-	return false;
-}
-
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w)
 {
 	for (size_t i = 0; i < faults->n; i++) {
@@ -228,7 +216,7 @@ bool active_faults_are_simple(const struct active_faults *faults, const struct w
 		    !(f->kind == ACTIVE_CRASH && f->command && can_restart(w, f->address)))
 			return false;
 	}
-	return a_voter_knows_removals(w) && !has_slow_fsync(w);
+	return a_voter_knows_removals(w);
 }
 
 size_t active_faults_put_undo(struct buf *out, const struct active_faults *faults,

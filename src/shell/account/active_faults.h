@@ -57,9 +57,9 @@ void active_faults_add_client(struct active_faults *faults, struct ended_client 
 
 /* Returns true if the fault lets an fsync take 10 ms or more.  A healthy disk stays below that. */
 bool active_fault_is_slow_disk(const struct active_fault *f);
-/* Returns true if all faults are cut links or kills that `restart` can undo, no slow fsync is left,
- * and a voter has applied every removal.  The links and the running members alone then decide what the
- * cluster can do, and only then may an explanation promise success. */
+/* Returns true if all faults are cut links or kills that `restart` can undo, and a voter has applied
+ * every removal.  The links and the running members alone then decide what the cluster can do, and only
+ * then may an explanation promise success. */
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w);
 /* Appends the commands that undo the faults in force, as in "`restart S2 S3`, `heal`", and returns
  * the number of commands.  A member whose restored directory would join the newest cluster gets

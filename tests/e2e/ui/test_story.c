@@ -561,6 +561,17 @@ static void type_and_check(struct session_check *s, const char *command)
 	buf_free(&err);
 }
 
+/* After a jump, `why` may tell the cause of an error whose command has not been checked. */
+static void skip_earlier_causes(struct session_check *s)
+{
+	struct buf why = {0};
+
+	story_put_why(&why, player_mutable_shell(s->rig.p));
+	for (struct why_reader r = {.rest = buf_bytes(&why)}; why_read_line(&r);)
+		is_repeated(s, &r);
+	buf_free(&why);
+}
+
 /* To one of the first events of the last command. */
 static void step_back(struct session_check *s)
 {
@@ -571,6 +582,8 @@ static void step_back(struct session_check *s)
 		return;
 	at = player_at(s->rig.p);
 	buf_printf(&s->typed, "; goto %zu.%llu", at.input, (unsigned long long)at.event);
+	if (!at.event)
+		skip_earlier_causes(s);
 }
 
 static void session_check_free(struct session_check *s)
@@ -622,17 +635,6 @@ static void every_statement_agrees_with_the_members(void **state)
 	assert_true(totals.lock_rows > 0 && totals.advice > 0 && totals.failures > 0 &&
 		    totals.losses > 0);
 	assert_true(totals.hidden * 50 < totals.screens);
-}
-
-/* The causes of the lesson's own errors are about states that no session has checked. */
-static void skip_earlier_causes(struct session_check *s)
-{
-	struct buf why = {0};
-
-	story_put_why(&why, player_mutable_shell(s->rig.p));
-	for (struct why_reader r = {.rest = buf_bytes(&why)}; why_read_line(&r);)
-		is_repeated(s, &r);
-	buf_free(&why);
 }
 
 /* This is explained wrongly while a lesson holds a command: see tests/README.md. */

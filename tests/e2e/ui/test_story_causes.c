@@ -1396,6 +1396,8 @@ static void no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote
 	    {"set pre-vote off; partition S3; put a 1; kill S2; put b 1", NULL,
 	     "Undo the faults with `restart S2`, `heal`", "can succeed"},
 	    {"partition S3; put a 1; kill S2; put b 1", NULL, "can succeed", NULL},
+	    {"new --members=5; disk S5 --delay=60s; put k a; disk S5 --reset; kill S1; put b 1",
+	     NULL, "S2 leads now, so a new request can succeed", NULL},
 	};
 
 	(void)state;
