@@ -53,12 +53,6 @@ static bool is_rejected_by_alarm(const struct shell *s, const struct call *c)
 	return request_is_write(c->req) && server_alarm_error(m, c->req);
 }
 
-static bool is_removed(const struct world *w, unsigned member)
-{
-	return membership_is_removed(&most_applied_member(w)->membership,
-				     world_member(w, member)->id);
-}
-
 /* Whether the leader has been removed, or is connected to a member with a later term. */
 static bool is_about_to_step_down(const struct world *w, const struct member *leader)
 {
@@ -70,7 +64,7 @@ static bool is_about_to_step_down(const struct world *w, const struct member *le
 		if (is_connected && server_term(m) > server_term(leader))
 			return true;
 	}
-	return is_removed(w, leader->number);
+	return cluster_has_removed(w, leader);
 }
 
 bool why_has_leader_again(const struct shell *s, const struct call *c)
@@ -165,7 +159,7 @@ void why_put_recovery(struct buf *out, const struct shell *s)
 
 bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned member)
 {
-	if (!member || !is_removed(w, member))
+	if (!member || !cluster_has_removed(w, world_member(w, member)))
 		return false;
 	buf_printf(out, "S%u has been removed from the cluster: use another endpoint. ", member);
 	return true;
@@ -187,12 +181,9 @@ static void put_alarm(struct buf *out, const struct shell *s, const struct call 
  * begun outlasts `disk --reset`. */
 static bool recovers_quickly(const struct world *w)
 {
-	for (unsigned i = 0; i < w->nmembers; i++) {
-		const struct member *m = w->members[i];
-
-		if (m->raft && m->cycle.busy && !m->cycle.synced && m->cycle.fsync_ms)
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (server_awaits_fsync(w->members[i]) && w->members[i]->cycle.fsync_ms)
 			return false;
-	}
 	return w->cfg.pre_vote;
 }
 

@@ -58,9 +58,8 @@ static struct obstacle obstacle_of(const struct shell *s, const struct member *m
 {
 	const struct world *w = s->w;
 	const struct leadership *l = &s->account.leadership;
-	const struct member *newest = most_applied_member(w);
 
-	if (m->cluster == newest->cluster && membership_is_removed(&newest->membership, m->id))
+	if (m->cluster == most_applied_member(w)->cluster && cluster_has_removed(w, m))
 		return (struct obstacle){.kind = OBSTACLE_REMOVED, .address = (uint8_t)m->number};
 	struct obstacle o =
 	    member_obstacle(w, m->number, server_request_timeout_ms(w->cfg.election_ms));

@@ -109,7 +109,8 @@ static bool has_unsent_proposal(const struct member *m, const struct call *c)
 	return false;
 }
 
-/* Whether a leader has appended the write in memory, and the call's progress does not follow that entry yet. */
+/* Whether m has the write in its log but not on its disk, and can still commit it.  The call's progress
+ * already describes entries up to its own term, so only a later attempt counts. */
 static bool has_unwritten_entry(const struct world *w, const struct member *m, const struct call *c)
 {
 	for (uint64_t i = raft_last_index(m->raft); i > raft_stable_index(m->raft); i--) {
@@ -129,7 +130,7 @@ static unsigned member_with_queued_write(const struct world *w, const struct cal
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
 
-		if (!m->raft || membership_is_removed(&most_applied_member(w)->membership, m->id))
+		if (!m->raft || cluster_has_removed(w, m))
 			continue;
 		if (has_unsent_proposal(m, c) || has_unwritten_entry(w, m, c))
 			return i;

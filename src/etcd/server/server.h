@@ -509,6 +509,11 @@ static inline bool server_has_bad_store(const struct member *m)
 {
 	return m->disk.store_damaged || m->disk.store_split || m->store_behind;
 }
+/* Has the member taken a Ready that is not on its disk yet? */
+static inline bool server_awaits_fsync(const struct member *m)
+{
+	return m->cycle.busy && !m->cycle.synced;
+}
 /* Has the member proposed its publish entry, and not yet applied it? */
 bool server_awaits_publish(const struct member *m);
 /* Has the member applied its own removal? */

@@ -63,7 +63,7 @@ void server_maybe_snapshot(struct member *m, struct server_env *env)
 	bool in_memory = etcd_has(m->etcd_version, ETCD_TRIMS_LOG_IN_MEMORY) &&
 			 m->applied > m->storage.to_send.index + MEMORY_SNAPSHOT_COUNT;
 
-	if ((!to_disk && !in_memory) || !all_applied(m) || (m->cycle.busy && !m->cycle.synced))
+	if ((!to_disk && !in_memory) || !all_applied(m) || server_awaits_fsync(m))
 		return;
 	if (to_disk)
 		save_snapshot(m);

@@ -92,7 +92,7 @@ static void end_streams_that_need_leader(const struct serving *sv, unsigned memb
 /* Will its pending fsync outlast a request that begins now? */
 static bool is_stalled(const struct world *w, const struct member *m)
 {
-	return m->cycle.busy && !m->cycle.synced &&
+	return server_awaits_fsync(m) &&
 	       m->cycle.began_ms + m->cycle.fsync_ms >
 		   w->now_ms + server_request_timeout_ms(w->cfg.election_ms);
 }

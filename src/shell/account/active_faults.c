@@ -27,10 +27,7 @@ static bool is_repaired(const struct world *w, struct active_fault f)
 /* 0: the member does not have that fault. */
 static uint64_t member_setting(const struct world *w, enum active_kind kind, const struct member *m)
 {
-	const struct member *newest = most_applied_member(w);
-
-	if (w->sole_endpoint || m->condition == MEMBER_ABSENT ||
-	    membership_is_removed(&newest->membership, m->id))
+	if (w->sole_endpoint || m->condition == MEMBER_ABSENT || cluster_has_removed(w, m))
 		return 0;
 	switch (kind) {
 	case ACTIVE_DAMAGE:
@@ -192,7 +189,8 @@ static enum active_kind undone_as(const struct world *w, const struct active_fau
 	return f->kind;
 }
 
-/* If no remaining voter has applied the latest removal, they may wait for ever for the removed member's vote. */
+/* Whether a remaining voter has applied every removal.  Otherwise the voters still count the removed member,
+ * and may never reach a quorum. */
 static bool a_voter_knows_removals(const struct world *w)
 {
 	const struct membership *newest = &most_applied_member(w)->membership;

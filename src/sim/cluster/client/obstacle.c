@@ -44,8 +44,7 @@ static struct obstacle of_process(const struct member *m)
 
 static struct obstacle of_disk(const struct member *m, int64_t waited_ms)
 {
-	bool waits =
-	    m->cycle.busy && explains_wait(m->cycle.fsync_ms, waited_ms) && !m->cycle.synced;
+	bool waits = server_awaits_fsync(m) && explains_wait(m->cycle.fsync_ms, waited_ms);
 
 	return at(waits ? OBSTACLE_DISK : OBSTACLE_NONE, m->number);
 }
@@ -139,6 +138,11 @@ const struct member *most_applied_member(const struct world *w)
 		    world_member(w, i)->applied > best->applied)
 			best = world_member(w, i);
 	return best;
+}
+
+bool cluster_has_removed(const struct world *w, const struct member *m)
+{
+	return membership_is_removed(&most_applied_member(w)->membership, m->id);
 }
 
 struct obstacle quorum_obstacle(const struct world *w, unsigned member)

@@ -13,6 +13,8 @@ struct obstacle watch_resume_obstacle(const struct world *w, const struct watch_
 /* Returns the member with the highest applied index, which has the newest membership.  It may be
  * down. */
 const struct member *most_applied_member(const struct world *w);
+/* Returns whether the newest membership has removed m, which m may not know. */
+bool cluster_has_removed(const struct world *w, const struct member *m);
 /* Returns which voters of the newest configuration a running member cannot reach.  If it reaches a
  * quorum, the kind is OBSTACLE_NONE, but the other fields are still valid. */
 struct obstacle quorum_obstacle(const struct world *w, unsigned member);

@@ -69,7 +69,7 @@ static uint16_t counted_voters(const struct world *w, const struct member *m)
 		if (!p.is_learner && p.match >= raft_commit(m->raft))
 			voters |= 1U << world_member_with_id(w, p.id);
 	}
-	if (m->cycle.busy && !m->cycle.synced &&
+	if (server_awaits_fsync(m) &&
 	    __builtin_popcount(voters & ~self) > server_conf(m)->nvoters / 2)
 		voters &= ~self;
 	return (uint16_t)voters;
