@@ -72,8 +72,8 @@ static void expect(struct result_check *c, const struct buf *text, const char *p
 	buf_free(&filled);
 }
 
-/* The rest of a list of names or lease IDs. */
-#define OTHERS "((,| and) [rw]?[0-9a-f]+)*"
+/* The rest of a list of lease IDs or names.  A named client has its number in parentheses: "node-a (r5)". */
+#define OTHERS "[)]?((,| and) ([rw]?[0-9a-f]+|[^ ]+ [(]r[0-9]+[)]))*"
 
 /* ---- clients ---- */
 

@@ -70,7 +70,7 @@ static bool each_named(const struct claim *c, const char *list,
 
 /* ---- the log and the store ---- */
 
-/* The words that follow "revision N". */
+/* Checks the words that follow "revision N".  A compacted revision has none. */
 static bool describes_revision(const struct mvcc *store, int64_t revision, const char *words)
 {
 	const struct row *row;
@@ -101,7 +101,6 @@ static bool describes_revision(const struct mvcc *store, int64_t revision, const
 	return strcmp(words, expected) == 0;
 }
 
-/* Captures: entry, revision, description. */
 /* Only a missing lease or an alarm rejects a put in the log. */
 static bool entry_could_change_nothing(const struct claim *c)
 {
@@ -153,6 +152,7 @@ static bool is_apply_under_bug(const struct claim *c, const struct trace_record 
 	       describes_revision(&m->store, c->n[2], c->text[3]);
 }
 
+/* Captures: entry, revision, description. */
 static bool entry_made_revision(const struct claim *c)
 {
 	if (claim_find_record(c, IN_COMMAND, TRACE_APPLY, is_apply_under_bug))
@@ -167,7 +167,7 @@ static bool holds_entry(const struct claim *c, unsigned number)
 }
 
 /* Captures: entry, members, their count, voters, revision, description.  An earlier entry of
- * the command may have changed the voters. */
+ * the command may have changed the voters, and a later one may have compacted the revision. */
 static bool quorum_made_revision(const struct claim *c)
 {
 	struct claim rest = *c;
@@ -177,7 +177,7 @@ static bool quorum_made_revision(const struct claim *c)
 	return each_named(c, c->text[2], holds_entry) && c->n[3] > c->n[4] / 2 &&
 	       (c->n[4] == world_conf(c->w)->nvoters ||
 		c->n[4] == world_conf(c->f->before)->nvoters) &&
-	       entry_made_revision(&rest);
+	       (c->text[6][0] ? entry_made_revision(&rest) : entry_wrote_revision(c, c->n[5]));
 }
 
 static bool revision_has_content(const struct claim *c)
@@ -808,15 +808,20 @@ static bool leads(const struct claim *c)
 	return world_leader(c->w) == c->n[1];
 }
 
-/* A status names the leader of the last Ready, which is outdated during a long fsync. */
+/* Captures: member, in 3 the leader if that is another member, and in 5 the term, if any. */
+static bool is_status_with_leader(const struct claim *c, const struct trace_record *r)
+{
+	if (r->reply.req->kind != REQ_STATUS || r->reply.response->error || r->member != c->n[1])
+		return false;
+	const struct member_status *status = r->reply.response->status;
+
+	return status->leader == member(c, c->text[3][0] ? 3 : 1)->id &&
+	       (!c->n[5] || status->raft_term == (uint64_t)c->n[5]);
+}
+
 static bool reported_leader(const struct claim *c)
 {
-	const struct member *m = member(c, 1);
-	int64_t leader = c->text[3][0] ? c->n[3] : c->n[1];
-
-	return world_member_with_id(c->w, m->lead_seen) == leader &&
-	       (!c->text[4][0] ||
-		server_term(m) == strtoull(c->text[4] + strlen(" in term "), NULL, 10));
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_status_with_leader);
 }
 
 static bool is_status_of_member(const struct claim *c, const struct trace_record *r)
@@ -1681,7 +1686,7 @@ static const struct claim_row claims[] = {
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
     {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now", leads},
-    {"S" N " reports that (it|S" N ") leads( in term [0-9]+)?$", reported_leader},
+    {"S" N " reports that (it|S" N ") leads( in term " N ")?$", reported_leader},
     {"(S[0-9S, and]*) (lags? behind|have|are at) entry " N "$", statuses_show_entry},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},

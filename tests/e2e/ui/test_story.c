@@ -540,7 +540,8 @@ static void type_and_check(struct session_check *s, const char *command)
 				   .command = start->number,
 				   .omits_one_result = start->watcher != 0};
 
-	if (player_shell(s->rig.p)->commands != before->commands) {
+	/* Leaving the middle of a command adds inputs, even if the typed one is then rejected. */
+	if (player_shell(s->rig.p)->commands != before->commands && start->row == line.row) {
 		buf_printf(&s->typed, "; %s", command);
 		rig_draw(&s->rig, COLUMNS, ROWS);
 		check_texts(s, command, is_inside ? NULL : &facts);
@@ -814,6 +815,14 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"member remove S3", "kill S2 --at=apply", "member remove S1", "wait 2", "restart S2",
 	      "put a 1"},
 	     "S2 could reach no other voter"},
+	    {5,
+	     {"net client S4 --delay=2s", "put c v --endpoints=S4 --command-timeout=9s &",
+	      "wait 2.5", "member remove S2", "compact 2", "wait 2"},
+	     "(3 of 5), and became revision 2."},
+	    {1,
+	     {"disk S1 --full", "kill S1 --term", "lock m &", "restart S1", "endpoint status"},
+	     "S1 reports that it leads in term 2. S1 exited"},
+	    {3, {"compact 3"}, "revision 3 does not exist yet"},
 	};
 
 	(void)state;
@@ -836,10 +845,14 @@ static void true_sentences_about_a_lessons_state_are_accepted(void **state)
 	static const struct {
 		int lesson;
 		size_t step;
-		const char *commands[3], *sentence;
+		const char *commands[4], *sentence;
 	} cases[] = {
 	    {9, 4, {"disk S2 --delay=2s", "del a"}, "w1 resumed on S2"},
 	    {-16, 2, {"put a v --endpoints=S3"}, "became revision 2"},
+	    {6,
+	     6,
+	     {"net client S1 --delay=3s", "lease keep-alive 2 &", "lease grant 5"},
+	     "r6 and node-a (r5) stopped renewing"},
 	};
 
 	(void)state;

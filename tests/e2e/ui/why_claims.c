@@ -320,6 +320,12 @@ static bool store_advanced_after_rejection(const struct claim *c)
 	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_early_rejection);
 }
 
+static bool revision_is_in_future(const struct claim *c)
+{
+	return c->n[1] < c->n[2] &&
+	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_early_rejection);
+}
+
 static bool lacked_existing_lease(const struct claim *c, const struct trace_record *r)
 {
 	const struct response *response = r->reply.response;
@@ -374,6 +380,7 @@ static const struct claim_row claims[] = {
     {"A write to " KEY " is committed, but no member has applied it", committed_put_is_unapplied},
     {"The store was at revision " N " when it rejected the request, and has since reached " N,
      store_advanced_after_rejection},
+    {"The store is at revision " N "; revision " N " does not exist yet", revision_is_in_future},
     {"The leader did not have lease " ID " yet", grant_was_overtaken},
     {"The lease exists, but was missing", a_grant_was_overtaken},
     {"(Raft dropped the proposal|(No log has the write))", proposal_was_dropped},
