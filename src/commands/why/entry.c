@@ -207,9 +207,15 @@ static bool is_replaced(const struct world *w, const struct call *c)
 	return term && term != c->progress.term;
 }
 
+/* A slow link delivers a write even after its client has given up. */
+static bool is_on_client_link(const struct world *w, const struct call *c)
+{
+	return c->under_way && c->due_ms >= w->now_ms && request_is_write(c->req);
+}
+
 bool why_write_is_lost(const struct world *w, const struct call *c)
 {
-	return is_replaced(w, c) && !forward_is_in_flight(w, c->id) &&
+	return is_replaced(w, c) && !is_on_client_link(w, c) && !forward_is_in_flight(w, c->id) &&
 	       !member_with_queued_write(w, c);
 }
 
@@ -223,6 +229,9 @@ static bool put_pending_attempt(struct buf *out, const struct world *w, const st
 		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
 	else if (member)
 		buf_printf(out, "The write is queued on S%u, and may still be committed.", member);
+	else if (is_on_client_link(w, c))
+		buf_printf(out, "The write is in flight to S%u, and may still be committed.",
+			   c->at);
 	else
 		return false;
 	return true;

@@ -63,9 +63,19 @@ static bool request_succeeds(const struct trial *t)
 	return type(t->sh, bytes_of(probe)) || membership_has_changed(t);
 }
 
+static bool a_member_has_changed_its_voters(const struct trial *t)
+{
+	for (unsigned i = 1; i <= t->before->nmembers; i++)
+		if (server_conf(world_member(t->before, i))->nvoters !=
+		    server_conf(world_member(t->sh->w, i))->nvoters)
+			return true;
+	return false;
+}
+
+/* A leader counts the old voters until it has applied a change, even one that another member has applied. */
 static bool write_fails(const struct trial *t)
 {
-	return !type(t->sh, BYTES("put probe 1")) || membership_has_changed(t);
+	return !type(t->sh, BYTES("put probe 1")) || a_member_has_changed_its_voters(t);
 }
 
 /* Advice does not foresee a compaction that is in doubt either. */
@@ -166,31 +176,22 @@ static void undo_all_faults(struct shell *sh)
 	}
 }
 
-static bool has_slow_client_link(const struct world *w)
-{
-	for (unsigned i = 1; i <= w->nmembers; i++)
-		if (w->link[LINK_CLIENT][i].delay_max_ms)
-			return true;
-	return false;
-}
-
-/* "Has not been committed" reads as final, so it may be said only of a write that is lost, or that a
- * slow link has yet to deliver. */
-static bool tells_loss(const struct world *w, struct bytes text)
+/* "Has not been committed" reads as final, so it may be said only of a write that is lost. */
+static bool tells_loss(struct bytes text)
 {
 	static const char *const phrases[] = {"The write is lost", "will never be committed",
-					      "was never delivered", "No log has the write"};
+					      "was never delivered", "No log has the write",
+					      "The write has not been committed"};
 
 	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
 		if (bytes_find(text, bytes_of(phrases[i])))
 			return true;
-	return bytes_find(text, BYTES("The write has not been committed")) &&
-	       !has_slow_client_link(w);
+	return false;
 }
 
 bool story_lost_write_returns(struct shell *sh, struct bytes text, uint64_t call, unsigned *tried)
 {
-	if (!call || !tells_loss(sh->w, text))
+	if (!call || !tells_loss(text))
 		return false;
 	struct shell *copy = copy_aside(sh);
 

@@ -298,9 +298,14 @@ static bool entry_follows_later_term(const struct claim *c)
 
 static bool entry_was_replaced(const struct claim *c)
 {
-	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[1]);
+	for (unsigned i = 1; i <= c->w->nmembers; i++) {
+		const struct member *m = world_member(c->w, i);
+		const struct entry *e = server_entry(m, (uint64_t)c->n[1]);
 
-	return e && e->term == (uint64_t)c->n[3] && c->n[2] != c->n[3];
+		if (e && (e->index <= server_committed(m) || e->index <= m->applied))
+			return e->term == (uint64_t)c->n[3] && c->n[2] != c->n[3];
+	}
+	return false;
 }
 
 static bool compacted(const struct claim *c)
@@ -480,6 +485,20 @@ static bool write_is_queued(const struct claim *c)
 {
 	return claim_find_record(c, c->f->call ? IN_SESSION : IN_COMMAND, TRACE_REPLY,
 				 is_queued_write);
+}
+
+static bool is_write_on_slow_link(const struct claim *c, const struct trace_record *r)
+{
+	const struct call *call = world_call(c->w, r->reply.call);
+
+	return call && (!c->f->call || call->id == c->f->call) && request_is_write(call->req) &&
+	       call->response->error && call->at == c->n[1] && call->due_ms >= c->w->now_ms &&
+	       !call_is_committed(c->w, call->id);
+}
+
+static bool write_is_in_flight(const struct claim *c)
+{
+	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_write_on_slow_link);
 }
 
 static bool has_just_lost_its_forward(const struct claim *c, const struct trace_record *r)
@@ -1838,6 +1857,7 @@ static const struct claim_row claims[] = {
     {KEY " was created at revision " N ", after " N, created_later},
     {"The write (has not been committed|is lost)", write_is_uncommitted},
     {"The forwarded write (is in flight)", write_is_uncommitted},
+    {"The write is in flight to S" N, write_is_in_flight},
     {"The write is queued on S" N, write_is_queued},
     {"The command was interrupted after " SECONDS, was_interrupted_after},
     {"(The command was|The server's request timeout|Its session "

@@ -1371,6 +1371,29 @@ static void a_write_that_a_member_has_queued_may_be_committed(void **state)
 
 #define UNKNOWN_REMOVAL "member remove S3; kill S2 --at=apply; member remove S1; wait 2; "
 
+#define SENT "and may still be committed"
+#define RESENT "kill S1 --at=fsync; net client S1 --delay=3s; net client S2 --delay=3s; "
+
+static void a_write_on_a_slow_client_link_may_be_committed(void **state)
+{
+	static const struct session sessions[] = {
+	    {"net client --delay=6s; put a 1", "in flight to S1, " SENT, SENT,
+	     "not been committed"},
+	    {"net client --delay=9s; del a --endpoints=S2; wait 1", NULL, "in flight to S2",
+	     "is lost"},
+	    {"net client --delay=6s; put a 1; wait 2", LATE, "applied anyway", SENT},
+	    {"net client --delay=6s; put a 1; kill S1; wait 2", NULL, "not been committed", SENT},
+	    {"net client --delay=6s; put a 1; cut client S1; wait 2", NULL, NULL, SENT},
+	    {"net client --delay=6s; get a", "was slow", NULL, SENT},
+	    /* The first attempt's entry is replaced, and the client has sent a second. */
+	    {RESENT "lease grant 20", "in flight to S2", SENT, "never be committed"},
+	    {RESENT "lease grant 20; wait 2", "committed after all", "applied anyway", "is lost"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 static void nothing_is_promised_if_only_a_removed_member_knows_of_its_removal(void **state)
 {
 	static const struct session sessions[] = {
@@ -1507,6 +1530,7 @@ int main(void)
 	    cmocka_unit_test(a_leader_appends_before_it_sends),
 	    cmocka_unit_test(a_client_that_is_told_of_a_missing_lease_has_not_given_up),
 	    cmocka_unit_test(a_write_that_a_member_has_queued_may_be_committed),
+	    cmocka_unit_test(a_write_on_a_slow_client_link_may_be_committed),
 	    cmocka_unit_test(nothing_is_promised_if_only_a_removed_member_knows_of_its_removal),
 	    cmocka_unit_test(no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote),
 	    cmocka_unit_test(a_key_that_a_restore_has_lost_may_have_been_written),
