@@ -119,10 +119,9 @@ void why_member(struct buf *out, const struct question *q)
 		put_unknown(out, q);
 		break;
 	case ERR_MEMBER_EXISTS:
-		buf_puts(
-		    out,
-		    "The same peer URL was added twice within a second, so both members would get "
-		    "the same ID. `member list` shows whether the first request succeeded.");
+		buf_puts(out,
+			 "An earlier request has added a member with the same peer URL and ID. "
+			 "`member list` shows it.");
 		break;
 	case ERR_PEER_URL_EXISTS:
 		put_url(out, q);

@@ -202,6 +202,21 @@ static bool request_was_undelivered(const struct claim *c)
 	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_undelivered);
 }
 
+static bool is_repeated_add(const struct claim *c, const struct trace_record *r)
+{
+	const struct membership *members = &newest(c->w)->membership;
+
+	for (size_t i = 0; r->reply.response->error == ERR_MEMBER_EXISTS && i < members->n; i++)
+		if (strcmp(members->members[i].peer_url, r->reply.req->member.peer_url) == 0)
+			return true;
+	return false;
+}
+
+static bool member_was_added_before(const struct claim *c)
+{
+	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_repeated_add);
+}
+
 /* ---- leases and watchers ---- */
 
 /* The revoke makes a revision exactly if the lease has keys. */
@@ -386,6 +401,7 @@ static const struct claim_row claims[] = {
     {"(Raft dropped the proposal|(No log has the write))", proposal_was_dropped},
     {"The command will still fail while alarm (NOSPACE|CORRUPT) is set", has_alarm},
     {"The request was never delivered", request_was_undelivered},
+    {"An earlier request has added a member with the same peer URL", member_was_added_before},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},
     {"The lease( and its key)?(s)? remains? until a leader", such_a_lease_remains},
     {"The client gave up lease " ID, keep_alive_failed},
