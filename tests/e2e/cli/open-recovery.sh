@@ -196,7 +196,7 @@ is 'the first manifest' "$(grep -m 1 '^kind:' "$work/out")" 'kind: Namespace'
 	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/claim.db"
 } | "$ETCDSCOPE" run - >/dev/null
 try open "$work/claim.db" undelete --kind=sts --since=1
-has "$work/err" 'persistentvolumeclaims/n/c: it is not selected'
+has "$work/err" 'statefulsets/n/s: left out: its claims are not selected'
 
 # kubectl and selections
 try open $files/monday.db kubectl get widget/early ing/i -n shop -o name

@@ -13,6 +13,7 @@ NAMESPACE = "/registry/namespaces/d"
 CLAIM = "PersistentVolumeClaim"
 TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 NOT_NEW = "this run has not created its owner"
+UNSELECTED = "its claims are not selected"
 AES_KEY = bytes(range(32))
 UNREADABLE_CLAIM = {"/registry/persistentvolumeclaims/d/data-db-0": "k8s:enc:aescbc:v1:k:x"}
 
@@ -38,8 +39,13 @@ def stateful_set(uid="db", **fields):
     return objects(("StatefulSet", uid, None), **fields)
 
 
-def set_with_template():
-    return stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": "data"}}]})
+def set_with_template(**spec):
+    return stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": "data"}}], **spec})
+
+
+def named_claims(*ordinals, **fields):
+    """The claims of `set_with_template`, which have no owner."""
+    return objects(*((CLAIM, "data-db-%d" % n, None) for n in ordinals), **fields)
 
 
 def claims(owner, count=2, **fields):
@@ -367,6 +373,8 @@ class Undelete(ObjectCase):
 
     def test_the_owner_of_terminating_claims_is_left_out(self):
         self.check_left_out({**stateful_set(), **claims("db")}, claims("db", metadata=TERMINATING), {"it would replace its terminating claims": stateful_set()})
+        self.check_left_out({**set_with_template(), **named_claims(0)}, named_claims(0, metadata=TERMINATING),
+                            {"it would replace its terminating claims": stateful_set()})
 
     def test_unreadable_objects_that_may_need_a_rule_are_left_out(self):
         kinds = "Pod", "Job", "EndpointSlice", "ReplicaSet", "ControllerRevision", CLAIM, "PersistentVolume", "StatefulSet", "Deployment", "DaemonSet"
@@ -395,28 +403,6 @@ class Undelete(ObjectCase):
         self.check_restore({**live, **conf}, live, {**live, **conf})
         self.check_left_out({**live, **conf}, {}, {"its claims are left out": stateful_set(), "its owner is left out": conf, "it is encrypted": UNREADABLE_CLAIM})
 
-    def test_it_warns_of_unselected_claims_by_their_names(self):
-        db, foreign = set_with_template(), encrypted(objects((CLAIM, "data-db2-0", None)))
-        for claim in UNREADABLE_CLAIM, objects((CLAIM, "data-db-0", None)):
-            for live in {}, claim:
-                target = self.store({**db, **claim, **foreign, **secret()})
-                self.store(live)
-                for flags in *db, "-n d --rev=%d --kind=sts" % target, "--since=%d --kind=sts -o yaml" % target:
-                    self.open("now.db undelete " + flags)
-                    self.assertEqual(re.findall(r"WARNING: (.*): it is not selected", self.notes), [] if live else list(claim))
-                self.open("now.db undelete -n d --rev=%d" % target)
-                self.assertNotIn("it is not selected", self.notes)
-
-    def test_a_claim_that_was_deleted_twice_is_not_called_unselected(self):
-        claim = objects((CLAIM, "data-db-0", None))
-        target = self.store({**set_with_template(), **claim})
-        self.store(claim)
-        self.store({})
-        self.store(objects((CLAIM, "data-db-0", None), metadata={"uid": "another"}))
-        self.store({})
-        self.open("now.db undelete -n d --since=%d" % target)
-        self.assertNotIn("it is not selected", self.notes)
-
     def test_manifests_omit_a_set_until_its_unreadable_claims_exist(self):
         good = {**set_with_template(), **encrypted(objects((CLAIM, "data-db-0", "db"))), **secret()}
         for live, flags, names in ({}, "", ["s"]), (UNREADABLE_CLAIM, "", ["s", "db"]), ({}, self.write_keys(), ["data-db-0", "s", "db"]):
@@ -435,17 +421,122 @@ class Undelete(ObjectCase):
         for edited in volume("Delete"), set_with_policy(None, "Delete"), claims("gone"):
             self.check_left_out(encrypted(edited), {}, {"it needs an edit": edited}, flags)
         self.check_left_out({**stateful_set(), **encrypted(claims("db"))}, {},
-                            {"it needs an edit": claims("db"), "it would replace its encrypted claims": stateful_set()}, flags)
+                            {"it needs an edit": claims("db"), "its claims are left out": stateful_set()}, flags)
         good = encrypted({**volume("Retain"), **set_with_policy(), **claims(None)})
         self.check_restore(good, {}, {key: value.decode("latin-1") for key, value in good.items()}, flags)
 
-    def test_it_warns_of_deleted_claims_that_are_not_selected(self):
-        for live, kinds, warned in ({}, "sts", claims("db")), ({}, "sts,pvc", {}), (claims(None), "sts", {}):
-            target = self.store({**stateful_set(), **claims("db")})
-            self.store(live)
+
+class UnselectedClaims(ObjectCase):
+    def check_rejected(self, line):
+        for output in "", " -o yaml":
+            self.assertEqual(self.open(line + output, 2), "")
+            self.assertRegex(self.notes, "/d/db: left out: %s.* -n NAMESPACE .*--since or --rev" % UNSELECTED)
+
+    def check_result(self, line, wanted):
+        self.assertIn("\n  name: db\n", self.open(line + " -o yaml"))
+        self.open(line)
+        self.run_script()
+        self.assertEqual(self.state(), wanted)
+
+    def test_the_owner_is_left_out_with_its_dependents(self):
+        conf = objects(("ConfigMap", "conf", "db"))
+        for owner, own in (set_with_template(), named_claims(0)), (set_with_template(), UNREADABLE_CLAIM), (objects(("Widget", "db", None)), claims("db")):
+            target = self.store({**owner, **own, **conf, **secret()})
+            self.store({})
+            self.save("deleted.db")
             for flag in "--rev", "--since":
-                self.open("now.db undelete %s=%d --kind=%s" % (flag, target, kinds))
-                self.assertEqual(re.findall(r"WARNING: (.*): it is not selected", self.notes), list(warned))
+                self.store({})
+                self.open("deleted.db undelete -n d --exclude=pvc %s=%d" % (flag, target))
+                self.assertEqual(self.run_script(1), [secret()])
+                self.assertIn("db: left out: " + UNSELECTED, self.err)
+                self.assertIn("conf: left out: its owner is left out", self.err)
+            self.check_rejected("deleted.db undelete %s" % tuple(owner))
+
+    def test_the_advice_restores_both(self):
+        good = {**set_with_template(), **named_claims(0)}
+        for flag in "--rev", "--since":
+            target = self.store(good)
+            self.store({})
+            self.check_rejected("now.db undelete --kind=sts %s=%d" % (flag, target))
+            self.check_result("now.db undelete -n d %s=%d" % (flag, target), good)
+
+    def test_live_and_foreign_claims_are_no_obstacle(self):
+        foreign = objects((CLAIM, "data-db2-0", None), (CLAIM, "data-db-old", None), (CLAIM, "data-db-", None), (CLAIM, "log-db-0", "other"))
+        self.store({**set_with_template(), **named_claims(0), **foreign})
+        self.store(named_claims(0))
+        self.check_result("now.db undelete %s" % tuple(stateful_set()), {**set_with_template(), **named_claims(0)})
+
+    def test_a_claim_that_was_deleted_before_its_set(self):
+        for spec, ordinal in ({}, 0), ({"replicas": 3}, 2), ({"replicas": 1, "ordinals": {"start": 5}}, 5):
+            good = {**set_with_template(**spec), **named_claims(ordinal)}
+            target = self.store(good)
+            self.delete_keys([*named_claims(ordinal), *stateful_set()])
+            self.check_rejected("now.db undelete -n d --since=%d" % (target + 2))
+            self.check_result("now.db undelete -n d --since=%d" % (target + 1), good)
+
+    def test_a_claim_that_was_deleted_while_its_owner_or_namespace_terminated(self):
+        owner = objects(("Widget", "db", None))
+        for terminating in objects(("Widget", "db", None), metadata=TERMINATING), namespace(**TERMINATING):
+            self.store({**namespace(), **owner, **claims("db")})
+            self.put(terminating)
+            self.delete_keys([*claims("db"), *owner])
+            self.check_rejected("now.db undelete %s" % tuple(owner))
+
+    def test_a_claim_that_a_scale_down_deleted_stays_deleted(self):
+        for owner, kept, removed in ((set_with_template(replicas=1), named_claims(0), named_claims(1)),
+                                     (objects(("Widget", "db", None)), {}, claims("db"))):
+            self.store({**owner, **kept, **removed})
+            self.delete_keys(removed)
+            target = revision(self.etcd)
+            for flags in *owner, "-n d --rev=%d" % target:
+                self.delete_keys(owner)
+                self.check_result("now.db undelete " + flags, {**owner, **kept})
+
+    def test_the_claims_of_an_earlier_set_stay_deleted(self):
+        self.store({**set_with_template(replicas=2), **named_claims(0, 1)})
+        good = {**set_with_template(replicas=2), **named_claims(0)}
+        target = self.store(good)
+        self.store({})
+        self.check_result("now.db undelete -n d --since=%d" % target, good)
+
+    def test_a_claim_that_a_scale_down_retained_is_needed(self):
+        self.store({**set_with_template(replicas=0), **named_claims(0)})
+        self.store({})
+        self.check_rejected("now.db undelete %s" % tuple(stateful_set()))
+
+    def test_a_claim_that_was_deleted_twice(self):
+        second = named_claims(0, metadata={"uid": "another"})
+        target = self.store({**set_with_template(), **named_claims(0)})
+        self.store(second)
+        self.store({})
+        self.check_rejected("now.db undelete %s" % tuple(stateful_set()))
+        self.check_result("now.db undelete -n d --since=%d" % target, {**set_with_template(), **second})
+
+    def test_an_old_backup_does_not_show_that_claims_exist(self):
+        good = {**set_with_template(), **named_claims(0)}
+        self.store(good)
+        self.save("old.db")
+        for flags in *stateful_set(), "--kind=sts --rev=end":
+            self.check_rejected("old.db undelete " + flags)
+        self.store({})
+        self.check_rejected("old.db now.db undelete --kind=sts --missing-in=now.db")
+        for line, live in (("old.db undelete -n d --rev=end", {}), ("old.db undelete -n d --rev=end", named_claims(0)),
+                           ("old.db now.db undelete -n d --missing-in=now.db", {}), ("old.db now.db undelete --kind=sts --missing-in=now.db", named_claims(0))):
+            self.store(live)
+            self.check_result(line, good)
+
+    def test_a_rollback_needs_only_the_deleted_claims(self):
+        target = self.store({**set_with_template(replicas=2), **named_claims(0, 1)})
+        self.put(set_with_template(replicas=1))
+        line = "now.db undelete %s --rev=%d -o yaml" % (*stateful_set(), target)
+        self.open(line + " --out=old.yaml")
+        self.assertIn("rolls the object back; if it is deleted, omit --rev", self.notes)
+        self.delete_keys(named_claims(1))
+        self.open(line, 2)
+        self.assertIn(UNSELECTED, self.notes)
+        self.open("now.db undelete -n d --rev=%d" % target)
+        self.run_script()
+        self.assertIn("replicas: 2", self.open(line))
 
 
 class Accident(ObjectCase):

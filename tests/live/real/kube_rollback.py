@@ -325,6 +325,26 @@ def scaled_down(case: Case) -> None:
     case.apply_set(2, "Delete")
 
 
+def unselected_claims(case: Case) -> None:
+    """Alone, the StatefulSet would create empty claims.  The third claim was deleted on purpose, and stays deleted."""
+    case.apply_set(3, "Delete")
+    case.kubectl("scale sts db --replicas=2")
+    wait_for(lambda: len(case.listed("pvc")) == 2)
+    case.kubectl("create configmap conf")
+    case.save("backup.db")
+    revision = case.wait_until_idle()
+    case.expect("pvc,sts,cm")
+    case.kubectl("delete sts/db cm/conf")
+    wait_for(lambda: not case.listed("pvc,pods"))
+    for script in case.undelete("--since=%d --kind=sts,cm" % revision), case.script("undelete --rev=end --kind=sts,cm", "backup.db"):
+        case.run(script, 1, "db: left out: its claims are not selected")
+    case.wait_until_idle()
+    case.check("the new claims", case.uids("pvc"), {})
+    case.run(case.undelete("--since=%d" % revision), 0)
+    case.check_later("the claims", lambda: len(case.listed("pvc")), 2)
+    case.check_later("the images", case.images, ["db"] * 2)
+
+
 def apply_owned_set(case: Case) -> int:
     """The ConfigMap `top` owns the StatefulSet, as an operator's custom resource would.  Returns the revision."""
     case.kubectl("create configmap top")
@@ -498,7 +518,7 @@ def encrypted_set(case: Case) -> None:
     wait_for(lambda: not case.listed("pvc,pods"))
     script = undelete_without_key(case, "--since=%d" % revision)
     case.run(script, 1, "db: left out: it is encrypted", 'left out, and absent: "/registry/statefulsets/')
-    case.kubectl("apply --validate=false -f -", input=case.script("undelete --since=%d --kind=sts -o yaml" % revision).decode())
+    case.kubectl("apply --validate=false -f -", input=case.undelete("--since=%d --kind=sts -o yaml" % revision).decode())
     case.check_later("the images", case.images, ["db"] * 2)
 
 
@@ -557,8 +577,8 @@ def encrypted_claims(case: Case) -> None:
 
 STORIES = {  # by the resources that the API server encrypts
     "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
-                deleted_all, namespace, scaled_down, owned_set, replaced_owner, owner_replaced_after_backup, terminating_claims,
-                removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
+                deleted_all, namespace, scaled_down, unselected_claims, owned_set, replaced_owner, owner_replaced_after_backup,
+                terminating_claims, removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
     "statefulsets.apps": (encrypted_set,),
     "secrets,configmaps,persistentvolumeclaims,replicationcontrollers,deployments.apps,daemonsets.apps,gadgets.shop.example": (
         encrypted_workloads, encrypted_version, encrypted_claims)}

@@ -6,15 +6,17 @@
  *    Deployment would get a second set of Pods, but a paused one would stay empty without it.
  * 3. Any other object is left out unless an owner exists or returns.  The garbage collector would
  *    delete it, together with the live objects that it had adopted by then.
- * 4. An owner is left out if its claims cannot return with it, because it would create empty ones.
- *    So is a StatefulSet, which finds its claims by their names.
+ * 4. An owner is left out unless its claims exist or return with it, because it would create empty
+ *    ones.  So is a StatefulSet, which finds its claims by their names.
  * 5. A file that still has an object is older than its deletion, and cannot show that an owner exists.
  *    So a workload or custom resource from it returns only if the same run creates its owner.
+ *    Nor can it show that a claim exists, so rule 4 then requires that the claims are selected.
  *
- * Manifests have no owners, so rules 3 and 5 do not apply to them, and they omit the kinds of rule 2.
+ * Manifests have no owners, so they omit the kinds of rule 2, and rules 3 and 5 require no owner.
  */
 #include "modes/open/commands/restore_plan.h"
 
+#include "base/go/number.h"
 #include "base/names.h"
 #include "kube/object/key_path.h"
 
@@ -64,32 +66,31 @@ static void add_selected(struct owners *owners)
 	}
 }
 
-/* Appends the puts of all keys that can be objects. */
-static void list_objects(const struct store *s, int64_t revision, change_list *out)
-{
-	s->ops->list(s, (struct key_range){BYTES("/"), BYTES("0")}, revision, out);
-}
-
 /* Adds the UIDs of the target's objects that have the name of some owner, and are not terminating. */
-static void add_existing(struct owners *owners, const change_list *live)
+static void add_existing(struct owners *owners)
 {
 	const struct store *target = owners->target;
 	struct names wanted = {0};
+	change_list live = {0};
 	uint32_t ignored;
 
 	for (size_t i = 0; i < owners->plan->items.n; i++)
 		tree_each (owner, owners->plan->items.v[i].identity, "ownerReferences")
 			add_name(&wanted, bytes_of(tree_text(owner, "name")));
-	for (size_t i = 0; i < live->n && wanted.ends.n; i++) {
-		struct bytes key = target->ops->head(target, live->v[i]).key;
+	if (wanted.ends.n)
+		target->ops->list(target, (struct key_range){BYTES("/"), BYTES("0")}, INT64_MAX,
+				  &live);
+	for (size_t i = 0; i < live.n; i++) {
+		struct bytes key = target->ops->head(target, live.v[i]).key;
 		if (!names_find(&wanted, key_path_of(key).name, &ignored) ||
 		    !store_has_key(target, key))
 			continue;
-		cJSON *object = restore_read_object(target, live->v[i]);
+		cJSON *object = restore_read_object(target, live.v[i]);
 		if (object && !tree_get(object, "metadata.deletionTimestamp"))
 			add_name(&owners->uids, uid_of(tree_get(object, "metadata")));
 		cJSON_Delete(object);
 	}
+	vec_free(&live);
 	names_free(&wanted);
 }
 
@@ -110,154 +111,146 @@ static bool is_written(const struct owner *owner)
 
 /* ---- claims ---- */
 
-static void leave_out_owners(const struct owners *owners, const cJSON *metadata, const char *reason)
+/* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL. */
+struct claim_template {
+	struct restore_item *set;
+	struct buf stem;	  /* their key without the ordinal */
+	uint64_t first, replicas; /* the ordinals for which the set creates a claim */
+	int64_t created;	  /* the set's create revision */
+};
+
+struct claims {
+	const struct owners *owners;
+	VEC(struct claim_template) templates;
+	struct names selected, written; /* keys */
+};
+
+static void add_templates(struct claims *claims, struct restore_item *set)
 {
-	tree_each (reference, metadata, "ownerReferences") {
-		const struct owner *owner = find_selected(owners, reference);
-		if (is_written(owner))
-			owner->item->left_out = reason;
-	}
-}
+	const struct store *s = claims->owners->plan->store;
+	struct key_path p = key_path_of(set->last.key);
+	struct key_value kv;
 
-static void leave_out_owners_of_lost_claims(const struct owners *owners, const change_list *live)
-{
-	const struct store *target = owners->target;
-
-	for (size_t i = 0; i < owners->plan->items.n; i++) {
-		const struct restore_item *item = &owners->plan->items.v[i];
-		if (item->detached && item->left_out)
-			leave_out_owners(owners, item->identity,
-					 "it would replace its encrypted claims with empty ones; "
-					 "`undelete -o yaml` restores both");
-	}
-	for (size_t i = 0; i < live->n; i++) {
-		if (!restore_is_claim(target->ops->head(target, live->v[i]).key))
-			continue;
-		cJSON *claim = restore_read_object(target, live->v[i]);
-		if (tree_get(claim, "metadata.deletionTimestamp"))
-			leave_out_owners(owners, tree_get(claim, "metadata"),
-					 "it would replace its terminating claims with empty ones; "
-					 "when they are gone, undelete both from a new snapshot");
-		cJSON_Delete(claim);
-	}
-}
-
-static struct bytes without_ordinal(struct bytes key)
-{
-	while (key.n && key.p[key.n - 1] >= '0' && key.p[key.n - 1] <= '9')
-		key.n--;
-	return key;
-}
-
-/* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL.  If the item is a set that is not left
- * out, adds their keys without the ordinals. */
-static void add_claim_stems(const struct store *s, const struct restore_item *item,
-			    struct names *stems)
-{
-	struct key_path p = key_path_of(item->last.key);
-	struct buf key = {0};
-
-	if (item->left_out || !bytes_is(p.resource, "statefulsets"))
+	if (!set->identity || !store_read(s, set->value, &kv))
 		return;
-	cJSON *object = restore_read_object(s, item->value);
+	cJSON *object = restore_read_object(s, set->value);
 	tree_each (claim, object, "spec.volumeClaimTemplates") {
-		buf_clear(&key);
-		buf_printf(&key, "%.*spersistentvolumeclaims/%.*s/%s-%.*s-", (int)p.root.n,
+		struct claim_template t = {
+		    .set = set,
+		    .created = kv.create,
+		    .first = (uint64_t)tree_int(object, "spec.ordinals.start"),
+		    .replicas = tree_get(object, "spec.replicas")
+				    ? (uint64_t)tree_int(object, "spec.replicas")
+				    : 1};
+		buf_printf(&t.stem, "%.*spersistentvolumeclaims/%.*s/%s-%.*s-", (int)p.root.n,
 			   p.root.p, (int)p.ns.n, p.ns.p, tree_text(claim, "metadata.name"),
 			   (int)p.name.n, p.name.p);
-		add_name(stems, buf_bytes(&key));
+		vec_push(&claims->templates, t);
 	}
-	buf_free(&key);
 	cJSON_Delete(object);
 }
 
-/* Checks the sets that the target has if `existing`, and else the others.  A file that still has a set
- * cannot show that its claims have survived it, so they count as lost even if the file has them. */
-static void leave_out_sets_of_lost_claims(const struct owners *owners, bool existing)
+static void add_claim_or_set(struct claims *claims, struct restore_item *item)
 {
-	struct restore_plan *plan = owners->plan;
-	struct names lost = {0};
+	if (bytes_is(key_path_of(item->last.key).resource, "statefulsets"))
+		add_templates(claims, item);
+	if (!restore_is_claim(item->last.key))
+		return;
+	add_name(&claims->selected, item->last.key);
+	if (item->value && !item->left_out)
+		add_name(&claims->written, item->last.key);
+}
+
+/* Sets the owner's `claims_lost` unless the claim survives or returns.  A file that still has the owner
+ * cannot show that the claim has survived it, which matters unless the manifest rolls back an edit. */
+static void check_claim(const struct claims *claims, struct restore_item *owner, struct bytes key)
+{
+	const struct store *target = claims->owners->target;
+	bool exists = store_has_key(target, key);
+	bool is_certain = claims->owners->plan->replaces || !store_has_key(target, owner->last.key);
 	uint32_t ignored;
 
-	for (size_t i = 0; i < plan->items.n; i++) {
-		struct bytes key = plan->items.v[i].last.key;
-		if (plan->items.v[i].left_out && restore_is_claim(key) &&
-		    (existing || !store_has_key(owners->target, key)))
-			add_name(&lost, without_ordinal(key));
-	}
-	for (size_t i = 0; i < plan->items.n && lost.ends.n; i++) {
-		struct restore_item *item = &plan->items.v[i];
-		struct names stems = {0};
-		if (store_has_key(owners->target, item->last.key) == existing)
-			add_claim_stems(plan->store, item, &stems);
-		for (uint32_t n = 0; n < stems.ends.n; n++)
-			if (names_find(&lost, names_at(&stems, n), &ignored))
-				item->left_out =
-				    "its claims are left out, and it would create empty ones; "
-				    "when they exist, undelete it with a new snapshot";
-		names_free(&stems);
-	}
-	names_free(&lost);
+	if (exists && restore_is_terminating(target, target->ops->newest(target, key, INT64_MAX)))
+		owner->claims_lost = "it would replace its terminating claims with empty ones; "
+				     "when they are gone, undelete both from a new snapshot";
+	else if ((exists && is_certain) || names_find(&claims->written, key, &ignored))
+		return;
+	else if (names_find(&claims->selected, key, &ignored))
+		owner->claims_lost = "its claims are left out, and it would create empty ones; "
+				     "when they exist, undelete it with a new snapshot";
+	else
+		owner->claims_lost =
+		    "its claims are not selected, and it might create empty ones; select both, "
+		    "with -n NAMESPACE and a --since or --rev that precedes their deletion";
 }
 
-/* Appends the last puts of the claims that were deleted with the items, or later. */
-static void list_deleted_claims(const struct restore_plan *plan, change_list *out)
+/* A claim whose history before that revision is compacted may have existed. */
+static bool existed_at(const struct store *s, struct bytes key, int64_t revision)
 {
-	const struct store *s = plan->store;
-	struct change_cursor cursor = {.from = INT64_MAX};
+	const struct change *c = s->ops->newest(s, key, revision);
 
-	for (size_t i = 0; i < plan->items.n; i++)
-		if (plan->items.v[i].last.deleted && plan->items.v[i].last.rev.main < cursor.from)
-			cursor.from = plan->items.v[i].last.rev.main;
-	for (const struct change *c; (c = s->ops->next(s, &cursor));) {
-		struct change_head head = s->ops->head(s, c);
-		if (head.deleted && restore_is_claim(head.key) && s->ops->before(s, c))
-			vec_push(out, s->ops->before(s, c));
-	}
+	return c ? !s->ops->head(s, c).deleted : revision < s->compacted;
 }
 
-static bool has_written_owner(const struct owners *owners, const cJSON *metadata)
+/* A set needs the claims that it had in the end, and any earlier claim of one of its replicas. */
+static bool needs_claim(const struct store *s, const struct claim_template *t, struct change_head c)
 {
-	tree_each (reference, metadata, "ownerReferences")
-		if (is_written(find_selected(owners, reference)))
-			return true;
-	return false;
+	uint64_t ordinal;
+
+	if (!bytes_starts(c.key, buf_bytes(&t->stem)) ||
+	    !go_parse_uint((struct bytes){c.key.p + t->stem.n, c.key.n - t->stem.n}, 10, &ordinal,
+			   NULL))
+		return false;
+	return existed_at(s, c.key, t->set->intact_at) ||
+	       (c.rev.main >= t->created && ordinal >= t->first &&
+		ordinal - t->first < t->replicas);
 }
 
-static void warn_of_unselected_claims(const struct owners *owners)
+static void check_owners_of_claim(const struct claims *claims, const struct change *c)
+{
+	const struct store *s = claims->owners->plan->store;
+	struct change_head head = s->ops->head(s, c);
+	cJSON *claim = head.deleted ? NULL : restore_read_object(s, c);
+
+	tree_each (reference, claim, "metadata.ownerReferences") {
+		const struct owner *owner = find_selected(claims->owners, reference);
+		if (owner && existed_at(s, head.key, owner->item->intact_at))
+			check_claim(claims, owner->item, head.key);
+	}
+	for (size_t i = 0; i < claims->templates.n; i++)
+		if (needs_claim(s, &claims->templates.v[i], head))
+			check_claim(claims, claims->templates.v[i].set, head.key);
+	cJSON_Delete(claim);
+}
+
+/* Sets `claims_lost` of the items.  Every version of a claim counts, because its owners can change. */
+static void find_lost_claims(const struct owners *owners)
 {
 	const struct store *s = owners->plan->store;
-	change_list puts = {0};
-	struct names stems = {0}, selected = {0};
-	uint32_t ignored;
+	struct claims claims = {.owners = owners};
+	struct change_cursor cursor = {0};
 
+	for (size_t i = 0; i < owners->plan->items.n; i++)
+		add_claim_or_set(&claims, &owners->plan->items.v[i]);
+	for (const struct change *c; (c = s->ops->next(s, &cursor));)
+		if (restore_is_claim(s->ops->head(s, c).key))
+			check_owners_of_claim(&claims, c);
+	for (size_t i = 0; i < claims.templates.n; i++)
+		buf_free(&claims.templates.v[i].stem);
+	vec_free(&claims.templates);
+	names_free(&claims.selected);
+	names_free(&claims.written);
+}
+
+/* Applies rule 4 to the items that the target has if `existing`, and else to the others. */
+static void leave_out_owners_of_lost_claims(const struct owners *owners, bool existing)
+{
 	for (size_t i = 0; i < owners->plan->items.n; i++) {
-		const struct restore_item *item = &owners->plan->items.v[i];
-
-		add_claim_stems(s, item, &stems);
-		if (restore_is_claim(item->last.key))
-			add_name(&selected, item->last.key);
+		struct restore_item *item = &owners->plan->items.v[i];
+		if (item->claims_lost && !item->left_out &&
+		    store_has_key(owners->target, item->last.key) == existing)
+			item->left_out = item->claims_lost;
 	}
-	if (owners->plan->revision)
-		list_objects(s, owners->plan->revision, &puts);
-	else
-		list_deleted_claims(owners->plan, &puts);
-	for (size_t i = 0; i < puts.n; i++) {
-		struct bytes key = s->ops->head(s, puts.v[i]).key;
-		if (!restore_is_claim(key) || store_has_key(owners->target, key) ||
-		    names_find(&selected, key, &ignored))
-			continue;
-		cJSON *claim = restore_read_object(s, puts.v[i]);
-		if (has_written_owner(owners, tree_get(claim, "metadata")) ||
-		    names_find(&stems, without_ordinal(key), &ignored))
-			restore_plan_warn(owners->plan, key,
-					  "it is not selected, so its owner may create an empty "
-					  "claim: select both, with -n NAMESPACE");
-		cJSON_Delete(claim);
-	}
-	names_free(&stems);
-	names_free(&selected);
-	vec_free(&puts);
 }
 
 /* ---- dependents ---- */
@@ -400,24 +393,20 @@ static void require_new_owners(const struct owners *owners)
 void restore_plan_follow_owners(struct restore_plan *plan, const struct store *target)
 {
 	struct owners owners = {.plan = plan, .target = target};
-	change_list live = {0};
 
 	add_selected(&owners);
 	if (owners.selected.n) {
-		list_objects(target, INT64_MAX, &live);
-		add_existing(&owners, &live);
-		leave_out_owners_of_lost_claims(&owners, &live);
-		leave_out_sets_of_lost_claims(&owners, false);
+		add_existing(&owners);
+		find_lost_claims(&owners);
+		leave_out_owners_of_lost_claims(&owners, false);
 		follow_all(&owners);
-		/* As in rule 5, a set that may still exist does not leave out its dependents. */
-		leave_out_sets_of_lost_claims(&owners, true);
-		warn_of_unselected_claims(&owners);
+		/* As in rule 5, an owner that may still exist does not leave out its dependents. */
+		leave_out_owners_of_lost_claims(&owners, true);
 	}
 	for (size_t i = 0; i < plan->items.n; i++)
 		plan->items.v[i].family = family_of(&owners, &plan->items.v[i]);
 	if (plan->format == RESTORE_SCRIPT)
 		require_new_owners(&owners);
-	vec_free(&live);
 	names_free(&owners.uids);
 	vec_free(&owners.selected);
 }

@@ -27,7 +27,7 @@ static bool has_field(const struct store *s, const struct change *c, const char 
 	return found;
 }
 
-static bool is_terminating(const struct store *s, const struct change *c)
+bool restore_is_terminating(const struct store *s, const struct change *c)
 {
 	return has_field(s, c, "metadata.deletionTimestamp");
 }
@@ -35,7 +35,7 @@ static bool is_terminating(const struct store *s, const struct change *c)
 /* Follows the terminating versions before a change back to the first; c itself if there are none. */
 static const struct change *first_terminating(const struct store *s, const struct change *c)
 {
-	while (is_terminating(s, s->ops->before(s, c)))
+	while (restore_is_terminating(s, s->ops->before(s, c)))
 		c = s->ops->before(s, c);
 	return c;
 }
@@ -45,7 +45,8 @@ const struct change *restore_termination_start(const struct store *s, const stru
 	const struct change *first = first_terminating(s, deletion);
 
 	/* The namespace controller adds conditions once it has begun to delete. */
-	return is_terminating(s, first) && !has_field(s, first, "status.conditions") ? first : NULL;
+	return restore_is_terminating(s, first) && !has_field(s, first, "status.conditions") ? first
+											     : NULL;
 }
 
 /* The revisions of WAL entries may be estimates, but their order is exact. */
@@ -83,7 +84,13 @@ static const struct change *find_termination(const struct store *s, struct chang
 	buf_free(&key);
 	if (ns && s->ops->head(s, ns).deleted)
 		ns = last.deleted ? s->ops->before(s, ns) : NULL;
-	return is_terminating(s, ns) ? first_terminating(s, ns) : NULL;
+	return restore_is_terminating(s, ns) ? first_terminating(s, ns) : NULL;
+}
+
+static void end_before(const struct store *s, struct restore_item *item, const struct change *c)
+{
+	if (c && s->ops->head(s, c).rev.main <= item->intact_at)
+		item->intact_at = s->ops->head(s, c).rev.main - 1;
 }
 
 static void choose_version(struct restore_plan *plan, struct restore_item *item)
@@ -91,11 +98,13 @@ static void choose_version(struct restore_plan *plan, struct restore_item *item)
 	const struct store *s = plan->store;
 	const struct change *start = item->value ? find_termination(s, item->last) : NULL;
 
+	end_before(s, item, start);
 	while (start && restore_precedes(s, start, item->value) && s->ops->before(s, item->value))
 		item->value = s->ops->before(s, item->value);
-	if (is_terminating(s, item->value)) {
+	if (restore_is_terminating(s, item->value)) {
 		const struct change *first = first_terminating(s, item->value),
 				    *live = s->ops->before(s, first);
+		end_before(s, item, first);
 		item->terminating = !live;
 		item->value = live ? live : first;
 	} else if (start && restore_precedes(s, start, item->value)) {
@@ -216,6 +225,8 @@ void restore_plan_add(struct restore_plan *plan, const struct change *c)
 	struct key_value kv;
 
 	item.value = item.last.deleted ? s->ops->before(s, c) : c;
+	item.intact_at = plan->revision ? plan->revision : INT64_MAX;
+	end_before(s, &item, item.last.deleted ? c : NULL);
 	choose_version(plan, &item);
 	item.encrypted = item.value && s->ops->fetch(s, item.value, &kv) &&
 			 object_head(kv.value).form == OBJECT_ENCRYPTED;
@@ -274,7 +285,8 @@ static void require(struct restore_plan *plan, const struct store *target, struc
 			restore_plan_warn(plan, name,
 					  "restored objects need it, and it is missing: undelete "
 					  "or create it first");
-		else if (is_terminating(target, target->ops->newest(target, name, INT64_MAX)))
+		else if (restore_is_terminating(target,
+						target->ops->newest(target, name, INT64_MAX)))
 			restore_plan_warn(plan, name,
 					  "it is still terminating, so Kubernetes would delete its "
 					  "objects again: wait until it is gone");

@@ -20,13 +20,15 @@ enum restore_stage {
 struct restore_item {
 	struct change_head last;    /* the change by which the key was selected */
 	const struct change *value; /* NULL: it is compacted */
-	cJSON *identity;  /* apiVersion, uid and ownerReferences; NULL: not a readable object */
-	bool terminating; /* no version without a deletionTimestamp is left */
+	int64_t intact_at; /* the last revision before its deletion, or its namespace's, began */
+	cJSON *identity;   /* apiVersion, uid and ownerReferences; NULL: not a readable object */
+	bool terminating;  /* no version without a deletionTimestamp is left */
 	bool encrypted;
-	bool detached;	      /* a claim that is written without its ownerReferences */
-	const char *retained; /* the names of the policies that become Retain; NULL: none */
-	bool generated;	      /* it stays deleted, and is left to its controller */
-	const char *left_out; /* why it must not be restored; else NULL */
+	bool detached;		 /* a claim that is written without its ownerReferences */
+	const char *retained;	 /* the names of the policies that become Retain; NULL: none */
+	bool generated;		 /* it stays deleted, and is left to its controller */
+	const char *left_out;	 /* why it must not be restored; else NULL */
+	const char *claims_lost; /* why it would lack a claim that it needs; else NULL */
 	/* If not empty, the key of an owner that the same run of the script must create. */
 	struct bytes new_owner;
 	/* The script fails if it has not created that owner, and the item is absent. */
@@ -73,6 +75,8 @@ const struct change *restore_termination_start(const struct store *s,
 bool restore_precedes(const struct store *s, const struct change *a, const struct change *b);
 /* The caller frees the object.  NULL: c is NULL, or its value is not a readable object. */
 cJSON *restore_read_object(const struct store *s, const struct change *c);
+/* Returns true if c is the put of a readable object that has a deletionTimestamp.  c may be NULL. */
+bool restore_is_terminating(const struct store *s, const struct change *c);
 /* Returns true if the key is that of a PersistentVolumeClaim. */
 bool restore_is_claim(struct bytes key);
 

@@ -123,8 +123,7 @@ static void tell_command(struct buf *message, const struct undelete *u)
 	if (u->plan.replaces) {
 		buf_puts(message, "`kubectl replace -f ");
 		path_put_for_shell(message, u->path);
-		buf_puts(message,
-			 "` rolls the object back; if it is deleted, use `kubectl apply`\n");
+		buf_puts(message, "` rolls the object back; if it is deleted, omit --rev\n");
 		return;
 	}
 	buf_puts(message, as_yaml(u) ? "`kubectl apply -f " : "`sh ");
