@@ -378,10 +378,11 @@ class Undelete(ObjectCase):
 
     def test_unreadable_objects_that_may_need_a_rule_are_left_out(self):
         kinds = "Pod", "Job", "EndpointSlice", "ReplicaSet", "ControllerRevision", CLAIM, "PersistentVolume", "StatefulSet", "Deployment", "DaemonSet"
-        keys = [*(key_of(kind, "x") for kind in kinds), "/registry/controllers/d/x", "/registry/shop.example/widgets/d/x"]
+        keys = [*(key_of(kind, "x") for kind in kinds), "/registry/controllers/d/x", "/registry/shop.example/widgets/d/x",
+                NAMESPACE, "/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.shop.example"]
         others = [key_of(kind, "x") for kind in ("Secret", "ConfigMap", "CronJob")]
         for value, reason in ("k8s:enc:aescbc:v1:k:x", "it is encrypted"), ("k8s\0\x12\x7f", "it cannot be decoded"), ("text", "it cannot be decoded"):
-            self.check_left_out(dict.fromkeys(keys + others, value), {}, {reason: keys})
+            self.check_left_out(dict.fromkeys(keys + others, value), {}, {reason: keys}, "/ --prefix")
 
     def test_a_stateful_set_waits_for_its_unreadable_claims(self):
         db = stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": name}} for name in ("data", "log")]})

@@ -575,11 +575,35 @@ def encrypted_claims(case: Case) -> None:
     case.check_later("the images", case.images, ["db"])
 
 
+def encrypted_namespace(case: Case) -> None:
+    """Its last version is terminating.  If that returned, Kubernetes would delete the restored objects again."""
+    case.kubectl("create configmap conf")
+    revision = case.wait_until_idle()
+    case.expect("cm")
+    case.kubectl("delete namespace " + case.ns)
+    case.run(undelete_without_key(case, "--since=%d" % revision), 1, case.ns + ": left out: it is encrypted")
+    case.kubectl("create namespace " + case.ns)
+
+
+def encrypted_definition(case: Case) -> None:
+    """The same holds for a CRD, whose custom resources have returned first."""
+    define(case, "Gizmo", "v1")
+    case.apply("shop.example/v1", "Gizmo", {"name": "one"})
+    gizmos, revision = case.uids("gizmos"), case.wait_until_idle()
+    case.kubectl("delete crd gizmos.shop.example")
+    case.run(undelete_without_key(case, "--since=%d" % revision), 0)
+    case.follow("etcdscope open now.db undelete KEY", "apiextensions.k8s.io/customresourcedefinitions/gizmos.shop.example",
+                "left out: it is encrypted", False)
+    define(case, "Gizmo", "v1")
+    case.check_later("the gizmos", lambda: case.uids("gizmos"), gizmos)
+
+
 STORIES = {  # by the resources that the API server encrypts
     "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
                 deleted_all, namespace, scaled_down, unselected_claims, owned_set, replaced_owner, owner_replaced_after_backup,
                 terminating_claims, removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
     "statefulsets.apps": (encrypted_set,),
+    "namespaces,customresourcedefinitions.apiextensions.k8s.io": (encrypted_namespace, encrypted_definition),
     "secrets,configmaps,persistentvolumeclaims,replicationcontrollers,deployments.apps,daemonsets.apps,gadgets.shop.example": (
         encrypted_workloads, encrypted_version, encrypted_claims)}
 

@@ -184,15 +184,15 @@ static bool is_custom_resource(const struct key_path *path)
 }
 
 /* Returns true for the kinds that can do harm unless their value is checked.  A workload whose owner is
- * gone is deleted with the Pods that it has adopted, and a custom resource may have a removed version. */
+ * gone is deleted with the Pods that it has adopted, and a custom resource may have a removed version.
+ * A deleted Namespace or CRD was last stored as terminating, and would delete its objects again. */
 static bool must_be_read(struct bytes key)
 {
 	struct key_path path = key_path_of(key);
 
 	return is_custom_resource(&path) ||
-	       key_path_is_kind(
-		   &path,
-		   BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,sts,deploy,ds,rc"));
+	       key_path_is_kind(&path, BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,"
+					     "sts,deploy,ds,rc,ns,crd"));
 }
 
 /* Returns why the stored bytes of an object must not be restored, and cannot be edited; or NULL. */
