@@ -8,6 +8,7 @@ import unittest
 
 from scripts import SHELLS, ScriptCase, revision
 from harness import ETCDSCOPE, endpoints
+from wire import encode
 
 NAMESPACE = "/registry/namespaces/d"
 CLAIM = "PersistentVolumeClaim"
@@ -411,6 +412,15 @@ class Undelete(ObjectCase):
             self.assertEqual("db: left out: its claims are left out" in self.notes, "db" not in names)
             self.assertEqual("bind a new claim to its volume" in self.notes, not flags)
             self.assertNotIn("may restore it", self.notes)
+
+    def test_manifests_omit_a_set_whose_claim_has_a_field_of_a_later_release(self):
+        stored = b"k8s\0" + encode({1: {1: "v1", 2: CLAIM}, 2: {1: {1: "data-db-0", 3: "d", 5: "uid"}, 3: {1: "Bound", 99: "new"}}})
+        key, = named_claims(0)
+        good = {**set_with_template(), key: stored, **secret()}
+        self.assertEqual(re.findall("(?m)^  name: (.*)", self.undelete(good, {}, "-n d -o yaml")), ["s"])
+        self.assertIn("db: left out: its claims are left out", self.notes)
+        self.assertRegex(self.notes, "data-db-0: left out: .*undelete without -o")
+        self.check_restore(good, {}, {**good, key: stored.decode("latin-1")})
 
     def test_the_advice_for_an_encrypted_set_begins_with_its_claims(self):
         for flags in "-n d", "-n d -o yaml":

@@ -195,8 +195,20 @@ static bool must_be_read(struct bytes key)
 					     "sts,deploy,ds,rc,ns,crd"));
 }
 
+static bool is_decoded_in_full(const struct store *s, const struct change *put)
+{
+	struct buf note = {0};
+	struct key_value kv;
+
+	if (store_read(s, put, &kv))
+		cJSON_Delete(object_decode(kv.value, 0, &note));
+	bool is_full = !note.n;
+	buf_free(&note);
+	return is_full;
+}
+
 /* Returns why the stored bytes of an object must not be restored, and cannot be edited; or NULL. */
-static const char *find_obstacle(const struct restore_item *item, enum restore_format format)
+static const char *find_obstacle(const struct restore_plan *plan, const struct restore_item *item)
 {
 	if (!item->identity && must_be_read(item->last.key)) {
 		if (!item->encrypted)
@@ -212,9 +224,14 @@ static const char *find_obstacle(const struct restore_item *item, enum restore_f
 		return "it is encrypted, so it cannot be checked; give "
 		       "--encryption-provider-config, or create it again with kubectl";
 	}
-	if (format == RESTORE_SCRIPT && item->encrypted &&
+	if (plan->format == RESTORE_SCRIPT && item->encrypted &&
 	    (item->retained || item->detached || item->terminating))
 		return "it needs an edit, but is encrypted; `undelete -o yaml` restores it";
+	/* Manifests omit any such object, but the owner of a claim must learn of it in time. */
+	if (plan->format == RESTORE_MANIFESTS && restore_is_claim(item->last.key) &&
+	    !is_decoded_in_full(plan->store, item->value))
+		return "a manifest would lose its unknown fields; undelete without -o may restore "
+		       "it";
 	return NULL;
 }
 
@@ -235,7 +252,7 @@ void restore_plan_add(struct restore_plan *plan, const struct change *c)
 		describe_object(&item, object);
 	item.stage = restore_is_plain(&item) ? STAGE_DATA : stage_of(item.last.key, object);
 	if (store_is_object(s, item.value))
-		item.left_out = find_obstacle(&item, plan->format);
+		item.left_out = find_obstacle(plan, &item);
 	cJSON_Delete(object);
 	vec_push(&plan->items, item);
 }
