@@ -207,16 +207,10 @@ static bool is_replaced(const struct world *w, const struct call *c)
 	return term && term != c->progress.term;
 }
 
-/* A slow link delivers a write even after its client has given up. */
-static bool is_on_client_link(const struct world *w, const struct call *c)
-{
-	return c->under_way && c->due_ms >= w->now_ms && request_is_write(c->req);
-}
-
 bool why_write_is_lost(const struct world *w, const struct call *c)
 {
-	return is_replaced(w, c) && !is_on_client_link(w, c) && !forward_is_in_flight(w, c->id) &&
-	       !member_with_queued_write(w, c);
+	return is_replaced(w, c) && !write_is_on_client_link(w, c->id) &&
+	       !forward_is_in_flight(w, c->id) && !member_with_queued_write(w, c);
 }
 
 /* Tells of an attempt that has no entry yet.  It may be a retry, which can outlive the entry of an earlier one.
@@ -229,7 +223,7 @@ static bool put_pending_attempt(struct buf *out, const struct world *w, const st
 		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
 	else if (member)
 		buf_printf(out, "The write is queued on S%u, and may still be committed.", member);
-	else if (is_on_client_link(w, c))
+	else if (write_is_on_client_link(w, c->id))
 		buf_printf(out, "The write is in flight to S%u, and may still be committed.",
 			   c->at);
 	else

@@ -95,6 +95,7 @@ struct call {
 	bool parked;	     /* no member that it may ask is up */
 	bool under_way;	     /* the request is */
 	bool replied;	     /* the reply is under way */
+	uint32_t sent_life;  /* of its member, when the latest attempt was sent */
 	int64_t due_ms;	     /* when the request that is under way arrives */
 	int64_t gives_up_ms; /* request or reply is lost: when the client notices the silence of its
 				connection; 0: nothing is lost */

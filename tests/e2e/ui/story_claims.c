@@ -166,6 +166,14 @@ static bool holds_entry(const struct claim *c, unsigned number)
 	return server_last_index(world_member(c->w, number)) >= (uint64_t)c->n[1];
 }
 
+static bool a_member_counts_voters(const struct world *w, int64_t voters)
+{
+	for (unsigned i = 1; i <= w->nmembers; i++)
+		if (server_conf(world_member(w, i))->nvoters == voters)
+			return true;
+	return false;
+}
+
 /* Captures: entry, members, their count, voters, revision, description.  An earlier entry of
  * the command may have changed the voters, and a later one may have compacted the revision. */
 static bool quorum_made_revision(const struct claim *c)
@@ -175,8 +183,8 @@ static bool quorum_made_revision(const struct claim *c)
 	rest.n[2] = c->n[5];
 	memcpy(rest.text[3], c->text[6], CAPTURE_BYTES);
 	return each_named(c, c->text[2], holds_entry) && c->n[3] > c->n[4] / 2 &&
-	       (c->n[4] == world_conf(c->w)->nvoters ||
-		c->n[4] == world_conf(c->f->before)->nvoters) &&
+	       (a_member_counts_voters(c->w, c->n[4]) ||
+		a_member_counts_voters(c->f->before, c->n[4])) &&
 	       (c->text[6][0] ? entry_made_revision(&rest) : entry_wrote_revision(c, c->n[5]));
 }
 

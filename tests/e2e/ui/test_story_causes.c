@@ -1382,7 +1382,15 @@ static void a_write_on_a_slow_client_link_may_be_committed(void **state)
 	    {"net client --delay=9s; del a --endpoints=S2; wait 1", NULL, "in flight to S2",
 	     "is lost"},
 	    {"net client --delay=6s; put a 1; wait 2", LATE, "applied anyway", SENT},
-	    {"net client --delay=6s; put a 1; kill S1; wait 2", NULL, "not been committed", SENT},
+	    {"net client --delay=6s; put a 1; kill S1", NULL, "not been committed", SENT},
+	    {"net client --delay=9s; put a 1; kill S1; restart S1", NULL, "not been committed",
+	     SENT},
+	    {"net client --delay=8s; put a 1 &; wait 1; kill S1 --power; wait 5", NULL, NULL, SENT},
+	    /* The cancellation arrives together with the write. */
+	    {"net client --delay=5s; put a 1", NULL, "not been committed", SENT},
+	    /* Other clients make many requests meanwhile. */
+	    {"kube on; net client S2 --delay=90s; put a 1 --endpoints=S2; wait 90", LATE,
+	     "applied anyway", SENT},
 	    {"net client --delay=6s; put a 1; cut client S1; wait 2", NULL, NULL, SENT},
 	    {"net client --delay=6s; get a", "was slow", NULL, SENT},
 	    /* The first attempt's entry is replaced, and the client has sent a second. */

@@ -15,8 +15,25 @@ static bool is_failed_write(const struct call *c)
 	       request_is_write(c->req);
 }
 
-/* Forgets the oldest finished calls.  The commands' latest failed writes stay while their forwarded
- * proposals are in flight, so that their outcome is recorded. */
+/* A write that was sent before the client gave up still arrives and is carried out: the
+ * cancellation travels behind it on the same link. (If the member stood still, both are there when
+ * it goes on.) */
+static bool is_on_link(const struct world *w, const struct call *c)
+{
+	return c->under_way && c->at && request_is_write(c->req) && w->now_ms <= c->due_ms &&
+	       (c->state == CALL_OPEN || c->end_ms < c->due_ms) &&
+	       world_member(w, c->at)->life == c->sent_life;
+}
+
+bool write_is_on_client_link(const struct world *w, uint64_t call)
+{
+	const struct call *c = world_call(w, call);
+
+	return c && is_on_link(w, c);
+}
+
+/* Forgets the oldest finished calls.  The commands' latest failed writes stay while they are in
+ * flight, so that they arrive and their outcome is recorded. */
 static void trim(struct world *w)
 {
 	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, failed = 0;
@@ -29,8 +46,10 @@ static void trim(struct world *w)
 		const struct call *c = &w->calls.v[i];
 		bool is_old = c->state == CALL_DONE && finished-- > KEEP_FINISHED;
 		bool is_recent_failure = is_failed_write(c) && failed-- <= KEEP_FINISHED;
+		bool is_needed =
+		    is_recent_failure && (forward_is_in_flight(w, c->id) || is_on_link(w, c));
 
-		if (is_old && !(is_recent_failure && forward_is_in_flight(w, c->id)))
+		if (is_old && !is_needed)
 			stages_note_forgotten(w, &w->calls.v[i]);
 		else
 			w->calls.v[kept++] = w->calls.v[i];
@@ -124,6 +143,7 @@ static void send_request(struct world *w, struct call *c)
 
 	c->under_way = true;
 	c->due_ms = f.due_ms;
+	c->sent_life = c->at ? world_member(w, c->at)->life : 0;
 	c->replied = false;
 	if (f.lost || (c->at && !member_alive(world_member(w, c->at)))) {
 		lose(w, c, NULL);
@@ -225,13 +245,9 @@ static void note_before(struct call *c, const struct member *m)
 	c->term = m->applied_term;
 }
 
-/* A write that was sent before the client gave up still arrives and is carried out: the
- * cancellation travels behind it on the same link. (If the member stood still, both are there when
- * it goes on.) */
 static bool is_wanted(const struct world *w, const struct call *c)
 {
-	return c->state == CALL_OPEN || (c->under_way && request_is_write(c->req) &&
-					 w->now_ms == c->due_ms && c->end_ms < c->due_ms);
+	return c->state == CALL_OPEN || (w->now_ms == c->due_ms && is_on_link(w, c));
 }
 
 /* A follower sends nothing to a leader whose removal it has applied, so the network never sees the
