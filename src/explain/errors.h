@@ -77,8 +77,8 @@ struct known_error {
 
 /* Such members give the same timeouts as a broken network. */
 #define MAY_HAVE_SPLIT                                                                             \
-	"Members may also have restarted empty, or belong to different clusters; `compare` shows " \
-	"that."
+	"Members may also have restarted empty, or belong to different clusters; "                 \
+	"`etcdscope open PATH... compare` shows that."
 
 /* A read before the retry is not enough, because the first attempt can be applied after both. */
 #define SAFE_RETRY                                                                                 \
