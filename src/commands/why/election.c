@@ -82,11 +82,27 @@ static void put_member_line(struct buf *out, const struct shell *s, const struct
 	why_end_line(out);
 }
 
+static void put_store_line(struct buf *out, const struct member *m)
+{
+	size_t start = out->n;
+
+	if (m->disk.store_damaged)
+		buf_puts(out, "A fault has corrupted its store. ");
+	if (alarms_have(&m->alarms, ALARM_CORRUPT))
+		buf_puts(out, "Alarm CORRUPT is set. ");
+	if (alarms_have(&m->alarms, ALARM_NO_SPACE))
+		buf_puts(out, "Alarm NOSPACE is set. ");
+	if (out->n > start)
+		why_end_line(out);
+}
+
 void why_put_member_state(struct buf *out, const struct shell *s, unsigned member)
 {
 	const struct member *m = world_member(s->w, member);
 
 	put_member_line(out, s, m, obstacle_of(s, m));
+	if (m->raft)
+		put_store_line(out, m);
 	why_put_fault_line(out, &s->account);
 }
 

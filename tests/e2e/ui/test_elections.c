@@ -249,6 +249,24 @@ static void the_checks_accept_campaigns_that_overlap(void **state)
 
 /* ---- time travel ---- */
 
+static void a_members_state_includes_its_store_and_alarms(void **state)
+{
+	struct run run;
+
+	(void)state;
+	run_begin(&run);
+	type(&run, "put k a");
+	type(&run, "disk S3 --flip=db");
+	assert_contains(execute(&run, "why S3"), "entry 2.\nA fault has corrupted its store.\n");
+	assert_null(strstr(execute(&run, "why S2"), "corrupted"));
+	type(&run, "set quota-backend-bytes 20000");
+	type(&run, "put k b");
+	assert_contains(execute(&run, "why S1"), "\nAlarm NOSPACE is set.\n");
+	type(&run, "alarm disarm");
+	assert_null(strstr(execute(&run, "why S1"), "Alarm"));
+	run_end(&run);
+}
+
 static void put_answer(struct buf *out, struct rig *rig)
 {
 	struct command_line line = {0};
@@ -296,6 +314,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_answer_agrees_with_the_trace),
 	    cmocka_unit_test(the_checks_reject_a_wrong_cause),
 	    cmocka_unit_test(the_checks_accept_campaigns_that_overlap),
+	    cmocka_unit_test(a_members_state_includes_its_store_and_alarms),
 	    cmocka_unit_test(an_answer_is_the_same_after_going_back),
 	};
 
