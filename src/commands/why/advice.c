@@ -8,6 +8,11 @@
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/sides.h"
 
+static int seconds_up(int64_t ms)
+{
+	return (int)((ms + 999) / 1000);
+}
+
 /* Any voter with a leader serves these.  Other requests need a certain member, or all. */
 static bool needs_only_quorum(const struct request *r)
 {
@@ -153,8 +158,7 @@ void why_put_recovery(struct buf *out, const struct shell *s)
 	buf_puts(out, "After ");
 	if (active_faults_put_undo(out, &s->account.faults, s->w))
 		buf_puts(out, " and ");
-	buf_printf(out, "`wait %d`, ",
-		   (int)(ELECTION_TIMEOUTS * s->w->cfg.election_ms + 999) / 1000);
+	buf_printf(out, "`wait %d`, ", seconds_up(ELECTION_TIMEOUTS * s->w->cfg.election_ms));
 }
 
 bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned member)
@@ -300,6 +304,9 @@ void why_put_check(struct buf *out, const struct question *q, const struct comma
 	bool deletes_range = r->kind == REQ_DELETE_RANGE && r->del.range.end.n;
 	bool is_get = r->kind == REQ_RANGE && (failed == &cmd_get || failed == &cmd_grpc);
 
+	if (why_is_in_doubt(q) && write_is_on_client_link(q->w, q->c->id))
+		buf_printf(out, "`wait %d` lets the write arrive. ",
+			   seconds_up(q->c->due_ms - q->w->now_ms));
 	if (why_is_in_doubt(q) && writes_keys(r) && !deletes_range)
 		put_get(out, request_written_key(r), "` shows whether the write has taken effect.");
 	else if (is_get && !r->range.serializable && why_lacked_quorum(q->c) && q->c->arrived)
@@ -315,7 +322,7 @@ void why_put_check(struct buf *out, const struct question *q, const struct comma
 		buf_puts(out, "`show store` lists the keys and their revisions.");
 	else if (learner_will_catch_up(q))
 		buf_printf(out, "After `wait %d`, repeat the command.",
-			   (int)(q->w->cfg.election_ms + 999) / 1000);
+			   seconds_up(q->w->cfg.election_ms));
 	else if (subject_of(q->error).check)
 		buf_puts(out, subject_of(q->error).check);
 }

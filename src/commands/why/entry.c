@@ -123,16 +123,25 @@ static bool has_unwritten_entry(const struct world *w, const struct member *m, c
 	return false;
 }
 
+/* Whether m holds the write until it has a leader, or has caught up. */
+static bool has_unproposed_write(struct member *m, const struct call *c)
+{
+	const struct waiting *request = server_waiting(m, c->id);
+
+	return request && (request->phase == AWAITS_READY || request->phase == AWAITS_PROPOSE);
+}
+
 /* Returns a member in whose memory an attempt of the write waits, as during an fsync or a pause; 0 if there
  * is none.  A removed member cannot pass it on. */
 static unsigned member_with_queued_write(const struct world *w, const struct call *c)
 {
 	for (unsigned i = 1; i <= w->nmembers; i++) {
-		const struct member *m = world_member(w, i);
+		struct member *m = w->members[i - 1];
 
 		if (!m->raft || cluster_has_removed(w, m))
 			continue;
-		if (has_unsent_proposal(m, c) || has_unwritten_entry(w, m, c))
+		if (has_unproposed_write(m, c) || has_unsent_proposal(m, c) ||
+		    has_unwritten_entry(w, m, c))
 			return i;
 	}
 	return 0;

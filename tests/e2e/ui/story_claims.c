@@ -469,7 +469,16 @@ static bool has_unsent_proposal(const struct member *m, uint64_t call)
 	return false;
 }
 
-/* The member has the failed write in a message that it has not sent, or in its log but not on its disk. */
+static bool holds_request(const struct member *m, uint64_t call)
+{
+	for (size_t i = 0; i < m->waiting.n; i++)
+		if (m->waiting.v[i].call == call)
+			return true;
+	return false;
+}
+
+/* The member has the failed write as a request, in a message that it has not sent, or in its log but not on
+ * its disk. */
 static bool is_queued_write(const struct claim *c, const struct trace_record *r)
 {
 	const struct member *m = member(c, 1);
@@ -477,7 +486,7 @@ static bool is_queued_write(const struct claim *c, const struct trace_record *r)
 	if (!r->reply.response->error || (c->f->call && r->reply.call != c->f->call) ||
 	    call_is_committed(c->w, r->reply.call))
 		return false;
-	if (has_unsent_proposal(m, r->reply.call))
+	if (has_unsent_proposal(m, r->reply.call) || holds_request(m, r->reply.call))
 		return true;
 	for (uint64_t i = server_committed(m) + 1; i <= server_last_index(m); i++) {
 		const struct entry *e = server_entry(m, i);

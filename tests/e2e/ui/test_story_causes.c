@@ -1386,6 +1386,21 @@ static void a_write_on_a_slow_client_link_may_be_committed(void **state)
 	    {"net client --delay=9s; put a 1; kill S1; restart S1", NULL, "not been committed",
 	     SENT},
 	    {"net client --delay=8s; put a 1 &; wait 1; kill S1 --power; wait 5", NULL, NULL, SENT},
+	    {"net client --delay=6s; put a 1", NULL, "`wait 1` lets the write arrive. `get a`",
+	     NULL},
+	    {"net client --delay=7.5s; lease grant 9", NULL, "`wait 3` lets the write arrive",
+	     NULL},
+	    {"net client --delay=6s; put a 1; net client --reset; wait 1; get a",
+	     "It found version 1", NULL, "lets the write"},
+	    /* It arrives at a member that has no leader. */
+	    {"net client --delay=6s; put a 1 &; partition S1; wait 6", NULL, QUEUED_ON("S1"),
+	     "not been committed"},
+	    {"net client --delay=6s; put a 1 &; partition S1; wait 6; heal; wait 3", LATE,
+	     "applied anyway", SENT},
+	    {"net client --delay=6s; put a 1 &; partition S1; wait 20", NULL, "not been committed",
+	     SENT},
+	    {"net client --delay=6s; put a 1 &; partition S1; wait 20; heal; wait 3", NULL,
+	     "not been committed", LATE},
 	    /* The cancellation arrives together with the write. */
 	    {"net client --delay=5s; put a 1", NULL, "not been committed", SENT},
 	    /* Other clients make many requests meanwhile. */

@@ -71,7 +71,7 @@ static bool retries_like_etcdctl(struct world *w, uint64_t call)
 {
 	const struct call *c = client_call(w, call);
 
-	return !c || !c->outside || w->cfg.grpc_retry;
+	return c && c->state == CALL_OPEN && (!c->outside || w->cfg.grpc_retry);
 }
 
 /* etcd's client repeats a time-to-live that has timed out, and any request that ends with the code
