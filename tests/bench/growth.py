@@ -5,6 +5,7 @@ Runs each kind of script with N things (1000) and with ten times as many, with a
 Work that goes through all things for each of them takes a hundred times as long; the bound lies between.
 Processor time counts, and a case gets three tries, so a busy machine does not fail it.
 """
+import json
 import os
 import subprocess
 import sys
@@ -26,6 +27,17 @@ def transaction(n):
 def compacting(first, n, line):
     """n writes from revision `first` on, each followed by its compaction."""
     return "".join(f"{line.format(rev)}\ncompaction {rev}\n" for rev in range(first, first + n))
+
+
+def deleted_sets(n):
+    """Deletes n StatefulSets, which have three claims each."""
+    def put(kind, name, **fields):
+        value = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "uid": name}, **fields}
+        return f"put /registry/{kind.lower()}s/d/{name} '{json.dumps(value)}'\n"
+
+    spec = {"volumeClaimTemplates": [{"metadata": {"name": name}} for name in "abc"]}
+    return "".join(put("StatefulSet", f"db{i}", spec=spec) + "".join(put("PersistentVolumeClaim", f"{name}-db{i}-0") for name in "abc")
+                   for i in range(n)) + "del /registry/ --prefix\nput /registry/namespaces/d live\n"
 
 
 # name: (script of n things, a text that it prints at least n times)
@@ -72,6 +84,7 @@ CASES = {
         lambda n: "set etcd 3.5\n" + each(n, "put /k{} v") + f"del /k --prefix\ncompaction {n + 2}\n" + each(n, "put /k v"), "OK"),
     "leased keys at the prompt": (lambda n: "lease grant 600\n" + each(n, "put /k{} v --lease=1"), "OK"),
     "an informer's keys at the prompt": (lambda n: "informer /k\n" + each(n, "put /k{} v"), "PUT"),
+    "undelete of StatefulSets": (deleted_sets, 'put -- "/registry/statefulsets/'),
     "keys": (lambda n: each(n, "put /key{:07} " + "v" * 64), "OK"),
 }
 
@@ -84,6 +97,10 @@ def cost(program, name, n):
     make, word = CASES[name]
     mode = ["repl"] if name.endswith("at the prompt") else ["run", "-"]
     with tempfile.TemporaryFile("w+") as script, tempfile.TemporaryFile("w+") as out, tempfile.TemporaryDirectory() as state:
+        if name.startswith("undelete"):
+            subprocess.run([program, "run", "--check=off", "-"], input=make(n) + f"snapshot save {state}/now.db --to-host\n",
+                           text=True, stdout=subprocess.DEVNULL, check=True)
+            mode = ["open", f"{state}/now.db", "undelete", "-n", "d", "--since=1"]
         script.write("set check step\nset history on\n" + make(n))
         script.seek(0)
         child = subprocess.Popen([program, *mode], stdin=script, stdout=out, env={**os.environ, "XDG_STATE_HOME": state})

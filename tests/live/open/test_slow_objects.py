@@ -477,6 +477,12 @@ class UnselectedClaims(ObjectCase):
         self.store(named_claims(0))
         self.check_result("now.db undelete %s" % tuple(stateful_set()), {**set_with_template(), **named_claims(0)})
 
+    def test_two_sets_that_share_the_name_of_a_claim(self):
+        sets = {**stateful_set("a-db", spec={"volumeClaimTemplates": [{"metadata": {"name": "data"}}]}),
+                **stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": "data-a"}}]})}
+        self.undelete({**sets, **objects((CLAIM, "data-a-db-0", None)), **secret()}, {}, "--kind=sts,secrets")
+        self.assertCountEqual(re.findall("WARNING: (.*): left out: " + UNSELECTED, self.notes), sets)
+
     def test_a_claim_that_was_deleted_before_its_set(self):
         for spec, ordinal in ({}, 0), ({"replicas": 3}, 2), ({"replicas": 1, "ordinals": {"start": 5}}, 5):
             good = {**set_with_template(**spec), **named_claims(ordinal)}

@@ -114,14 +114,16 @@ static bool is_written(const struct owner *owner)
 /* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL. */
 struct claim_template {
 	struct restore_item *set;
-	struct buf stem;	  /* their key without the ordinal */
 	uint64_t first, replicas; /* the ordinals for which the set creates a claim */
 	int64_t created;	  /* the set's create revision */
 };
 
+typedef VEC(struct claim_template) template_list;
+
 struct claims {
 	const struct owners *owners;
-	VEC(struct claim_template) templates;
+	struct names stems;		/* the keys of the sets' claims, without the ordinals */
+	VEC(template_list) templates;	/* of each of `stems`, which two sets can share */
 	struct names selected, written; /* keys */
 };
 
@@ -129,6 +131,7 @@ static void add_templates(struct claims *claims, struct restore_item *set)
 {
 	const struct store *s = claims->owners->plan->store;
 	struct key_path p = key_path_of(set->last.key);
+	struct buf stem = {0};
 	struct key_value kv;
 
 	if (!set->identity || !store_read(s, set->value, &kv))
@@ -142,11 +145,16 @@ static void add_templates(struct claims *claims, struct restore_item *set)
 		    .replicas = tree_get(object, "spec.replicas")
 				    ? (uint64_t)tree_int(object, "spec.replicas")
 				    : 1};
-		buf_printf(&t.stem, "%.*spersistentvolumeclaims/%.*s/%s-%.*s-", (int)p.root.n,
+		buf_clear(&stem);
+		buf_printf(&stem, "%.*spersistentvolumeclaims/%.*s/%s-%.*s-", (int)p.root.n,
 			   p.root.p, (int)p.ns.n, p.ns.p, tree_text(claim, "metadata.name"),
 			   (int)p.name.n, p.name.p);
-		vec_push(&claims->templates, t);
+		uint32_t number = add_name(&claims->stems, buf_bytes(&stem));
+		if (number == claims->templates.n)
+			vec_push(&claims->templates, (template_list){0});
+		vec_push(&claims->templates.v[number], t);
 	}
+	buf_free(&stem);
 	cJSON_Delete(object);
 }
 
@@ -193,17 +201,29 @@ static bool existed_at(const struct store *s, struct bytes key, int64_t revision
 }
 
 /* A set needs the claims that it had in the end, and any earlier claim of one of its replicas. */
-static bool needs_claim(const struct store *s, const struct claim_template *t, struct change_head c)
+static bool needs_claim(const struct store *s, const struct claim_template *t, struct change_head c,
+			uint64_t ordinal)
 {
-	uint64_t ordinal;
-
-	if (!bytes_starts(c.key, buf_bytes(&t->stem)) ||
-	    !go_parse_uint((struct bytes){c.key.p + t->stem.n, c.key.n - t->stem.n}, 10, &ordinal,
-			   NULL))
-		return false;
 	return existed_at(s, c.key, t->set->intact_at) ||
 	       (c.rev.main >= t->created && ordinal >= t->first &&
 		ordinal - t->first < t->replicas);
+}
+
+static void check_sets_of_claim(const struct claims *claims, struct change_head c)
+{
+	struct bytes stem = c.key;
+	uint64_t ordinal;
+	uint32_t number;
+
+	while (stem.n && stem.p[stem.n - 1] != '-')
+		stem.n--;
+	if (!names_find(&claims->stems, stem, &number) ||
+	    !go_parse_uint((struct bytes){c.key.p + stem.n, c.key.n - stem.n}, 10, &ordinal, NULL))
+		return;
+	const template_list *list = &claims->templates.v[number];
+	for (size_t i = 0; i < list->n; i++)
+		if (needs_claim(claims->owners->plan->store, &list->v[i], c, ordinal))
+			check_claim(claims, list->v[i].set, c.key);
 }
 
 static void check_owners_of_claim(const struct claims *claims, const struct change *c)
@@ -217,9 +237,7 @@ static void check_owners_of_claim(const struct claims *claims, const struct chan
 		if (owner && existed_at(s, head.key, owner->item->intact_at))
 			check_claim(claims, owner->item, head.key);
 	}
-	for (size_t i = 0; i < claims->templates.n; i++)
-		if (needs_claim(s, &claims->templates.v[i], head))
-			check_claim(claims, claims->templates.v[i].set, head.key);
+	check_sets_of_claim(claims, head);
 	cJSON_Delete(claim);
 }
 
@@ -236,8 +254,9 @@ static void find_lost_claims(const struct owners *owners)
 		if (restore_is_claim(s->ops->head(s, c).key))
 			check_owners_of_claim(&claims, c);
 	for (size_t i = 0; i < claims.templates.n; i++)
-		buf_free(&claims.templates.v[i].stem);
+		vec_free(&claims.templates.v[i]);
 	vec_free(&claims.templates);
+	names_free(&claims.stems);
 	names_free(&claims.selected);
 	names_free(&claims.written);
 }
