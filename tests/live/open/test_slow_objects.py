@@ -15,6 +15,7 @@ CLAIM = "PersistentVolumeClaim"
 TERMINATING = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 NOT_NEW = "this run has not created its owner"
 UNSELECTED = "its claims are not selected"
+STILL_TERMINATING = "its namespace or CRD is still terminating"
 AES_KEY = bytes(range(32))
 UNREADABLE_CLAIM = {"/registry/persistentvolumeclaims/d/data-db-0": "k8s:enc:aescbc:v1:k:x"}
 
@@ -377,6 +378,29 @@ class Undelete(ObjectCase):
         self.check_left_out({**set_with_template(), **named_claims(0)}, named_claims(0, metadata=TERMINATING),
                             {"it would replace its terminating claims": stateful_set()})
 
+    def test_the_objects_of_a_terminating_namespace_wait_until_it_is_gone(self):
+        good = {**namespace(), **secret("a"), **secret("b")}
+        target = self.store(good)
+        self.put(namespace(**TERMINATING))
+        self.etcd.ctl("compact", "--physical", str(target + 1))
+        self.delete_keys(secret("a"))
+        for flags, keys in ("--since=1", secret("a")), ("--rev=start", good):
+            self.assertEqual(self.open("now.db undelete -n d " + flags, 2), "")
+            self.assertCountEqual(re.findall("WARNING: (.*): left out: " + STILL_TERMINATING, self.notes), keys)
+            self.assertIn("\n  name: a\n", self.open("now.db undelete -n d -o yaml " + flags))
+        self.save("old.db")
+        self.etcd.ctl("compact", "--physical", str(self.store({})))
+        self.open("old.db now.db undelete -n d --rev=start --missing-in=now.db")
+        self.assertEqual(self.run_script()[-1].keys(), good.keys())
+        self.assertNotIn("deletionTimestamp", self.state()[NAMESPACE])
+
+    def test_the_objects_of_a_terminating_definition_are_left_out(self):
+        definition, = objects(("CustomResourceDefinition", "crd", None), metadata=TERMINATING).values()
+        widget = {"/registry/shop.example/widgets/d/w": value for value in objects(("Widget", "w", None)).values()}
+        child = objects(("ConfigMap", "conf", "w"))
+        self.check_left_out({**widget, **child}, {"/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.shop.example": definition},
+                            {STILL_TERMINATING: widget, "its owner is left out": child})
+
     def test_unreadable_objects_that_may_need_a_rule_are_left_out(self):
         kinds = "Pod", "Job", "EndpointSlice", "ReplicaSet", "ControllerRevision", CLAIM, "PersistentVolume", "StatefulSet", "Deployment", "DaemonSet"
         keys = [*(key_of(kind, "x") for kind in kinds), "/registry/controllers/d/x", "/registry/shop.example/widgets/d/x",
@@ -496,7 +520,7 @@ class UnselectedClaims(ObjectCase):
         for terminating in objects(("Widget", "db", None), metadata=TERMINATING), namespace(**TERMINATING):
             self.store({**namespace(), **owner, **claims("db")})
             self.put(terminating)
-            self.delete_keys([*claims("db"), *owner])
+            self.delete_keys([*claims("db"), *owner, *terminating])
             self.check_rejected("now.db undelete %s" % tuple(owner))
 
     def test_a_claim_that_a_scale_down_deleted_stays_deleted(self):
@@ -598,7 +622,6 @@ class Accident(ObjectCase):
         self.put(namespace(**TERMINATING))
         self.delete_keys(secret())
         self.open("now.db undelete -n d", 2)
-        self.assertIn("still terminating", self.notes)
         self.delete_keys(namespace())
         self.open("now.db undelete -n d --kind=secrets", 2)
         self.open("now.db undelete -n d")

@@ -409,6 +409,22 @@ def terminating_claims(case: Case) -> None:
     case.check_later("the images", case.images, ["db"] * 2)
 
 
+def terminating_namespace(case: Case) -> None:
+    """A finalizer holds the namespace, whose controller would delete the restored objects again."""
+    case.kubectl("create configmap conf")
+    case.apply("v1", "ConfigMap", {"name": "held", "finalizers": ["shop.example/hold"]})
+    revision = case.wait_until_idle()
+    case.expect("cm")
+    case.kubectl("delete --wait=false namespace " + case.ns)
+    wait_for(lambda: not case.uids("cm"))
+    case.save("terminating.db")
+    case.follow("etcdscope open terminating.db undelete KEY", "configmaps/%s/conf" % case.ns, "is still terminating", False)
+    case.kubectl('patch configmap held --type=merge -p {"metadata":{"finalizers":null}}')
+    wait_for(lambda: not kubectl("get namespace " + case.ns))
+    case.save()
+    case.run(case.script("undelete --rev=%d --missing-in=now.db" % revision, "terminating.db now.db"), 0)
+
+
 def pruned_replica_set(case: Case) -> None:
     """In the backup it has two replicas."""
     case.apply_web()
@@ -601,7 +617,8 @@ def encrypted_definition(case: Case) -> None:
 STORIES = {  # by the resources that the API server encrypts
     "secrets": (spoiled_config, new_image, storage_version, scaled_up, replaced_pods, old_autoscaler, deleted_file, deleted_in_foreground,
                 deleted_all, namespace, scaled_down, unselected_claims, owned_set, replaced_owner, owner_replaced_after_backup,
-                terminating_claims, removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk, large, corrupt_set),
+                terminating_claims, terminating_namespace, removed_version, pruned_replica_set, old_backup, retained_volume, moved_disk,
+                large, corrupt_set),
     "statefulsets.apps": (encrypted_set,),
     "namespaces,customresourcedefinitions.apiextensions.k8s.io": (encrypted_namespace, encrypted_definition),
     "secrets,configmaps,persistentvolumeclaims,replicationcontrollers,deployments.apps,daemonsets.apps,gadgets.shop.example": (

@@ -181,7 +181,7 @@ def main():
     cleanup.enter_context(Kubelet())
     applications = undelete_applications(m)
 
-    for script in undelete(m.name, "-n scripted"), undelete("terminating.db", "-n late --rev=end"):
+    for script in undelete(m.name, "-n scripted"), undelete("terminating.db " + m.name, "-n late --rev=end --missing-in=" + m.name):
         run("sh", "-s", "--", "--endpoints", m.url, text=script)
     for selection in "-n applied", "--kind=crd --since=1":
         run("kubectl", "--kubeconfig=config", "--cache-dir=cache", "apply", "-f", "-", text=undelete(m.name, selection + " -o yaml"))

@@ -290,49 +290,64 @@ static bool put_definition_key(struct buf *out, struct key_path p)
 	return true;
 }
 
-/* `covered` has the keys that are restored, or were checked. */
-static void require(struct restore_plan *plan, const struct store *target, struct names *covered,
+/* The keys of namespaces and CRDs. */
+struct containers {
+	const struct store *target;
+	struct names covered; /* those that are restored, or were checked */
+	struct names terminating;
+};
+
+static void require(struct restore_plan *plan, struct restore_item *item, struct containers *c,
 		    struct buf *key)
 {
-	size_t known = covered->ends.n;
+	size_t known = c->covered.ends.n;
 	struct bytes name = buf_bytes(key);
+	uint32_t ignored;
 
-	if (names_add(covered, name, bytes_hash(name)) == known) {
-		if (!store_has_key(target, name))
+	if (names_add(&c->covered, name, bytes_hash(name)) == known) {
+		if (!store_has_key(c->target, name))
 			restore_plan_warn(plan, name,
 					  "restored objects need it, and it is missing: undelete "
 					  "or create it first");
-		else if (restore_is_terminating(target,
-						target->ops->newest(target, name, INT64_MAX)))
-			restore_plan_warn(plan, name,
-					  "it is still terminating, so Kubernetes would delete its "
-					  "objects again: wait until it is gone");
+		else if (restore_is_terminating(c->target,
+						c->target->ops->newest(c->target, name, INT64_MAX)))
+			names_add(&c->terminating, name, bytes_hash(name));
 	}
+	/* A manifest is harmless, because the API server rejects it during the termination. */
+	if (plan->format == RESTORE_SCRIPT && names_find(&c->terminating, name, &ignored))
+		item->left_out = "its namespace or CRD is still terminating, and would delete it "
+				 "again; keep this file, and when that is gone, undelete from a "
+				 "new snapshot, or name one in --missing-in and give --rev";
 	buf_clear(key);
 }
 
 void restore_plan_check(struct restore_plan *plan, const struct store *target)
 {
-	struct names covered = {0};
+	struct containers containers = {.target = target};
 	struct buf key = {0};
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		struct bytes name = plan->items.v[i].last.key;
 		if (plan->items.v[i].value && !store_has_key(target, name))
-			names_add(&covered, name, bytes_hash(name));
+			names_add(&containers.covered, name, bytes_hash(name));
 	}
 	for (size_t i = 0; i < plan->items.n; i++) {
-		struct key_path p = key_path_of(plan->items.v[i].last.key);
-		if (restore_is_plain(&plan->items.v[i]))
+		struct restore_item *item = &plan->items.v[i];
+		struct key_path p = key_path_of(item->last.key);
+		if (restore_is_plain(item))
 			continue;
-		if (p.ns.n) {
-			put_namespace_key(&key, plan->items.v[i].last.key);
-			require(plan, target, &covered, &key);
-		}
+		/* A Namespace waits too, because it must not return before its objects. */
+		if (p.ns.n)
+			put_namespace_key(&key, item->last.key);
+		else if (item->stage == STAGE_NAMESPACE)
+			buf_put_bytes(&key, item->last.key);
+		if (key.n)
+			require(plan, item, &containers, &key);
 		if (put_definition_key(&key, p))
-			require(plan, target, &covered, &key);
+			require(plan, item, &containers, &key);
 	}
-	names_free(&covered);
+	names_free(&containers.covered);
+	names_free(&containers.terminating);
 	buf_free(&key);
 }
 

@@ -57,8 +57,9 @@ struct restore_plan {
 
 /* Adds a key by its deletion, or by a put. */
 void restore_plan_add(struct restore_plan *plan, const struct change *c);
-/* Warns of missing namespaces and CRDs.  `target` is the store that the items will be written to, as
- * far as it is known. */
+/* Warns of missing namespaces and CRDs, and leaves the objects of terminating ones out of a script.
+ * `target` is the store that the items will be written to, as far as it is known.  Call it before
+ * restore_plan_follow_owners. */
 void restore_plan_check(struct restore_plan *plan, const struct store *target);
 /* Leaves out the custom resources whose version their CRD in `target` lacks.  Call it before
  * restore_plan_follow_owners, and only for a script. */

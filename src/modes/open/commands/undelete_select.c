@@ -160,8 +160,8 @@ void undelete_select(struct undelete *u)
 		select_deleted(u);
 	if (u->plan.format == RESTORE_SCRIPT)
 		restore_plan_check_versions(&u->plan, &u->target);
-	restore_plan_follow_owners(&u->plan, &u->target);
 	restore_plan_check(&u->plan, &u->target);
+	restore_plan_follow_owners(&u->plan, &u->target);
 }
 
 bool undelete_is_guess(const struct undelete *u)
