@@ -501,6 +501,22 @@ class UnselectedClaims(ObjectCase):
         self.store(named_claims(0))
         self.check_result("now.db undelete %s" % tuple(stateful_set()), {**set_with_template(), **named_claims(0)})
 
+    def test_the_owner_of_a_set_needs_its_claims(self):
+        def owned_set(replicas):
+            return objects(("StatefulSet", "set", "db"), spec={"replicas": replicas, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]})
+
+        owner, kept, removed = objects(("Widget", "db", None)), objects((CLAIM, "data-set-0", None)), objects((CLAIM, "data-set-1", None))
+        self.store({**owner, **owned_set(2), **kept, **removed})
+        self.put(owned_set(1))
+        self.delete_keys(removed)
+        since = revision(self.etcd) + 1
+        self.delete_keys({**owner, **owned_set(1)})
+        self.open("now.db undelete %s" % tuple(owner))
+        self.delete_keys(kept)
+        for flags in *owner, "-n d --exclude=pvc --since=%d" % since:
+            self.check_rejected("now.db undelete " + flags)
+        self.check_result("now.db undelete -n d --since=%d" % since, {**owner, **owned_set(1), **kept})
+
     def test_two_sets_that_share_the_name_of_a_claim(self):
         sets = {**stateful_set("a-db", spec={"volumeClaimTemplates": [{"metadata": {"name": "data"}}]}),
                 **stateful_set(spec={"volumeClaimTemplates": [{"metadata": {"name": "data-a"}}]})}

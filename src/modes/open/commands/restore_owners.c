@@ -7,7 +7,8 @@
  * 3. Any other object is left out unless an owner exists or returns.  The garbage collector would
  *    delete it, together with the live objects that it had adopted by then.
  * 4. An owner is left out unless its claims exist or return with it, because it would create empty
- *    ones.  So is a StatefulSet, which finds its claims by their names.
+ *    ones.  So is a StatefulSet, which finds its claims by their names, and its owner, which
+ *    would create the set again.
  * 5. A file that still has an object is older than its deletion, and cannot show that an owner exists.
  *    So a workload or custom resource from it returns only if the same run creates its owner.
  *    Nor can it show that a claim exists, so rule 4 then requires that the claims are selected.
@@ -113,9 +114,9 @@ static bool is_written(const struct owner *owner)
 
 /* The claims of a StatefulSet are named TEMPLATE-SET-ORDINAL. */
 struct claim_template {
-	struct restore_item *set;
-	uint64_t first, replicas; /* the ordinals for which the set creates a claim */
-	int64_t created;	  /* the set's create revision */
+	struct restore_item *owner; /* the set, or its owner */
+	uint64_t first, replicas;   /* the ordinals for which the set creates a claim */
+	int64_t created;	    /* the set's create revision */
 };
 
 typedef VEC(struct claim_template) template_list;
@@ -127,19 +128,25 @@ struct claims {
 	struct names selected, written; /* keys */
 };
 
-static void add_templates(struct claims *claims, struct restore_item *set)
+static bool is_set(struct bytes key)
+{
+	return bytes_is(key_path_of(key).resource, "statefulsets");
+}
+
+static void add_templates(struct claims *claims, struct restore_item *owner,
+			  const struct change *set)
 {
 	const struct store *s = claims->owners->plan->store;
-	struct key_path p = key_path_of(set->last.key);
+	struct key_path p = key_path_of(s->ops->head(s, set).key);
 	struct buf stem = {0};
 	struct key_value kv;
 
-	if (!set->identity || !store_read(s, set->value, &kv))
+	if (!store_read(s, set, &kv))
 		return;
-	cJSON *object = restore_read_object(s, set->value);
+	cJSON *object = restore_read_object(s, set);
 	tree_each (claim, object, "spec.volumeClaimTemplates") {
 		struct claim_template t = {
-		    .set = set,
+		    .owner = owner,
 		    .created = kv.create,
 		    .first = (uint64_t)tree_int(object, "spec.ordinals.start"),
 		    .replicas = tree_get(object, "spec.replicas")
@@ -160,13 +167,28 @@ static void add_templates(struct claims *claims, struct restore_item *set)
 
 static void add_claim_or_set(struct claims *claims, struct restore_item *item)
 {
-	if (bytes_is(key_path_of(item->last.key).resource, "statefulsets"))
-		add_templates(claims, item);
+	if (item->identity && is_set(item->last.key))
+		add_templates(claims, item, item->value);
 	if (!restore_is_claim(item->last.key))
 		return;
 	add_name(&claims->selected, item->last.key);
 	if (item->value && !item->left_out)
 		add_name(&claims->written, item->last.key);
+}
+
+/* The set need not be selected.  Only the version that its owner had in the end counts. */
+static void add_owners_of_set(struct claims *claims, const struct change *set)
+{
+	const struct store *s = claims->owners->plan->store;
+	struct change_head head = s->ops->head(s, set);
+	cJSON *object = head.deleted ? NULL : restore_read_object(s, set);
+
+	tree_each (reference, object, "metadata.ownerReferences") {
+		const struct owner *owner = find_selected(claims->owners, reference);
+		if (owner && s->ops->newest(s, head.key, owner->item->intact_at) == set)
+			add_templates(claims, owner->item, set);
+	}
+	cJSON_Delete(object);
 }
 
 /* Sets the owner's `claims_lost` unless the claim survives or returns.  A file that still has the owner
@@ -204,7 +226,7 @@ static bool existed_at(const struct store *s, struct bytes key, int64_t revision
 static bool needs_claim(const struct store *s, const struct claim_template *t, struct change_head c,
 			uint64_t ordinal)
 {
-	return existed_at(s, c.key, t->set->intact_at) ||
+	return existed_at(s, c.key, t->owner->intact_at) ||
 	       (c.rev.main >= t->created && ordinal >= t->first &&
 		ordinal - t->first < t->replicas);
 }
@@ -223,7 +245,7 @@ static void check_sets_of_claim(const struct claims *claims, struct change_head 
 	const template_list *list = &claims->templates.v[number];
 	for (size_t i = 0; i < list->n; i++)
 		if (needs_claim(claims->owners->plan->store, &list->v[i], c, ordinal))
-			check_claim(claims, list->v[i].set, c.key);
+			check_claim(claims, list->v[i].owner, c.key);
 }
 
 static void check_owners_of_claim(const struct claims *claims, const struct change *c)
@@ -250,6 +272,10 @@ static void find_lost_claims(const struct owners *owners)
 
 	for (size_t i = 0; i < owners->plan->items.n; i++)
 		add_claim_or_set(&claims, &owners->plan->items.v[i]);
+	for (const struct change *c; (c = s->ops->next(s, &cursor));)
+		if (is_set(s->ops->head(s, c).key))
+			add_owners_of_set(&claims, c);
+	cursor = (struct change_cursor){0};
 	for (const struct change *c; (c = s->ops->next(s, &cursor));)
 		if (restore_is_claim(s->ops->head(s, c).key))
 			check_owners_of_claim(&claims, c);
