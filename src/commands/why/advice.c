@@ -304,7 +304,8 @@ void why_put_check(struct buf *out, const struct question *q, const struct comma
 	bool deletes_range = r->kind == REQ_DELETE_RANGE && r->del.range.end.n;
 	bool is_get = r->kind == REQ_RANGE && (failed == &cmd_get || failed == &cmd_grpc);
 
-	if (why_is_in_doubt(q) && write_is_on_client_link(q->w, q->c->id))
+	if (why_is_in_doubt(q) && q->c->due_ms > q->w->now_ms &&
+	    write_is_on_client_link(q->w, q->c->id))
 		buf_printf(out, "`wait %d` lets the write arrive. ",
 			   seconds_up(q->c->due_ms - q->w->now_ms));
 	if (why_is_in_doubt(q) && writes_keys(r) && !deletes_range)

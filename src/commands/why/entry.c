@@ -123,12 +123,12 @@ static bool has_unwritten_entry(const struct world *w, const struct member *m, c
 	return false;
 }
 
-/* Whether m holds the write until it has a leader, or has caught up. */
+/* Whether m holds the write until it has a leader. */
 static bool has_unproposed_write(struct member *m, const struct call *c)
 {
 	const struct waiting *request = server_waiting(m, c->id);
 
-	return request && (request->phase == AWAITS_READY || request->phase == AWAITS_PROPOSE);
+	return request && request->phase == AWAITS_PROPOSE;
 }
 
 /* Returns a member in whose memory an attempt of the write waits, as during an fsync or a pause; 0 if there

@@ -476,6 +476,9 @@ struct obstacle call_obstacle(const struct world *w, const struct call *c);
 /* What keeps a member from completing writes and linearizable reads now.  A latency counts only if
  * it could explain a wait of waited_ms. */
 struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t waited_ms);
+/* Returns whether the client's link carries the call's write to a process that can still receive it.  The
+ * client may have given up. */
+bool write_is_on_client_link(const struct world *w, uint64_t call);
 /* May a client make the request again without harm, if it does not know what became of it? */
 bool retry_is_safe(const struct request *req);
 /* Returns the watcher or relay; NULL if there is none of that number. */

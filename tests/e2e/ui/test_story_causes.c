@@ -1401,6 +1401,11 @@ static void a_write_on_a_slow_client_link_may_be_committed(void **state)
 	     SENT},
 	    {"net client --delay=6s; put a 1 &; partition S1; wait 20; heal; wait 3", NULL,
 	     "not been committed", LATE},
+	    /* A member that has not caught up since its start never proposes it. */
+	    {"partition S1; kill S1; restart S1; net client --delay=6s; put a 1 --endpoints=S1; "
+	     "wait 2",
+	     NULL, "not been committed", SENT},
+	    {"net client --delay=6s; put a 1; pause S1; wait 1", NULL, NULL, "`wait 0`"},
 	    /* The cancellation arrives together with the write. */
 	    {"net client --delay=5s; put a 1", NULL, "not been committed", SENT},
 	    /* Other clients make many requests meanwhile. */
@@ -1408,6 +1413,9 @@ static void a_write_on_a_slow_client_link_may_be_committed(void **state)
 	     "applied anyway", SENT},
 	    {"net client --delay=6s; put a 1; cut client S1; wait 2", NULL, NULL, SENT},
 	    {"net client --delay=6s; get a", "was slow", NULL, SENT},
+	    {"kube on; grpc-proxy start --endpoints=S2; net client S2 --delay=90s; put a 1 "
+	     "--endpoints=P1; wait 90; get a",
+	     "It found version 1", NULL, NULL},
 	    /* The first attempt's entry is replaced, and the client has sent a second. */
 	    {RESENT "lease grant 20", "in flight to S2", SENT, "never be committed"},
 	    {RESENT "lease grant 20; wait 2", "committed after all", "applied anyway", "is lost"},

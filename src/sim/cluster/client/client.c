@@ -32,13 +32,14 @@ bool write_is_on_client_link(const struct world *w, uint64_t call)
 	return c && is_on_link(w, c);
 }
 
-/* Forgets the oldest finished calls.  The commands' latest failed writes stay while they are in
- * flight, so that they arrive and their outcome is recorded. */
+/* Forgets the oldest finished calls.  A write stays until it arrives.  The commands' latest failed
+ * writes also stay while their forwarded proposals are in flight, so that their outcome is recorded. */
 static void trim(struct world *w)
 {
 	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, failed = 0;
 
-	if (w->calls.n < MOST_CALLS || finished < open)
+	/* A pass must be able to free many calls.  Each write on a link has work in `later`. */
+	if (w->calls.n < MOST_CALLS || finished < open || finished < 2 * w->later.n)
 		return;
 	for (size_t i = 0; i < w->calls.n; i++)
 		failed += is_failed_write(&w->calls.v[i]);
@@ -47,7 +48,7 @@ static void trim(struct world *w)
 		bool is_old = c->state == CALL_DONE && finished-- > KEEP_FINISHED;
 		bool is_recent_failure = is_failed_write(c) && failed-- <= KEEP_FINISHED;
 		bool is_needed =
-		    is_recent_failure && (forward_is_in_flight(w, c->id) || is_on_link(w, c));
+		    is_on_link(w, c) || (is_recent_failure && forward_is_in_flight(w, c->id));
 
 		if (is_old && !is_needed)
 			stages_note_forgotten(w, &w->calls.v[i]);

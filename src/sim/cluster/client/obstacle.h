@@ -34,8 +34,5 @@ void obstacle_note_drop(struct world *w, unsigned from, unsigned to, const struc
 /* Returns whether the network carries a proposal of the call with that ID.  It may be that of an earlier
  * attempt, whereas the call records only its latest. */
 bool forward_is_in_flight(const struct world *w, uint64_t call);
-/* Returns whether the client's link carries the call's write to a process that can still receive it.  The
- * client may have given up. */
-bool write_is_on_client_link(const struct world *w, uint64_t call);
 
 #endif

@@ -67,6 +67,7 @@ int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e)
 	return c->tries % (c->nasked / 2 + 1u) ? 0 : PAUSE_MS;
 }
 
+/* A client that has given up repeats nothing. */
 static bool retries_like_etcdctl(struct world *w, uint64_t call)
 {
 	const struct call *c = client_call(w, call);
