@@ -89,6 +89,13 @@ static bool watch_lives(const struct trial *t)
 	       k->cancel_compact > most_applied_member(t->before)->store.compact_rev;
 }
 
+static bool write_has_arrived(const struct trial *t)
+{
+	const struct call *call = world_call(t->before, t->sh->explanation.call);
+
+	return !call || call->due_ms <= t->sh->w->now_ms;
+}
+
 static bool has_leader(const struct trial *t)
 {
 	return sim_has_leader(t->sh->w);
@@ -128,6 +135,7 @@ static const struct {
 } promises[] = {
     {"a new request can succeed", request_succeeds},
     {"starts the watch again", watch_lives},
+    {"lets the write arrive", write_has_arrived},
     {"renews it again", NULL},
     {"Undo the faults with ", has_no_fault},
     {"`wait leader`", has_leader},

@@ -179,13 +179,14 @@ static bool a_member_counts_voters(const struct world *w, int64_t voters)
 static bool quorum_made_revision(const struct claim *c)
 {
 	struct claim rest = *c;
+	bool is_compacted = !c->text[6][0] && c->n[5] <= c->f->compact_rev;
 
 	rest.n[2] = c->n[5];
 	memcpy(rest.text[3], c->text[6], CAPTURE_BYTES);
 	return each_named(c, c->text[2], holds_entry) && c->n[3] > c->n[4] / 2 &&
 	       (a_member_counts_voters(c->w, c->n[4]) ||
 		a_member_counts_voters(c->f->before, c->n[4])) &&
-	       (c->text[6][0] ? entry_made_revision(&rest) : entry_wrote_revision(c, c->n[5]));
+	       (is_compacted ? entry_wrote_revision(c, c->n[5]) : entry_made_revision(&rest));
 }
 
 static bool revision_has_content(const struct claim *c)
@@ -473,7 +474,7 @@ static bool holds_request(const struct member *m, uint64_t call)
 {
 	for (size_t i = 0; i < m->waiting.n; i++)
 		if (m->waiting.v[i].call == call)
-			return true;
+			return m->was_ready;
 	return false;
 }
 

@@ -8,7 +8,8 @@
 struct step_facts {
 	const struct world *before, *after;
 	const char *output;
-	uint32_t command; /* its number in the shell, which its calls carry */
+	int64_t compact_rev; /* at the command's end, also while `after` is a replayed state */
+	uint32_t command;    /* its number in the shell, which its calls carry */
 	/* The failed request that a sentence is about; 0: any that has failed during the command. */
 	uint64_t call;
 	/* A count may leave out the command's own watcher, or the client that a heading of `why` names. */

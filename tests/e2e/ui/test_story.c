@@ -537,11 +537,13 @@ static void type_and_check(struct session_check *s, const char *command)
 	struct step_facts facts = {.before = before->w,
 				   .after = player_world(s->rig.p),
 				   .output = buf_str(&out),
+				   .compact_rev = newest(player_world(s->rig.p))->store.compact_rev,
 				   .command = start->number,
 				   .omits_one_result = start->watcher != 0};
 
 	/* Leaving the middle of a command adds inputs, even if the typed one is then rejected. */
-	if (player_shell(s->rig.p)->commands != before->commands && start->row == line.row) {
+	if (player_shell(s->rig.p)->commands != before->commands &&
+	    (!is_inside || start->row == line.row)) {
 		buf_printf(&s->typed, "; %s", command);
 		rig_draw(&s->rig, COLUMNS, ROWS);
 		check_texts(s, command, is_inside ? NULL : &facts);
@@ -836,6 +838,12 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	      "member remove S2", "member add S4 --peer-urls=http://127.0.0.1:42380",
 	      "member add S4 --peer-urls=http://127.0.0.1:42380"},
 	     "An earlier request has added a member"},
+	    {3,
+	     {"net client S2 --delay=7.5s", "put a 1 --endpoints=S2"},
+	     "`wait 3` lets the write arrive"},
+	    {3,
+	     {"net client S1 --delay=6s", "put a 1 &", "partition S1", "wait 6"},
+	     "The write is queued on S1"},
 	    {3, {"compact 3"}, "revision 3 does not exist yet"},
 	};
 
