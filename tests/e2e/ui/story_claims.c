@@ -1194,17 +1194,22 @@ static bool is_candidate(const struct claim *c)
 
 static bool follows_leader_with_check_quorum(const struct claim *c)
 {
-	return c->w->cfg.check_quorum && raft_lead(member(c, 1)->raft);
+	return c->w->cfg.check_quorum && member(c, 1)->raft && raft_lead(member(c, 1)->raft);
 }
 
 static bool has_voted_or_has_leader(const struct claim *c)
 {
-	return raft_vote(member(c, 1)->raft) || raft_lead(member(c, 1)->raft);
+	const struct raft *own = member(c, 1)->raft;
+
+	return own && (raft_vote(own) || raft_lead(own));
 }
 
 static bool has_newer_log_than_another(const struct claim *c)
 {
 	const struct raft *own = member(c, 1)->raft;
+
+	if (!own)
+		return false;
 	uint64_t last = raft_last_index(own);
 
 	for (unsigned i = 1; i <= c->w->nmembers; i++) {
@@ -1952,6 +1957,8 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 	    "(S. (was|had|could|entered|exited|continues)|"
 	    "S. forwarded .* (was|had|led|went|dropped) |The link .* was |TCP had |After a start)";
 	static const char keep_alive[] = "(A later keep-alive|The client gave up lease)";
+	static const char moment[] =
+	    "((There are no|Existing) leases|S[S0-9, and]* (started no election|refused|ignored))";
 	static struct compiled_pattern compiled[5];
 	enum claim_time of_request =
 	    oldest_ended_request(f) ? CLAIM_DURING_REQUEST : CLAIM_DURING_COMMAND;
@@ -1959,8 +1966,7 @@ enum claim_time story_claim_time(const struct step_facts *f, const char *sentenc
 
 	if (claim_match(&c, "S. counted the TTL", &compiled[0], sentence))
 		return CLAIM_DURING_SESSION;
-	if (claim_match(&c, "((There are no|Existing) leases|S. started no election)", &compiled[3],
-			sentence))
+	if (claim_match(&c, moment, &compiled[3], sentence))
 		return CLAIM_DURING_COMMAND; /* these describe the moment of a failure or a refusal */
 	if (claim_match(&c, "(Entry [0-9]+ was committed once|S. read )", &compiled[4], sentence))
 		return of_request;

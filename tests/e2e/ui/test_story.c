@@ -844,6 +844,10 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	    {3,
 	     {"net client S1 --delay=6s", "put a 1 &", "partition S1", "wait 6"},
 	     "The write is queued on S1"},
+	    {3,
+	     {"set etcd 3.4", "partition S1", "partition S2", "put c v", "heal",
+	      "kill S3 --at=fsync", "kill S1 --at=fsync", "timeout S2"},
+	     "as its own. S1 and S3 went down"},
 	    {3, {"compact 3"}, "revision 3 does not exist yet"},
 	};
 
