@@ -216,6 +216,10 @@ static bool is_blocked(const struct shell *s, const struct call *c)
 		return s->fg && why_open_call(s, s->fg) == c;
 	if (c->parked && c->again_ms) /* its client has yet to dial a member that is back */
 		return true;
+	if (c->at && world_leader(s->w) &&
+	    server_term(world_member(s->w, c->at)) <
+		server_term(world_member(s->w, world_leader(s->w))))
+		return true; /* its member has missed an election */
 	/* In any write, a member is behind between the commit and its apply. */
 	return (kind && kind != OBSTACLE_BEHIND) || (c->at && s->w->cut[c->at][LINK_CLIENT]);
 }

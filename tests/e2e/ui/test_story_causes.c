@@ -1273,6 +1273,19 @@ static void a_member_in_a_long_fsync_lags_as_its_status_says(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define OUTDATED "partition S1; put a 1 --endpoints=S1 &; wait 1; heal"
+
+static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
+{
+	static const struct session sessions[] = {
+	    {OUTDATED, NULL, NULL, ALL_CLEAR},
+	    {OUTDATED "; cut S1 S2", NULL, "r1 is running", "nothing holds it up"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 static void the_all_clear_names_the_faults_in_force(void **state)
 {
 	static const struct session sessions[] = {
@@ -1555,6 +1568,7 @@ int main(void)
 	    cmocka_unit_test(a_holders_unanswered_keep_alive_is_told),
 	    cmocka_unit_test(a_delayed_keep_alive_is_not_told_as_impossible),
 	    cmocka_unit_test(a_member_in_a_long_fsync_lags_as_its_status_says),
+	    cmocka_unit_test(a_request_at_an_outdated_leader_gets_no_all_clear),
 	    cmocka_unit_test(the_all_clear_names_the_faults_in_force),
 	    cmocka_unit_test(a_slow_disk_or_a_pending_dial_gets_no_false_assurance),
 	    cmocka_unit_test(no_removal_is_advised_while_a_removed_member_leads),
