@@ -521,9 +521,15 @@ static bool write_is_in_flight(const struct claim *c)
 
 static bool has_just_lost_its_forward(const struct claim *c, const struct trace_record *r)
 {
-	return is_uncommitted_write(c, r) &&
-	       (is_forwarded_now(c->f->before, r->reply.call) ||
-		has_unsent_proposal(world_member(c->f->before, r->member), r->reply.call));
+	const struct call *old = world_call(c->f->before, r->reply.call);
+
+	if (!is_uncommitted_write(c, r))
+		return false;
+	const struct member *m = world_member(c->f->before, r->member);
+
+	return is_forwarded_now(c->f->before, r->reply.call) ||
+	       has_unsent_proposal(m, r->reply.call) || holds_request(m, r->reply.call) ||
+	       (old && old->under_way);
 }
 
 static bool forward_was_lost(const struct claim *c)
@@ -1441,20 +1447,24 @@ static bool lease_was_revoked(const struct claim *c)
 	       !lease_in(c->w, hex(c, 2));
 }
 
-/* Its revoke is in the log, and was proposed by a client exactly if the sentence says so. */
+/* Its revoke is in the log, and was proposed by a client exactly if the sentence says so.  An alarm may have
+ * rejected an earlier grant of the same ID. */
 static bool lease_ended(const struct claim *c)
 {
-	bool granted = false;
+	bool granted = false, is_as_told = false;
 
 	for (uint64_t i = 2; i <= newest(c->w)->applied; i++) {
 		const struct request *req = committed_request(c->w, (int64_t)i);
 
 		granted |= req && req->kind == REQ_LEASE_GRANT && req->grant.id == hex(c, 1);
-		if (granted && req && req->kind == REQ_LEASE_REVOKE && req->revoke.id == hex(c, 1))
-			return !server_entry(newest(c->w), i)->payload->call ==
-			       (strcmp(c->text[2], "expired") == 0);
+		if (granted && req && req->kind == REQ_LEASE_REVOKE &&
+		    req->revoke.id == hex(c, 1)) {
+			is_as_told = !server_entry(newest(c->w), i)->payload->call ==
+				     (strcmp(c->text[2], "expired") == 0);
+			granted = false;
+		}
 	}
-	return false;
+	return is_as_told;
 }
 
 static bool lease_exists(const struct claim *c)

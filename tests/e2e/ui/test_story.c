@@ -848,6 +848,10 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	     {"set etcd 3.4", "partition S1", "partition S2", "put c v", "heal",
 	      "kill S3 --at=fsync", "kill S1 --at=fsync", "timeout S2"},
 	     "as its own. S1 and S3 went down"},
+	    {3,
+	     {"kill S2 --at=apply", "net S3 --delay=200ms", "net client S3 --delay=3s",
+	      "partition S1", "lock m --ttl=3 --endpoints=S3 &", "kill r1", "wait 7", "wait 2.5"},
+	     "is lost: it is neither in a log nor in flight"},
 	    {3, {"compact 3"}, "revision 3 does not exist yet"},
 	};
 
@@ -875,6 +879,7 @@ static void true_sentences_about_a_lessons_state_are_accepted(void **state)
 	} cases[] = {
 	    {9, 4, {"disk S2 --delay=2s", "del a"}, "w1 resumed on S2"},
 	    {-16, 2, {"put a v --endpoints=S3"}, "became revision 2"},
+	    {10, 8, {"lease revoke 1", "lease grant 5", "wait 6"}, "Lease 1 expired at 5 s"},
 	    {6,
 	     6,
 	     {"net client S1 --delay=3s", "lease keep-alive 2 &", "lease grant 5"},
