@@ -479,6 +479,8 @@ struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t 
 /* Returns whether the client's link carries the call's write to a process that can still receive it.  The
  * client may have given up. */
 bool write_is_on_client_link(const struct world *w, uint64_t call);
+/* Returns true if a response of the stream is in flight to the client. */
+bool watch_client_is_under_way(const struct world *w, uint64_t stream);
 /* May a client make the request again without harm, if it does not know what became of it? */
 bool retry_is_safe(const struct request *req);
 /* Returns the watcher or relay; NULL if there is none of that number. */

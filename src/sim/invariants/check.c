@@ -291,10 +291,9 @@ bool check_end(struct checker *c, const struct world *w)
 	for (unsigned i = 0; i < w->nmembers && !c->broken; i++)
 		if (is_watched(c, w->members[i]))
 			check_store_end(c, w->members[i]);
-	if (!sim_under_way(w)) {
+	if (!sim_under_way(w))
 		check_watches(c, w, true);
-		check_watches_end(c, w);
-	}
+	check_watches_end(c, w);
 	return end_look(c, w);
 }
 

@@ -360,7 +360,8 @@ void check_watches_end(struct checker *c, const struct world *w)
 		    is_held_up(w, x))
 			continue;
 		const struct version *v = next_certain(&c->model, x, s->pos);
-		if (v && v->rev <= world_member(w, x->at)->store.current_rev)
+		if (v && v->rev <= world_member(w, x->at)->store.current_rev &&
+		    !watch_client_is_under_way(w, x->stream))
 			check_break(c, "Watches Are Reliable", member_bit(x->at),
 				    "w%u waits at S%u and never got the event of revision %lld",
 				    x->number, x->at, I(v->rev));

@@ -252,8 +252,6 @@ void watch_client_synced(struct world *w, struct member *m);
 /* watch_stream.c */
 /* Sends the client its member's rejection of the watch. */
 void watch_client_refuse(struct world *w, struct watch_client *c, enum error reason);
-/* Returns true if a response of the stream is in flight to the client. */
-bool watch_client_is_under_way(const struct world *w, uint64_t stream);
 /* Delivers a watch request to its member.  Does nothing if the stream has been closed. */
 void watch_client_arrive(struct world *w, uint64_t stream);
 /* Sends a progress request to the client's member. */
