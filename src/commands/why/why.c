@@ -199,12 +199,26 @@ static bool has_lagging_actor(const struct world *w)
 	return false;
 }
 
+/* Whether a request waits at a member that has missed the leader's election.  It may be a proxy's request. */
+static bool has_request_in_old_term(const struct world *w)
+{
+	uint64_t term = world_leader(w) ? server_term(world_member(w, world_leader(w))) : 0;
+
+	for (size_t i = 0; i < w->calls.n; i++) {
+		const struct call *c = &w->calls.v[i];
+
+		if (c->state == CALL_OPEN && c->at && server_term(world_member(w, c->at)) < term)
+			return true;
+	}
+	return false;
+}
+
 /* Whether work may be held up even with a quorum. */
 static bool is_impaired(const struct world *w)
 {
 	return alarms_have(&most_applied_member(w)->alarms, ALARM_CORRUPT) ||
 	       why_endpoint_is_down(w, ADDRESS_K1) || why_endpoint_is_down(w, ADDRESS_E1) ||
-	       why_kube_is_impaired(w) || has_lagging_actor(w);
+	       why_kube_is_impaired(w) || has_lagging_actor(w) || has_request_in_old_term(w);
 }
 
 /* Whether an open call has an obstacle, or its response will meet a cut link. */
@@ -216,10 +230,6 @@ static bool is_blocked(const struct shell *s, const struct call *c)
 		return s->fg && why_open_call(s, s->fg) == c;
 	if (c->parked && c->again_ms) /* its client has yet to dial a member that is back */
 		return true;
-	if (c->at && world_leader(s->w) &&
-	    server_term(world_member(s->w, c->at)) <
-		server_term(world_member(s->w, world_leader(s->w))))
-		return true; /* its member has missed an election */
 	/* In any write, a member is behind between the commit and its apply. */
 	return (kind && kind != OBSTACLE_BEHIND) || (c->at && s->w->cut[c->at][LINK_CLIENT]);
 }

@@ -1279,6 +1279,8 @@ static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
 {
 	static const struct session sessions[] = {
 	    {OUTDATED, NULL, NULL, ALL_CLEAR},
+	    {"grpc-proxy start; partition S1; put a 1 --endpoints=P1 &; wait 1; heal", NULL,
+	     "r1 is running", "nothing holds it up"},
 	    {OUTDATED "; cut S1 S2", NULL, "r1 is running", "nothing holds it up"},
 	};
 
