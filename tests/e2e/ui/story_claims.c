@@ -474,7 +474,7 @@ static bool holds_request(const struct member *m, uint64_t call)
 {
 	for (size_t i = 0; i < m->waiting.n; i++)
 		if (m->waiting.v[i].call == call)
-			return m->was_ready;
+			return m->waiting.v[i].phase == AWAITS_PROPOSE;
 	return false;
 }
 
@@ -519,17 +519,21 @@ static bool write_is_in_flight(const struct claim *c)
 	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_write_on_slow_link);
 }
 
+/* Whether the failed write is on a link, or waits at its member. */
+static bool is_pending_in(const struct world *w, const struct trace_record *r)
+{
+	const struct call *call = world_call(w, r->reply.call);
+	const struct member *m = world_member(w, r->member);
+
+	return is_forwarded_now(w, r->reply.call) || has_unsent_proposal(m, r->reply.call) ||
+	       holds_request(m, r->reply.call) ||
+	       (call && call->under_way && call->due_ms >= w->now_ms);
+}
+
 static bool has_just_lost_its_forward(const struct claim *c, const struct trace_record *r)
 {
-	const struct call *old = world_call(c->f->before, r->reply.call);
-
-	if (!is_uncommitted_write(c, r))
-		return false;
-	const struct member *m = world_member(c->f->before, r->member);
-
-	return is_forwarded_now(c->f->before, r->reply.call) ||
-	       has_unsent_proposal(m, r->reply.call) || holds_request(m, r->reply.call) ||
-	       (old && old->under_way);
+	return is_uncommitted_write(c, r) && is_pending_in(c->f->before, r) &&
+	       !is_pending_in(c->w, r);
 }
 
 static bool forward_was_lost(const struct claim *c)
