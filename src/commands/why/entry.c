@@ -216,27 +216,49 @@ static bool is_replaced(const struct world *w, const struct call *c)
 	return term && term != c->progress.term;
 }
 
-bool why_write_is_lost(const struct world *w, const struct call *c)
-{
-	return is_replaced(w, c) && !write_is_on_client_link(w, c->id) &&
-	       !forward_is_in_flight(w, c->id) && !member_with_queued_write(w, c);
-}
+/* An attempt of a write that has no entry yet.  It may be a retry, which can outlive the entry of an earlier one. */
+struct attempt {
+	enum { ATTEMPT_NONE, ATTEMPT_SENT, ATTEMPT_QUEUED, ATTEMPT_FORWARDED } state;
+	unsigned member; /* to which it is sent, or on which it is queued */
+};
 
-/* Tells of an attempt that has no entry yet.  It may be a retry, which can outlive the entry of an earlier one.
- * Returns false if there is none. */
-static bool put_pending_attempt(struct buf *out, const struct world *w, const struct call *c)
+static struct attempt pending_attempt(const struct world *w, const struct call *c)
 {
+	if (forward_is_in_flight(w, c->id))
+		return (struct attempt){.state = ATTEMPT_FORWARDED};
 	unsigned member = member_with_queued_write(w, c);
 
-	if (forward_is_in_flight(w, c->id))
-		buf_puts(out, "The forwarded write is in flight, and may still be committed.");
-	else if (member)
-		buf_printf(out, "The write is queued on S%u, and may still be committed.", member);
-	else if (write_is_on_client_link(w, c->id))
-		buf_printf(out, "The write is in flight to S%u, and may still be committed.",
-			   c->at);
-	else
+	if (member)
+		return (struct attempt){ATTEMPT_QUEUED, member};
+	if (write_is_on_client_link(w, c->id))
+		return (struct attempt){ATTEMPT_SENT, c->at};
+	return (struct attempt){.state = ATTEMPT_NONE};
+}
+
+bool why_write_is_lost(const struct world *w, const struct call *c)
+{
+	return is_replaced(w, c) && pending_attempt(w, c).state == ATTEMPT_NONE;
+}
+
+/* Returns false, and appends nothing, if the write has no pending attempt. */
+static bool put_pending_attempt(struct buf *out, const struct world *w, const struct call *c)
+{
+	struct attempt attempt = pending_attempt(w, c);
+
+	switch (attempt.state) {
+	case ATTEMPT_NONE:
 		return false;
+	case ATTEMPT_SENT:
+		buf_printf(out, "The write is in flight to S%u", attempt.member);
+		break;
+	case ATTEMPT_QUEUED:
+		buf_printf(out, "The write is queued on S%u", attempt.member);
+		break;
+	case ATTEMPT_FORWARDED:
+		buf_puts(out, "The forwarded write is in flight");
+		break;
+	}
+	buf_puts(out, ", and may still be committed.");
 	return true;
 }
 
