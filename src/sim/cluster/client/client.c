@@ -37,9 +37,10 @@ bool write_is_on_client_link(const struct world *w, uint64_t call)
 static void trim(struct world *w)
 {
 	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, failed = 0;
+	size_t most_on_links = w->later.n; /* each has its arrival in that queue */
 
-	/* A pass must be able to free many calls.  Each write on a link has work in `later`. */
-	if (w->calls.n < MOST_CALLS || finished < open || finished < 2 * w->later.n)
+	/* A pass reads every call, so wait until it can forget a large share of them. */
+	if (w->calls.n < MOST_CALLS || finished < open || finished < 2 * most_on_links)
 		return;
 	for (size_t i = 0; i < w->calls.n; i++)
 		failed += is_failed_write(&w->calls.v[i]);
