@@ -104,9 +104,4 @@ static inline const struct lease *lease_in(const struct world *w, int64_t id)
 	return lessor_find(&newest(w)->lessor, id);
 }
 
-static inline bool awaits_fsync(const struct member *m)
-{
-	return m->raft && m->cycle.busy && !m->cycle.synced;
-}
-
 #endif

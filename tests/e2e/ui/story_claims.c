@@ -1020,7 +1020,7 @@ static bool voter_is_missing(const struct claim *c, const struct member *m, stru
 		return m->condition == MEMBER_PAUSED;
 	if (bytes_starts(state, BYTES(" cut")))
 		return c->w->cut[c->n[1]][m->number] || c->w->cut[m->number][c->n[1]];
-	return awaits_fsync(m) || has_faulty_link(c->w, m->number);
+	return server_awaits_fsync(m) || has_faulty_link(c->w, m->number);
 }
 
 static bool voters_are_missing(const struct claim *c, const char *list)
@@ -1130,7 +1130,7 @@ static bool is_disconnected(const struct claim *c)
 /* An fsync that has begun outlasts `disk --reset`. */
 static bool awaits_slow_fsync(const struct claim *c)
 {
-	return awaits_fsync(member(c, 1)) && member(c, 1)->cycle.fsync_ms;
+	return server_awaits_fsync(member(c, 1)) && member(c, 1)->cycle.fsync_ms;
 }
 
 static bool has_skewed_clock(const struct claim *c)

@@ -164,7 +164,7 @@ static bool counts_voters(const struct claim *c)
 static bool all_await_fsync(const struct claim *c)
 {
 	for (const char *p = strchr(c->text[1], 'S'); p; p = strchr(p + 1, 'S'))
-		if (!awaits_fsync(world_member(c->w, (unsigned)(p[1] - '0'))))
+		if (!server_awaits_fsync(world_member(c->w, (unsigned)(p[1] - '0'))))
 			return false;
 	return true;
 }

@@ -260,7 +260,7 @@ static bool keep_alive_failed(const struct claim *c)
 
 static bool is_blocked_on_disk(const struct claim *c)
 {
-	return awaits_fsync(member(c, 1));
+	return server_awaits_fsync(member(c, 1));
 }
 
 static bool is_missed_put(const struct claim *c, const struct trace_record *r)
