@@ -99,8 +99,12 @@ static void put_store_line(struct buf *out, const struct member *m)
 void why_put_member_state(struct buf *out, const struct shell *s, unsigned member)
 {
 	const struct member *m = world_member(s->w, member);
+	struct obstacle o = obstacle_of(s, m);
 
-	put_member_line(out, s, m, obstacle_of(s, m));
+	/* An fsync holds its member even if it is too short to explain a timeout. */
+	if ((!o.kind || o.kind == OBSTACLE_BEHIND) && server_awaits_fsync(m))
+		o = (struct obstacle){.kind = OBSTACLE_DISK, .address = (uint8_t)member};
+	put_member_line(out, s, m, o);
 	if (m->raft)
 		put_store_line(out, m);
 	why_put_fault_line(out, &s->account);

@@ -90,10 +90,10 @@ static bool is_abandoned(const struct world *w, const struct member *m)
 	return world_is_left_behind(w, m);
 }
 
-/* Whether it is the crash of an abandoned member whose peer URL the restored cluster does not list. */
+/* Whether it is a fault of an abandoned member whose peer URL the restored cluster does not list. */
 static bool is_obsolete(const struct world *w, struct active_fault f)
 {
-	if (f.kind != ACTIVE_CRASH || address_is_endpoint(f.address) ||
+	if (f.kind >= ACTIVE_CUT || address_is_endpoint(f.address) ||
 	    !is_abandoned(w, world_member(w, f.address)))
 		return false;
 	const struct membership *listed = &most_applied_member(w)->membership;

@@ -247,7 +247,55 @@ static void the_checks_accept_campaigns_that_overlap(void **state)
 	}
 }
 
-/* ---- time travel ---- */
+/* ---- a member's state ---- */
+
+static void a_member_is_held_by_a_short_fsync(void **state)
+{
+	static const char *const cases[][5] = {
+	    {"disk S3 --delay=300ms", "put a 1"},
+	    {"set etcd 3.6", "disk S3 --delay=20ms", "put a 1"},
+	    {"disk S2 S3 --delay=300ms", "put a 1 &", "wait 0.1"},
+	    {"move-leader S3", "disk S3 --delay=300ms", "put a 1 --endpoints=S3 &", "wait 0.1"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct run run;
+
+		run_begin(&run);
+		for (const char *const *command = cases[i]; *command; command++)
+			type(&run, *command);
+		assert_contains(execute(&run, "why S3"), "S3 is waiting for an fsync.");
+		type(&run, "wait 2");
+		assert_null(strstr(execute(&run, "why S3"), "fsync"));
+		run_end(&run);
+	}
+}
+
+static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void **state)
+{
+	static const char *const faults[] = {"disk S2 --wipe", "disk S2 --full",
+					     "disk S2 --delay=1s", "clock S2 --skew=2x"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+		struct run run;
+
+		run_begin(&run);
+		type(&run, "snapshot save backup.db");
+		type(&run, "kill S1 S2 S3");
+		type(&run, faults[i]);
+		assert_contains(execute(&run, "why leader"), faults[i]);
+		type(&run, "etcdutl snapshot restore backup.db --name=S1 "
+			   "--initial-cluster=S1=http://127.0.0.1:12380 "
+			   "--initial-advertise-peer-urls=http://127.0.0.1:12380");
+		type(&run, "start S1");
+		type(&run, "wait 2");
+		assert_contains(execute(&run, "why leader"), "S1 is the leader");
+		assert_null(strstr(execute(&run, "why leader"), "In force"));
+		run_end(&run);
+	}
+}
 
 static void a_members_state_includes_its_store_and_alarms(void **state)
 {
@@ -266,6 +314,8 @@ static void a_members_state_includes_its_store_and_alarms(void **state)
 	assert_null(strstr(execute(&run, "why S1"), "Alarm"));
 	run_end(&run);
 }
+
+/* ---- time travel ---- */
 
 static void put_answer(struct buf *out, struct rig *rig)
 {
@@ -314,6 +364,8 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(every_answer_agrees_with_the_trace),
 	    cmocka_unit_test(the_checks_reject_a_wrong_cause),
 	    cmocka_unit_test(the_checks_accept_campaigns_that_overlap),
+	    cmocka_unit_test(a_member_is_held_by_a_short_fsync),
+	    cmocka_unit_test(the_faults_of_members_that_a_restore_left_out_are_not_in_force),
 	    cmocka_unit_test(a_members_state_includes_its_store_and_alarms),
 	    cmocka_unit_test(an_answer_is_the_same_after_going_back),
 	};
