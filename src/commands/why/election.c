@@ -52,6 +52,8 @@ static void put_role(struct buf *out, const struct shell *s, const struct member
 			   l->leader, l->term);
 	if (m->cluster != s->w->cluster)
 		buf_puts(out, "It belongs to an earlier cluster. ");
+	if (m->stop_ms != INT64_MAX)
+		buf_puts(out, "It is shutting down. ");
 }
 
 static struct obstacle obstacle_of(const struct shell *s, const struct member *m)

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "base/split.h"
 #include "base/text.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/labels.h"
@@ -123,6 +124,36 @@ void accounting_explain(struct shell *s)
 
 /* ---- the account ---- */
 
+static void put_member_of_role(struct buf *out, struct bytes word, struct account_mark roles)
+{
+	if (bytes_is(word, "leader") && roles.leader)
+		buf_printf(out, "S%u", roles.leader);
+	else if (bytes_is(word, "follower") && roles.follower)
+		buf_printf(out, "S%u", roles.follower);
+	else
+		buf_put_bytes(out, word);
+}
+
+/* Keeps `kill leader` as `kill S1`, because another member may lead when the fault is listed. */
+static const char *keep_fault_command(const struct shell *s, struct bytes text,
+				      struct account_mark roles)
+{
+	struct buf command = {0};
+	struct bytes list, word;
+
+	while (bytes_split(&text, ' ', &list)) {
+		while (bytes_split(&list, ',', &word)) {
+			put_member_of_role(&command, word, roles);
+			buf_puts(&command, list.n ? "," : "");
+		}
+		buf_puts(&command, text.n ? " " : "");
+	}
+	const char *kept = keep(s, buf_bytes(&command)).p;
+
+	buf_free(&command);
+	return kept;
+}
+
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before)
 {
 	struct command_start start = {.number = j->command,
@@ -140,7 +171,8 @@ void accounting_begin(struct shell *s, const struct job *j, struct account_mark 
 		start.program = j->client ? j->client : j->row->name;
 	account_begin(&s->account, s->w, start, before);
 	if (j->row->group == GROUP_FAULTS)
-		active_faults_update(&s->account.faults, s->w, keep(s, j->text).p);
+		active_faults_update(&s->account.faults, s->w,
+				     keep_fault_command(s, j->text, before));
 }
 
 static void update_command(struct shell *s)

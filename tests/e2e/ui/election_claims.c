@@ -39,7 +39,7 @@ void election_facts_free(struct election_facts *f)
 /* The state of reading one answer. */
 struct reading {
 	const struct election_facts *facts;
-	const struct world *w;
+	struct world *w;
 	struct claim c;	  /* the present sentence */
 	unsigned subject; /* the member that "It" refers to */
 	/* A cause must lie between the start of the last leadership and the election that it explains. */
@@ -164,6 +164,23 @@ static bool has_yet_to_apply(struct reading *g)
 		if (server_commit_index(world_member(g->w, i)) > member(&g->c, 1)->applied)
 			return true;
 	return false;
+}
+
+/* Unless it is paused, the member must stop by itself within a request's timeout. */
+static bool is_shutting_down(struct reading *g)
+{
+	struct world *w = world_copy(g->w);
+	const struct member *m = world_member(w, g->subject);
+	int64_t end_ms = w->now_ms + server_request_timeout_ms(w->cfg.election_ms);
+
+	w->trace = NULL;
+	while (m->condition == MEMBER_UP && w->now_ms <= end_ms)
+		if (!sim_step(w))
+			sim_advance(w, sim_next_ms(w));
+	bool has_stopped = m->condition != MEMBER_UP;
+
+	world_free(w);
+	return has_stopped;
 }
 
 /* ---- elections ---- */
@@ -356,6 +373,7 @@ static const struct {
     {"S" N " is a learner (that follows S" N "|without a leader)" IN_TERM, follows},
     {"S" N " is a (pre-)?candidate()" IN_TERM, campaigns},
     {"It has missed the election of S" N " in term " N "$", has_missed_election},
+    {"It is shutting down$", is_shutting_down},
     {"S" N " has yet to apply committed entries$", has_yet_to_apply},
     {"It has led since the cluster started$", has_always_led},
     {"It was elected at " SECONDS "$", was_elected_at},
@@ -413,8 +431,8 @@ static void check_line(struct reading *g, char *line, struct buf *problems)
 	g->campaigner = 0;
 }
 
-void election_claims_check(const struct election_facts *f, const struct world *w,
-			   const char *answer, struct buf *problems)
+void election_claims_check(const struct election_facts *f, struct world *w, const char *answer,
+			   struct buf *problems)
 {
 	struct reading g = {.facts = f, .w = w};
 	struct buf line = {0};

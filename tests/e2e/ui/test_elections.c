@@ -57,6 +57,14 @@ static void type(struct run *run, const char *command)
 	execute(run, command);
 }
 
+/* Begins a run, and types the commands, which end with NULL. */
+static void run_session(struct run *run, const char *const *commands)
+{
+	run_begin(run);
+	for (; *commands; commands++)
+		type(run, *commands);
+}
+
 /* Returns whether the answer is right.  If it is not, and should be, it prints why. */
 static bool is_answered_right(struct run *run, const char *question, bool should_be)
 {
@@ -239,9 +247,7 @@ static void the_checks_accept_campaigns_that_overlap(void **state)
 	for (size_t i = 0; i < sizeof sessions_with_overlap / sizeof *sessions_with_overlap; i++) {
 		struct run run;
 
-		run_begin(&run);
-		for (const char *const *command = sessions_with_overlap[i]; *command; command++)
-			type(&run, *command);
+		run_session(&run, sessions_with_overlap[i]);
 		assert_true(is_answered_right(&run, "why leader", true));
 		run_end(&run);
 	}
@@ -262,9 +268,7 @@ static void a_member_is_held_by_a_short_fsync(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct run run;
 
-		run_begin(&run);
-		for (const char *const *command = cases[i]; *command; command++)
-			type(&run, *command);
+		run_session(&run, cases[i]);
 		assert_contains(execute(&run, "why S3"), "S3 is waiting for an fsync.");
 		type(&run, "wait 2");
 		assert_null(strstr(execute(&run, "why S3"), "fsync"));
@@ -293,6 +297,48 @@ static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void 
 		type(&run, "wait 2");
 		assert_contains(execute(&run, "why leader"), "S1 is the leader");
 		assert_null(strstr(execute(&run, "why leader"), "In force"));
+		run_end(&run);
+	}
+}
+
+static void a_member_is_shutting_down_until_it_exits(void **state)
+{
+	static const char *const cases[][4] = {
+	    {"kill --term S1 S2 S3"},
+	    {"set etcd 3.6", "partition S1", "kill --term S1"},
+	    {"wait 6", "member remove S1"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct run run;
+
+		run_session(&run, cases[i]);
+		assert_contains(execute(&run, "why S1"), "It is shutting down.");
+		type(&run, "wait 8");
+		assert_null(world_member(run.shell->w, 1)->raft);
+		assert_null(strstr(execute(&run, "why S1"), "shutting down"));
+		run_end(&run);
+	}
+}
+
+static void a_fault_names_the_member_that_had_the_role(void **state)
+{
+	static const struct {
+		const char *commands[4], *faults;
+	} cases[] = {
+	    {{"partition leader", "wait 3"}, "`partition S1`"},
+	    {{"kill leader", "wait leader", "kill leader --power"}, "`kill S1`, `kill S2 --power`"},
+	    {{"set etcd 3.6", "move-leader S2", "cut leader follower"}, "`cut S2 S1`"},
+	    {{"partition leader,follower S3"}, "`partition S1,S2 S3`"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct run run;
+
+		run_session(&run, cases[i].commands);
+		assert_contains(execute(&run, "why leader"), cases[i].faults);
 		run_end(&run);
 	}
 }
@@ -366,6 +412,8 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(the_checks_accept_campaigns_that_overlap),
 	    cmocka_unit_test(a_member_is_held_by_a_short_fsync),
 	    cmocka_unit_test(the_faults_of_members_that_a_restore_left_out_are_not_in_force),
+	    cmocka_unit_test(a_member_is_shutting_down_until_it_exits),
+	    cmocka_unit_test(a_fault_names_the_member_that_had_the_role),
 	    cmocka_unit_test(a_members_state_includes_its_store_and_alarms),
 	    cmocka_unit_test(an_answer_is_the_same_after_going_back),
 	};
