@@ -52,11 +52,9 @@ static void put_role(struct buf *out, const struct shell *s, const struct member
 			   l->leader, l->term);
 	if (m->cluster != s->w->cluster)
 		buf_puts(out, "It belongs to an earlier cluster. ");
-	if (m->stop_ms != INT64_MAX)
-		buf_puts(out, "It is shutting down. ");
 }
 
-static struct obstacle obstacle_of(const struct shell *s, const struct member *m)
+static struct obstacle lasting_obstacle(const struct shell *s, const struct member *m)
 {
 	const struct world *w = s->w;
 	const struct leadership *l = &s->account.leadership;
@@ -74,6 +72,16 @@ static struct obstacle obstacle_of(const struct shell *s, const struct member *m
 	return (struct obstacle){0};
 }
 
+/* An fsync holds its member even if it is too short to explain a timeout. */
+static struct obstacle obstacle_of(const struct shell *s, const struct member *m)
+{
+	struct obstacle o = lasting_obstacle(s, m);
+
+	if ((!o.kind || o.kind == OBSTACLE_BEHIND) && server_awaits_fsync(m) && m->cycle.fsync_ms)
+		return (struct obstacle){.kind = OBSTACLE_DISK, .address = (uint8_t)m->number};
+	return o;
+}
+
 static void put_member_line(struct buf *out, const struct shell *s, const struct member *m,
 			    struct obstacle obstacle)
 {
@@ -81,6 +89,8 @@ static void put_member_line(struct buf *out, const struct shell *s, const struct
 		put_role(out, s, m);
 	if (!why_put_own_exit(out, m))
 		why_put_obstacle(out, s->w, obstacle, PRESENT);
+	if (m->condition == MEMBER_UP && m->stop_ms != INT64_MAX)
+		buf_printf(out, "S%u is shutting down. ", m->number);
 	why_end_line(out);
 }
 
@@ -101,12 +111,8 @@ static void put_store_line(struct buf *out, const struct member *m)
 void why_put_member_state(struct buf *out, const struct shell *s, unsigned member)
 {
 	const struct member *m = world_member(s->w, member);
-	struct obstacle o = obstacle_of(s, m);
 
-	/* An fsync holds its member even if it is too short to explain a timeout. */
-	if ((!o.kind || o.kind == OBSTACLE_BEHIND) && server_awaits_fsync(m))
-		o = (struct obstacle){.kind = OBSTACLE_DISK, .address = (uint8_t)member};
-	put_member_line(out, s, m, o);
+	put_member_line(out, s, m, obstacle_of(s, m));
 	if (m->raft)
 		put_store_line(out, m);
 	why_put_fault_line(out, &s->account);

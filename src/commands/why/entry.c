@@ -229,9 +229,9 @@ static struct attempt pending_attempt(const struct world *w, const struct call *
 	unsigned member = member_with_queued_write(w, c);
 
 	if (member)
-		return (struct attempt){ATTEMPT_QUEUED, member};
+		return (struct attempt){.state = ATTEMPT_QUEUED, .member = member};
 	if (write_is_on_client_link(w, c->id))
-		return (struct attempt){ATTEMPT_SENT, c->at};
+		return (struct attempt){.state = ATTEMPT_SENT, .member = c->at};
 	return (struct attempt){.state = ATTEMPT_NONE};
 }
 

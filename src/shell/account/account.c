@@ -13,8 +13,7 @@ static const struct member *newest_member(const struct world *w)
 
 struct account_mark account_mark(const struct world *w)
 {
-	return (struct account_mark){newest_member(w)->store.current_rev, world_leader(w),
-				     world_first_follower(w)};
+	return (struct account_mark){newest_member(w)->store.current_rev, world_leader(w)};
 }
 
 void account_init(struct account *a, const struct world *w)

@@ -169,7 +169,7 @@ void account_init(struct account *a, const struct world *w);
 /* What the account needs of the world before a command changes it. */
 struct account_mark {
 	int64_t revision;
-	unsigned leader, follower; /* the members that those names stand for; 0: none */
+	unsigned leader;
 };
 struct account_mark account_mark(const struct world *w);
 /* Resets a->command for a new command.  `before` is the account_mark from before it ran.  The trace

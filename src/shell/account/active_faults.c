@@ -55,6 +55,11 @@ bool active_fault_is_slow_disk(const struct active_fault *f)
 	return f->kind == ACTIVE_SLOW_DISK && longest_ms >= SLOW_FSYNC_MS;
 }
 
+static bool is_of_link(struct active_fault f)
+{
+	return f.kind >= ACTIVE_CUT;
+}
+
 static uint64_t link_setting(const struct world *w, enum active_kind kind, unsigned from,
 			     unsigned to)
 {
@@ -72,7 +77,7 @@ static uint64_t setting_of(const struct world *w, struct active_fault f)
 {
 	bool is_end = f.address <= w->nmembers;
 
-	if (f.kind >= ACTIVE_CUT)
+	if (is_of_link(f))
 		return is_end && f.address != f.peer ? link_setting(w, f.kind, f.address, f.peer)
 						     : 0;
 	if (address_is_endpoint(f.address))
@@ -93,7 +98,7 @@ static bool is_abandoned(const struct world *w, const struct member *m)
 /* Whether it is a fault of an abandoned member whose peer URL the restored cluster does not list. */
 static bool is_obsolete(const struct world *w, struct active_fault f)
 {
-	if (f.kind >= ACTIVE_CUT || address_is_endpoint(f.address) ||
+	if (is_of_link(f) || address_is_endpoint(f.address) ||
 	    !is_abandoned(w, world_member(w, f.address)))
 		return false;
 	const struct membership *listed = &most_applied_member(w)->membership;
@@ -132,8 +137,7 @@ void active_faults_update(struct active_faults *faults, const struct world *w, c
 
 	for (struct active_fault f = {0}; f.kind < ACTIVE_KIND_COUNT; f.kind++)
 		for (f.address = 0; f.address < ADDRESS_REAL; f.address++)
-			for (f.peer = 0; f.peer <= (f.kind >= ACTIVE_CUT ? w->nmembers : 0);
-			     f.peer++) {
+			for (f.peer = 0; f.peer <= (is_of_link(f) ? w->nmembers : 0); f.peer++) {
 				f.setting = setting_of(w, f);
 				if (f.setting)
 					vec_push(&found, with_origin(faults, f, command));
@@ -240,7 +244,7 @@ size_t active_faults_put_undo(struct buf *out, const struct active_faults *fault
 	for (size_t i = 0; i < faults->n; i++) {
 		enum active_kind kind = undone_as(w, &faults->v[i]);
 
-		if (!undo[kind].verb)
+		if (!undo[kind].verb || faults->v[i].is_obsolete)
 			continue;
 		if (kind != last || undo[kind].takes == ONE_NAME) {
 			if (count++)

@@ -29,8 +29,7 @@ struct active_fault {
 	bool is_obsolete;      /* a restore has made its member irrelevant */
 	bool is_repaired; /* its member has started since, and cut off the damaged end of its log */
 	uint64_t setting; /* changes when the fault is replaced by another of its kind */
-	const char
-	    *command; /* with members for roles, in the world's heap; NULL: no command made it */
+	const char *command; /* its text, in the world's heap; NULL: no command made it */
 };
 
 /* A background command that renewed a lease until another command ended it. */

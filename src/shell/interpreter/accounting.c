@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "base/split.h"
 #include "base/text.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/labels.h"
@@ -124,37 +123,49 @@ void accounting_explain(struct shell *s)
 
 /* ---- the account ---- */
 
-static void put_member_of_role(struct buf *out, struct bytes word, struct account_mark roles)
+/* Appends an argument such as "S2,leader|S3", with a member for each role.  Returns whether it had a role. */
+static bool put_without_roles(struct buf *out, const struct world *w, struct bytes argument)
 {
-	if (bytes_is(word, "leader") && roles.leader)
-		buf_printf(out, "S%u", roles.leader);
-	else if (bytes_is(word, "follower") && roles.follower)
-		buf_printf(out, "S%u", roles.follower);
-	else
-		buf_put_bytes(out, word);
-}
+	bool has_role = false;
 
-/* Keeps `kill leader` as `kill S1`, because another member may lead when the fault is listed. */
-static const char *keep_fault_command(const struct shell *s, struct bytes text,
-				      struct account_mark roles)
-{
-	struct buf command = {0};
-	struct bytes list, word;
+	for (size_t start = 0, end = 0; start <= argument.n; start = ++end) {
+		while (end < argument.n && argument.p[end] != ',' && argument.p[end] != '|')
+			end++;
+		struct bytes name = {argument.p + start, end - start};
+		bool is_role = bytes_is(name, "leader") || bytes_is(name, "follower");
+		unsigned member = is_role ? command_member(w, name) : 0;
 
-	while (bytes_split(&text, ' ', &list)) {
-		while (bytes_split(&list, ',', &word)) {
-			put_member_of_role(&command, word, roles);
-			buf_puts(&command, list.n ? "," : "");
-		}
-		buf_puts(&command, text.n ? " " : "");
+		if (member)
+			buf_printf(out, "S%u", member);
+		else
+			buf_put_bytes(out, name);
+		if (end < argument.n)
+			buf_putc(out, argument.p[end]);
+		has_role = has_role || member;
 	}
-	const char *kept = keep(s, buf_bytes(&command)).p;
-
-	buf_free(&command);
-	return kept;
+	return has_role;
 }
 
-void accounting_begin(struct shell *s, const struct job *j, struct account_mark before)
+struct bytes accounting_fault_text(const struct shell *s, const struct command_line *l)
+{
+	if (l->row->group != GROUP_FAULTS)
+		return l->command;
+	struct buf text = {0};
+	bool has_role = false;
+
+	buf_puts(&text, l->row->name);
+	for (size_t i = 0; i < l->nargs; i++) {
+		buf_putc(&text, ' ');
+		has_role |= put_without_roles(&text, s->w, l->args[i]);
+	}
+	struct bytes result = has_role ? keep(s, buf_bytes(&text)) : l->command;
+
+	buf_free(&text);
+	return result;
+}
+
+void accounting_begin(struct shell *s, const struct job *j, struct account_mark before,
+		      struct bytes fault_text)
 {
 	struct command_start start = {.number = j->command,
 				      .row = j->row,
@@ -171,8 +182,7 @@ void accounting_begin(struct shell *s, const struct job *j, struct account_mark 
 		start.program = j->client ? j->client : j->row->name;
 	account_begin(&s->account, s->w, start, before);
 	if (j->row->group == GROUP_FAULTS)
-		active_faults_update(&s->account.faults, s->w,
-				     keep_fault_command(s, j->text, before));
+		active_faults_update(&s->account.faults, s->w, keep(s, fault_text).p);
 }
 
 static void update_command(struct shell *s)

@@ -16,8 +16,13 @@ struct explainer {
 /* Sets the explainer of this process, which must be static.  Call it before any command runs. */
 void accounting_register(const struct explainer *explainer);
 
-/* Makes j the account's command.  Call it after j's run function; `before` is from before that. */
-void accounting_begin(struct shell *s, const struct job *j, struct account_mark before);
+/* Returns the text with which a command's faults are listed.  `kill leader` becomes `kill S1`, because
+ * another member may lead by then.  The text belongs to l or to the world's heap. */
+struct bytes accounting_fault_text(const struct shell *s, const struct command_line *l);
+/* Makes j the account's command.  Call it after j's run function; `before` and `fault_text` are from
+ * before that. */
+void accounting_begin(struct shell *s, const struct job *j, struct account_mark before,
+		      struct bytes fault_text);
 /* Reads the new trace records into the account.  Call it whenever the simulation or the command's
  * exit status may have changed. */
 void accounting_update(struct shell *s);

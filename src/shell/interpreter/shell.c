@@ -149,6 +149,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	shell_count_anew(s);
 	struct job *j = new_job(s, l);
 	struct account_mark before = account_mark(s->w);
+	struct bytes fault_text = accounting_fault_text(s, l);
 	run_job(s, j, l);
 	bool is_rejected = j->rejected && !j->acted;
 	s->rejections += is_rejected;
@@ -160,7 +161,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	}
 	keep_job_text(s, j, l);
 	if (j->row->group != GROUP_LOOKING)
-		accounting_begin(s, j, before);
+		accounting_begin(s, j, before, fault_text);
 	place_job(s, j, was_stepping);
 	accounting_update(s);
 	if (l->row->group == GROUP_FAULTS)

@@ -366,7 +366,7 @@ static bool is_named(const struct world *w, unsigned number, struct bytes name)
 		bytes_is(name, p->client_url + strlen("http://")));
 }
 
-unsigned world_first_follower(const struct world *w)
+static unsigned first_follower(const struct world *w)
 {
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
@@ -383,7 +383,7 @@ unsigned world_member_named(const struct world *w, struct bytes name)
 			return i;
 	if (bytes_is(name, "leader"))
 		return world_leader(w);
-	return bytes_is(name, "follower") ? world_first_follower(w) : 0;
+	return bytes_is(name, "follower") ? first_follower(w) : 0;
 }
 
 const struct conf_state *world_conf(const struct world *w)

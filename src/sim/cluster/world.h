@@ -433,8 +433,6 @@ static inline struct member *world_member(const struct world *w, unsigned number
 }
 /* The member that leads in the highest term; 0: none. */
 unsigned world_leader(const struct world *w);
-/* Returns the running voter with the lowest number that is a follower; 0 if there is none. */
-unsigned world_first_follower(const struct world *w);
 /* The member whose numbers the counters show: the leader, else the one with the highest commit
  * index. */
 unsigned world_counters_member(const struct world *w);

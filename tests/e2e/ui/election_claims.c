@@ -166,11 +166,11 @@ static bool has_yet_to_apply(struct reading *g)
 	return false;
 }
 
-/* Unless it is paused, the member must stop by itself within a request's timeout. */
+/* The member must run, and stop by itself within a request's timeout. */
 static bool is_shutting_down(struct reading *g)
 {
 	struct world *w = world_copy(g->w);
-	const struct member *m = world_member(w, g->subject);
+	const struct member *m = world_member(w, (unsigned)g->c.n[1]);
 	int64_t end_ms = w->now_ms + server_request_timeout_ms(w->cfg.election_ms);
 
 	w->trace = NULL;
@@ -180,7 +180,7 @@ static bool is_shutting_down(struct reading *g)
 	bool has_stopped = m->condition != MEMBER_UP;
 
 	world_free(w);
-	return has_stopped;
+	return has_stopped && member(&g->c, 1)->condition == MEMBER_UP;
 }
 
 /* ---- elections ---- */
@@ -373,7 +373,7 @@ static const struct {
     {"S" N " is a learner (that follows S" N "|without a leader)" IN_TERM, follows},
     {"S" N " is a (pre-)?candidate()" IN_TERM, campaigns},
     {"It has missed the election of S" N " in term " N "$", has_missed_election},
-    {"It is shutting down$", is_shutting_down},
+    {"S" N " is shutting down$", is_shutting_down},
     {"S" N " has yet to apply committed entries$", has_yet_to_apply},
     {"It has led since the cluster started$", has_always_led},
     {"It was elected at " SECONDS "$", was_elected_at},

@@ -276,6 +276,19 @@ static void a_member_is_held_by_a_short_fsync(void **state)
 	}
 }
 
+static void sending_heartbeats_needs_no_fsync(void **state)
+{
+	static const char *const commands[] = {"disk S1 --delay=5ms", "stepping on",
+					       "step until tick", NULL};
+	struct run run;
+
+	(void)state;
+	run_session(&run, commands);
+	assert_true(world_member(run.shell->w, 1)->cycle.busy);
+	assert_null(strstr(execute(&run, "why S1"), "fsync"));
+	run_end(&run);
+}
+
 static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void **state)
 {
 	static const char *const faults[] = {"disk S2 --wipe", "disk S2 --full",
@@ -297,6 +310,10 @@ static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void 
 		type(&run, "wait 2");
 		assert_contains(execute(&run, "why leader"), "S1 is the leader");
 		assert_null(strstr(execute(&run, "why leader"), "In force"));
+		type(&run, "kill S1");
+		type(&run, "put a 1");
+		assert_null(strstr(execute(&run, "why"), "S2"));
+		assert_contains(execute(&run, "why"), "`restart S1`");
 		run_end(&run);
 	}
 }
@@ -314,7 +331,7 @@ static void a_member_is_shutting_down_until_it_exits(void **state)
 		struct run run;
 
 		run_session(&run, cases[i]);
-		assert_contains(execute(&run, "why S1"), "It is shutting down.");
+		assert_contains(execute(&run, "why S1"), "S1 is shutting down.");
 		type(&run, "wait 8");
 		assert_null(world_member(run.shell->w, 1)->raft);
 		assert_null(strstr(execute(&run, "why S1"), "shutting down"));
@@ -331,6 +348,10 @@ static void a_fault_names_the_member_that_had_the_role(void **state)
 	    {{"kill leader", "wait leader", "kill leader --power"}, "`kill S1`, `kill S2 --power`"},
 	    {{"set etcd 3.6", "move-leader S2", "cut leader follower"}, "`cut S2 S1`"},
 	    {{"partition leader,follower S3"}, "`partition S1,S2 S3`"},
+	    {{"partition leader|follower"}, "`partition S1|S2`"},
+	    {{"kill\t\"leader\""}, "`kill S1`"},
+	    {{"wait 6", "member add leader --peer-urls=http://127.0.0.1:42380", "partition leader"},
+	     "`partition S4`"},
 	};
 
 	(void)state;
@@ -411,6 +432,7 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(the_checks_reject_a_wrong_cause),
 	    cmocka_unit_test(the_checks_accept_campaigns_that_overlap),
 	    cmocka_unit_test(a_member_is_held_by_a_short_fsync),
+	    cmocka_unit_test(sending_heartbeats_needs_no_fsync),
 	    cmocka_unit_test(the_faults_of_members_that_a_restore_left_out_are_not_in_force),
 	    cmocka_unit_test(a_member_is_shutting_down_until_it_exits),
 	    cmocka_unit_test(a_fault_names_the_member_that_had_the_role),
