@@ -92,10 +92,25 @@ const struct call *oldest_ended_request(const struct step_facts *f)
 	return NULL;
 }
 
+const struct entry *applied_entry(const struct world *w, uint64_t index)
+{
+	if (index > newest(w)->applied)
+		return NULL;
+	const struct entry *e = server_entry(newest(w), index);
+
+	for (uint64_t i = w->trace ? w->trace->end : 0; !e && i && i > w->trace->first; i--) {
+		const struct trace_record *r = trace_get(w->trace, i - 1);
+
+		if (r->kind == TRACE_APPLY && r->apply.index == index)
+			e = r->apply.entry;
+	}
+	return e;
+}
+
 bool call_is_committed(const struct world *w, uint64_t call)
 {
 	for (uint64_t index = 2; index <= newest(w)->applied; index++) {
-		const struct entry *e = server_entry(newest(w), index);
+		const struct entry *e = applied_entry(w, index);
 
 		if (e && e->payload && e->payload->call == call)
 			return true;

@@ -64,6 +64,9 @@ bool is_voter_for(const struct member *m, const struct member *peer);
 unsigned reached_in(const struct world *w, const struct member *view, unsigned from);
 /* Does the same for the newest membership. */
 unsigned reachable_voters(const struct world *w, unsigned from);
+/* Returns the entry that the newest member has applied at an index; NULL if there is none.  If a snapshot
+ * has trimmed the log, the entry comes from the trace. */
+const struct entry *applied_entry(const struct world *w, uint64_t index);
 /* Returns whether a member has applied an entry of the call with that ID. */
 bool call_is_committed(const struct world *w, uint64_t call);
 

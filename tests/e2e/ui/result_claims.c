@@ -132,11 +132,10 @@ static void check_cancellation_time(struct result_check *c)
 /* The first revoke of a granted lease that any member has applied; NULL if there is none. */
 static const struct proposal *applied_revoke(const struct world *w, int64_t lease)
 {
-	const struct member *m = most_applied_member(w);
 	bool is_granted = false;
 
-	for (uint64_t i = 2; i <= m->applied; i++) {
-		const struct entry *e = server_entry(m, i);
+	for (uint64_t i = 2; i <= newest(w)->applied; i++) {
+		const struct entry *e = applied_entry(w, i);
 		const struct request *req = e && e->payload ? e->payload->req : NULL;
 
 		is_granted |= req && req->kind == REQ_LEASE_GRANT && req->grant.id == lease;

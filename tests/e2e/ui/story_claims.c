@@ -21,9 +21,9 @@ static bool runs(const struct member *m)
 
 static const struct request *committed_request(const struct world *w, int64_t index)
 {
-	const struct entry *e = server_entry(newest(w), (uint64_t)index);
+	const struct entry *e = applied_entry(w, (uint64_t)index);
 
-	return e && e->payload && e->index <= newest(w)->applied ? e->payload->req : NULL;
+	return e && e->payload ? e->payload->req : NULL;
 }
 
 static size_t rows_in(const struct mvcc *store, int64_t revision, const struct row **first)
@@ -299,10 +299,9 @@ static bool only_non_voters_store_entry(const struct claim *c)
 
 static bool entry_follows_later_term(const struct claim *c)
 {
-	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[3]);
+	const struct entry *e = applied_entry(c->w, (uint64_t)c->n[3]);
 
-	return e && e->index <= newest(c->w)->applied && c->n[3] < c->n[1] &&
-	       e->term > (uint64_t)c->n[2];
+	return e && c->n[3] < c->n[1] && e->term > (uint64_t)c->n[2];
 }
 
 static bool entry_was_replaced(const struct claim *c)
@@ -1463,7 +1462,7 @@ static bool lease_ended(const struct claim *c)
 		granted |= req && req->kind == REQ_LEASE_GRANT && req->grant.id == hex(c, 1);
 		if (granted && req && req->kind == REQ_LEASE_REVOKE &&
 		    req->revoke.id == hex(c, 1)) {
-			is_as_told = !server_entry(newest(c->w), i)->payload->call ==
+			is_as_told = !applied_entry(c->w, i)->payload->call ==
 				     (strcmp(c->text[2], "expired") == 0);
 			granted = false;
 		}

@@ -74,7 +74,7 @@ static bool entry_made_revision(const struct claim *c)
 
 static bool is_failure_of_entry(const struct claim *c, const struct trace_record *r)
 {
-	const struct entry *e = server_entry(newest(c->w), (uint64_t)c->n[1]);
+	const struct entry *e = applied_entry(c->w, (uint64_t)c->n[1]);
 
 	return e && e->payload && r->reply.call == e->payload->call && r->reply.response->error;
 }

@@ -880,6 +880,7 @@ static void true_sentences_about_a_lessons_state_are_accepted(void **state)
 	    {9, 4, {"disk S2 --delay=2s", "del a"}, "w1 resumed on S2"},
 	    {-16, 2, {"put a v --endpoints=S3"}, "became revision 2"},
 	    {10, 8, {"lease revoke 1", "lease grant 5", "wait 6"}, "Lease 1 expired at 5 s"},
+	    {11, 1, {"lease grant 5", "lock n &", "wait 6"}, "Lease 1 expired at 5 s"},
 	    {6,
 	     6,
 	     {"net client S1 --delay=3s", "lease keep-alive 2 &", "lease grant 5"},
