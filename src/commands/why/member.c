@@ -80,13 +80,14 @@ static void put_unknown(struct buf *out, const struct question *q)
 	buf_puts(out, "`member list` shows the current members.");
 }
 
+/* The response may arrive after the member has come back, so this is in the past tense. */
 static const char *absence(const struct question *q, unsigned member)
 {
 	if (q->c->response->voters.recent >> member & 1)
-		return "has been connected for five seconds or less";
+		return "had been connected for five seconds or less";
 	if (world_member(q->w, member)->condition == MEMBER_UNSTARTED)
 		return "was added and never started";
-	return q->error == ERR_UNHEALTHY ? "is not connected" : "has not published its name yet";
+	return q->error == ERR_UNHEALTHY ? "was not connected" : "had not published its name yet";
 }
 
 static void put_voter_check(struct buf *out, const struct question *q)
