@@ -1093,6 +1093,14 @@ static bool changed_membership(const struct claim *c)
 	       is_voter_for(newest(c->w), member(c, 3)) == (strcmp(c->text[2], "added") == 0);
 }
 
+static bool added_member_without_process(const struct claim *c)
+{
+	uint64_t id = strtoull(c->text[2], NULL, 16);
+
+	return entry_is_committed(c) && membership_find(&newest(c->w)->membership, id) &&
+	       !world_member_with_id(c->w, id);
+}
+
 static bool is_removed(const struct claim *c)
 {
 	return !is_voter_for(newest(c->w), member(c, 1));
@@ -1767,6 +1775,7 @@ static const struct claim_row claims[] = {
     {"The quorum is " N " of " N, quorum_is},
     {"Entry " N " was committed and added S" N " as a learner", added_learner},
     {"Entry " N " was committed and (added|removed) S" N, changed_membership},
+    {"Entry " N " was committed and added the member " ID, added_member_without_process},
     {"S" N " (has been removed|had been removed|stopped, because it was removed)", is_removed},
     {"S" N " (is a member, but has no process|was added and never started|ha. not been started)",
      is_unstarted},
@@ -1777,7 +1786,7 @@ static const struct claim_row claims[] = {
     {"The link from " END " to " END " [a-z]+s (cut|slow|losing)", link_is_as_told},
     {"TCP ha. yet to resend a lost packet from " END " to " END, packet_awaits_resend},
     {"The link between the client and S" N " is cut", client_is_cut_off},
-    {"()S" N " is not connected", is_disconnected},
+    {"()S" N " was not connected", is_disconnected},
     {"S" N " (is|was) waiting for an fsync", awaits_slow_fsync},
     {"Messages or disk writes are in flight", is_in_flight},
     {"Nothing is in flight", is_idle},
@@ -1912,7 +1921,7 @@ static const struct claim_row claims[] = {
     {"S" N " ha. yet to apply committed entries", has_unapplied_entries},
     {"S" N " (has )?entered a new term", holds_request_of_older_term},
     {"S" N " counted the TTL on its own clock", has_skewed_clock},
-    {"S" N " has been connected for five seconds or less", connected_recently},
+    {"S" N " had been connected for five seconds or less", connected_recently},
     {ID " was removed, and member IDs are never reused", id_was_removed},
     {"A later keep-alive, sent to S" N ", failed", keep_alive_failed_at},
     {"r[0-9]+ was interrupted before its response", was_interrupted},
@@ -1930,7 +1939,8 @@ static const struct claim_row claims[] = {
     /* story_numbers.c checks these. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
-     "It (needed|resumed at) revision [0-9]+, and revisions below|Its client waits|The connection "
+     "(It|w[0-9]+) (needed|resumed at) revision [0-9]+, and revisions below|Its client waits|The "
+     "connection "
      "times out|"
      "[0-9]+ other watchers? also|Existing leases|--rev=|A put without --lease|"
      "The leader, S., was paused for)",

@@ -375,7 +375,8 @@ static bool revision_has_lease(const struct claim *c)
 
 static bool is_put_of_revision(const struct claim *c, const struct trace_record *r)
 {
-	return is_success(r, REQ_PUT) && r->reply.response->header.revision == c->n[0];
+	return (is_success(r, REQ_PUT) || is_success(r, REQ_TXN)) &&
+	       r->reply.response->header.revision == c->n[0];
 }
 
 /* A slow member may respond to a put that others applied during an earlier command. */
@@ -453,7 +454,8 @@ static bool is_any_resume(const struct claim *c, const struct trace_record *r)
 	return r->watch.news == WATCH_RESUMED;
 }
 
-/* The sentence before has named the watcher that resumed last. */
+/* The sentence before has named the watcher that resumed last.  A watcher that was waiting for a leader
+ * had no member to leave. */
 static bool others_reconnected(const struct claim *c)
 {
 	const struct trace_record *named =
@@ -463,7 +465,7 @@ static bool others_reconnected(const struct claim *c)
 	for (size_t i = 0; named && i < c->w->watches.n; i++) {
 		const struct watch_client *k = &c->w->watches.v[i];
 
-		others += k->number != named->watch.watcher &&
+		others += k->number != named->watch.watcher && k->connection.moved.from &&
 			  k->connection.moved.event > c->f->before->events;
 	}
 	return c->n[1] == others;

@@ -539,7 +539,7 @@ static void type_and_check(struct session_check *s, const char *command)
 				   .output = buf_str(&out),
 				   .compact_rev = newest(player_world(s->rig.p))->store.compact_rev,
 				   .command = start->number,
-				   .omits_one_result = start->watcher != 0};
+				   .omits_one_result = start->watcher || line.cut.background};
 
 	/* Leaving the middle of a command adds inputs, even if the typed one is then rejected. */
 	if (player_shell(s->rig.p)->commands != before->commands &&
@@ -797,6 +797,27 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	    {3,
 	     {"put a 1", "net S1 --delay=200ms", "compact 1 &", "compact 2"},
 	     "compacted the store at revision 1. "},
+	    {3,
+	     {"net S1 --delay=200ms", "put c x &", "put b x &", "put c x &", "put c x &",
+	      "kill S1 --at=fsync", "put b x &"},
+	     "4 commands failed"},
+	    {5,
+	     {"put a x &", "watch c --rev=1", "compact 2", "lock m &", "net client S2 --delay=3s",
+	      "pause-member S1", "resume w1", "compact 3", "compact 3"},
+	     "w1 needed revision 1"},
+	    {3,
+	     {"watch a", "watch b", "watch c", "disk S3 --delay=300ms", "kill S1", "resume w2",
+	      "wait 3"},
+	     "1 other watcher also"},
+	    {3,
+	     {"lease grant 5", "put a v --lease=1", "net client S1 --delay=3s",
+	      "txn then 'put a t' --command-timeout=9s &", "wait 4", "wait 3"},
+	     "it will outlive lease 1"},
+	    {3,
+	     {"kill S3", "net client S1 --delay=2s",
+	      "member add S4 --peer-urls=http://127.0.0.1:42380 &", "wait 3", "restart S3",
+	      "wait 2"},
+	     "S3 was not connected"},
 	    {3,
 	     {"put a 1", "put a 2", "net S1 --delay=200ms", "get b --rev=2 &", "compact 3"},
 	     "at the past revision 2"},
