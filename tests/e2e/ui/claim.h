@@ -81,6 +81,12 @@ static inline const struct member *newest(const struct world *w)
 	return best;
 }
 
+/* An outdated leader may count other voters. */
+static inline unsigned newest_quorum(const struct world *w)
+{
+	return server_conf(newest(w))->nvoters / 2U + 1;
+}
+
 static inline const struct member *member(const struct claim *c, int capture)
 {
 	return world_member(c->w, (unsigned)c->n[capture]);

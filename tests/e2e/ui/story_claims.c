@@ -321,11 +321,13 @@ static bool compacted(const struct claim *c)
 	const struct request *req = committed_request(c->w, c->n[1]);
 	uint64_t written = mvcc_row_count(&newest(c->f->before)->store),
 		 left = mvcc_row_count(&newest(c->w)->store);
-	bool no_other_write =
-	    newest(c->f->before)->store.current_rev == newest(c->w)->store.current_rev;
+	const struct mvcc *old = &newest(c->f->before)->store;
+	/* A delayed response may tell of a compaction that an earlier command has seen. */
+	bool is_only_change =
+	    old->current_rev == newest(c->w)->store.current_rev && old->compact_rev < c->n[2];
 
 	return req && req->kind == REQ_COMPACTION && newest(c->w)->store.compact_rev == c->n[2] &&
-	       (!no_other_write || written - left == (uint64_t)c->n[3]);
+	       (!is_only_change || written - left == (uint64_t)c->n[3]);
 }
 
 /* A later compaction of the same command hides the number of rows. */
@@ -1049,13 +1051,13 @@ static bool reaches_too_few(const struct claim *c)
 static bool leader_has_quorum(const struct claim *c)
 {
 	return world_leader(c->w) && reachable_voters(c->w, world_leader(c->w)) == c->n[1] &&
-	       c->n[1] >= world_quorum(c->w);
+	       c->n[1] >= newest_quorum(c->w);
 }
 
 static bool leader_lacks_quorum(const struct claim *c)
 {
 	return world_leader(c->w) == c->n[1] &&
-	       reachable_voters(c->w, (unsigned)c->n[1]) < world_quorum(c->w);
+	       reachable_voters(c->w, (unsigned)c->n[1]) < newest_quorum(c->w);
 }
 
 static bool nobody_has_quorum(const struct claim *c)
@@ -1063,7 +1065,7 @@ static bool nobody_has_quorum(const struct claim *c)
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
 		if (world_member(c->w, i)->condition == MEMBER_UP &&
 		    is_voter_for(newest(c->w), world_member(c->w, i)) &&
-		    reachable_voters(c->w, i) > server_conf(newest(c->w))->nvoters / 2U)
+		    reachable_voters(c->w, i) >= newest_quorum(c->w))
 			return false;
 	return true;
 }

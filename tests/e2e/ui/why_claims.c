@@ -57,7 +57,7 @@ static bool lacks_leader_with_quorum(const struct claim *c)
 	unsigned leader = world_leader(c->w);
 
 	return !leader || world_member(c->w, leader)->condition != MEMBER_UP ||
-	       reachable_voters(c->w, leader) <= server_conf(newest(c->w))->nvoters / 2U;
+	       reachable_voters(c->w, leader) < newest_quorum(c->w);
 }
 
 static bool has_leader_with_quorum(const struct claim *c)
