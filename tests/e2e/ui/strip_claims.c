@@ -27,8 +27,9 @@ static void read_entry(struct entry_facts *f, const struct member *m, const stru
 
 	f->author = leads ? m->number : f->author;
 	f->is_logged = true;
-	f->is_repeated |= f->index && f->index != e->index;
+	f->is_repeated |= f->index && (f->index != e->index || f->term != e->term);
 	f->index = e->index;
+	f->term = e->term;
 	f->disks |= (unsigned)is_on_disk(m, e) << m->number;
 	f->is_appended |= is_on_disk(m, e) || is_being_written(m, e);
 	f->is_synced_by_leader |= leads && is_on_disk(m, e);

@@ -13,10 +13,10 @@ bool strip_has_failed_at(const struct strip *s, const char *name);
 /* What the members have shown of a call's entry so far.  Set `call`, and zero the rest. */
 struct entry_facts {
 	uint64_t call;
-	uint64_t index;	  /* of the entry that was seen last; 0: none was */
-	bool is_repeated; /* retries have given the call several entries */
-	unsigned author;  /* the leader that appended it; 0: not seen */
-	unsigned disks;	  /* bit i: S(i) has had it on disk */
+	uint64_t index, term; /* of the entry that was seen last; 0: none was */
+	bool is_repeated;     /* retries have given the call several entries */
+	unsigned author;      /* the leader that appended it; 0: not seen */
+	unsigned disks;	      /* bit i: S(i) has had it on disk */
 	bool is_appended, is_synced_by_leader, is_replicated, is_committed, is_applied;
 	bool is_logged; /* it has been in a log, perhaps only in memory */
 };

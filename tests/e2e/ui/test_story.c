@@ -383,7 +383,6 @@ static bool is_strip_of_write(const struct strip *strip, const struct world *w)
 static const char *final_strip_error(const struct strip *strip, const struct world *w)
 {
 	const struct call *c = world_call(w, strip->id);
-	struct entry_facts facts = {.call = strip->id};
 
 	if (!c || !c->arrived)
 		return NULL;
@@ -392,6 +391,10 @@ static const char *final_strip_error(const struct strip *strip, const struct wor
 		return strip_misstates_outcome(strip, c);
 	if (strip->kind != STRIP_COMPACT && !is_strip_of_write(strip, w))
 		return NULL;
+	/* The entry that the strip follows may have left every log. */
+	struct entry_facts facts = {
+	    .call = c->id, .index = c->progress.index, .term = c->progress.term};
+
 	entry_facts_read(&facts, w);
 	return strip->kind == STRIP_COMPACT ? strip_misstates_compaction(strip, &facts, w)
 					    : strip_understates(strip, &facts, w);
@@ -825,6 +828,10 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	    {1,
 	     {"put a 1", "put a 2", "net client S1 --delay=2s", "compact 3 &", "wait 3", "wait 2"},
 	     "removing 1 row"},
+	    {5,
+	     {"disk S1 --delay=6s", "partition S1,S2", "del b", "kill S3 --at=fsync",
+	      "lease grant 5"},
+	     "it will never be committed"},
 	    {3,
 	     {"put a 1", "put a 2", "net S1 --delay=200ms", "get b --rev=2 &", "compact 3"},
 	     "at the past revision 2"},
