@@ -133,7 +133,7 @@ static bool put_without_roles(struct buf *out, const struct world *w, struct byt
 			end++;
 		struct bytes name = {argument.p + start, end - start};
 		bool is_role = bytes_is(name, "leader") || bytes_is(name, "follower");
-		unsigned member = is_role ? command_member(w, name) : 0;
+		unsigned member = is_role ? world_member_named(w, name) : 0;
 
 		if (member)
 			buf_printf(out, "S%u", member);
