@@ -83,8 +83,9 @@ void sim_heal(struct world *w)
 {
 	uint16_t before = world_cut_neighbours(w);
 
-	roster_heal(w);
+	roster_close_timed_out(w);
 	memset(w->cut, 0, sizeof w->cut);
+	roster_connect(w);
 	memset(w->unreachable, 0, sizeof w->unreachable);
 	w->failed_endpoint = 0;
 	observe_fault(w, 0, 0, fault_of_links(w, FAULT_HEAL, before));

@@ -219,10 +219,14 @@ struct beginning roster_beginning(struct world *w);
 struct server_env roster_env(struct world *w, unsigned member, int64_t active[MEMBERS_MAX]);
 /* Since when `from` has its connection to `to`; NOT_CONNECTED: it has none. */
 int64_t roster_active_since(const struct world *w, unsigned from, unsigned to);
-void roster_connect_all(struct world *w, unsigned member);
-/* Before the link is cut, or all are healed. */
+/* Opens each missing connection between two running members whose link is not cut. */
+void roster_connect(struct world *w);
+/* Closes a member's connections to its peers.  A peer behind a cut link keeps its end until that times out. */
+void roster_disconnect(struct world *w, unsigned member);
+/* Before the link is cut. */
 void roster_cut(struct world *w, unsigned a, unsigned b);
-void roster_heal(struct world *w);
+/* Closes the connections that have timed out on cut links.  Call it before the links are healed. */
+void roster_close_timed_out(struct world *w);
 /* A member goes on that had stood still: whoever had given it up is connected anew. */
 void roster_resume(struct world *w, const struct member *m);
 /* Puts another occupant on the machine of that number: a new member, or the same one with other

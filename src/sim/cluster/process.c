@@ -31,6 +31,7 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 	if (m->silent) {
 		net_stop_retransmissions(w, m);
 	} else {
+		roster_disconnect(w, m->number);
 		for (unsigned i = 0; i < w->nmembers; i++) {
 			struct member *peer = w->members[i];
 			if (!member_up(peer) ||
@@ -150,7 +151,8 @@ void process_start(struct world *w, unsigned member, bool again)
 	cfg.applied = m->applied < server_last_index(m) ? m->applied : server_last_index(m);
 	server_start(m, &cfg, sim_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
 	compactor_configure(w, m);
-	roster_connect_all(w, member);
+	roster_disconnect(w, member);
+	roster_connect(w);
 	observe_fault_text(w, again ? FAULT_RESTART : FAULT_START, member, NULL);
 	net_introduce(w, m);
 	/* Whoever still waited for the old process hears from the new one that it knows nothing of

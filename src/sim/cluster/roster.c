@@ -36,10 +36,22 @@ int64_t roster_active_since(const struct world *w, unsigned from, unsigned to)
 	return lost == INT64_MAX || w->now_ms - lost < peer_notice_ms(w) ? since : NOT_CONNECTED;
 }
 
-void roster_connect_all(struct world *w, unsigned member)
+void roster_connect(struct world *w)
 {
-	for (unsigned i = 0; i < MEMBERS_MAX; i++)
-		w->active_ms[member - 1][i] = w->active_ms[i][member - 1] = w->now_ms;
+	for (unsigned a = 1; a <= w->nmembers; a++)
+		for (unsigned b = 1; b <= w->nmembers; b++)
+			if (w->active_ms[a - 1][b - 1] == NOT_CONNECTED && net_connected(w, a, b) &&
+			    member_up(world_member(w, a)) && member_up(world_member(w, b)))
+				w->active_ms[a - 1][b - 1] = w->now_ms;
+}
+
+void roster_disconnect(struct world *w, unsigned member)
+{
+	for (unsigned peer = 1; peer <= w->nmembers; peer++) {
+		w->active_ms[member - 1][peer - 1] = NOT_CONNECTED;
+		if (net_connected(w, member, peer))
+			w->active_ms[peer - 1][member - 1] = NOT_CONNECTED;
+	}
 }
 
 void roster_cut(struct world *w, unsigned a, unsigned b)
@@ -49,19 +61,20 @@ void roster_cut(struct world *w, unsigned a, unsigned b)
 		w->cut_ms[a][b] = w->cut_ms[b][a] = w->now_ms;
 }
 
-void roster_heal(struct world *w)
+void roster_close_timed_out(struct world *w)
 {
 	for (unsigned a = 1; a <= w->nmembers; a++)
 		for (unsigned b = 1; b <= w->nmembers; b++)
 			if (!net_connected(w, a, b) &&
 			    w->now_ms - w->cut_ms[a][b] >= peer_notice_ms(w))
-				w->active_ms[a - 1][b - 1] = w->now_ms;
+				w->active_ms[a - 1][b - 1] = NOT_CONNECTED;
 }
 
 void roster_resume(struct world *w, const struct member *m)
 {
 	if (!pause_keeps_connections(w) && w->now_ms - m->still_ms >= peer_notice_ms(w))
-		roster_connect_all(w, m->number);
+		roster_disconnect(w, m->number);
+	roster_connect(w);
 }
 
 struct server_env roster_env(struct world *w, unsigned member, int64_t active[MEMBERS_MAX])
