@@ -186,7 +186,7 @@ static void put_alarm(struct buf *out, const struct shell *s, const struct call 
 static bool recovers_quickly(const struct world *w)
 {
 	for (unsigned i = 0; i < w->nmembers; i++)
-		if (server_awaits_fsync(w->members[i]) && w->members[i]->cycle.fsync_ms)
+		if (server_awaits_slow_fsync(w->members[i]))
 			return false;
 	return w->cfg.pre_vote;
 }

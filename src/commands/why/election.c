@@ -77,7 +77,7 @@ static struct obstacle obstacle_of(const struct shell *s, const struct member *m
 {
 	struct obstacle o = lasting_obstacle(s, m);
 
-	if ((!o.kind || o.kind == OBSTACLE_BEHIND) && server_awaits_fsync(m) && m->cycle.fsync_ms)
+	if ((!o.kind || o.kind == OBSTACLE_BEHIND) && server_awaits_slow_fsync(m))
 		return (struct obstacle){.kind = OBSTACLE_DISK, .address = (uint8_t)m->number};
 	return o;
 }

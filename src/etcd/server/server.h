@@ -514,6 +514,11 @@ static inline bool server_awaits_fsync(const struct member *m)
 {
 	return m->cycle.busy && !m->cycle.synced;
 }
+/* Is it in an fsync that takes time?  A Ready that has only messages needs none. */
+static inline bool server_awaits_slow_fsync(const struct member *m)
+{
+	return server_awaits_fsync(m) && m->cycle.fsync_ms;
+}
 /* Has the member proposed its publish entry, and not yet applied it? */
 bool server_awaits_publish(const struct member *m);
 /* Has the member applied its own removal? */

@@ -146,10 +146,10 @@ static bool put_without_roles(struct buf *out, const struct world *w, struct byt
 	return has_role;
 }
 
-struct bytes accounting_fault_text(const struct shell *s, const struct command_line *l)
+const char *accounting_keep_fault(const struct shell *s, const struct command_line *l)
 {
 	if (l->row->group != GROUP_FAULTS)
-		return l->command;
+		return NULL;
 	struct buf text = {0};
 	bool has_role = false;
 
@@ -158,14 +158,14 @@ struct bytes accounting_fault_text(const struct shell *s, const struct command_l
 		buf_putc(&text, ' ');
 		has_role |= put_without_roles(&text, s->w, l->args[i]);
 	}
-	struct bytes result = has_role ? keep(s, buf_bytes(&text)) : l->command;
+	const char *kept = keep(s, has_role ? buf_bytes(&text) : l->command).p;
 
 	buf_free(&text);
-	return result;
+	return kept;
 }
 
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before,
-		      struct bytes fault_text)
+		      const char *fault)
 {
 	struct command_start start = {.number = j->command,
 				      .row = j->row,
@@ -182,7 +182,7 @@ void accounting_begin(struct shell *s, const struct job *j, struct account_mark 
 		start.program = j->client ? j->client : j->row->name;
 	account_begin(&s->account, s->w, start, before);
 	if (j->row->group == GROUP_FAULTS)
-		active_faults_update(&s->account.faults, s->w, keep(s, fault_text).p);
+		active_faults_update(&s->account.faults, s->w, fault);
 }
 
 static void update_command(struct shell *s)

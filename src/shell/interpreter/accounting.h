@@ -17,12 +17,12 @@ struct explainer {
 void accounting_register(const struct explainer *explainer);
 
 /* Returns the text with which a command's faults are listed.  `kill leader` becomes `kill S1`, because
- * another member may lead by then.  The text belongs to l or to the world's heap. */
-struct bytes accounting_fault_text(const struct shell *s, const struct command_line *l);
-/* Makes j the account's command.  Call it after j's run function; `before` and `fault_text` are from
+ * another member may lead by then.  The text is in the world's heap; NULL if the command is not a fault. */
+const char *accounting_keep_fault(const struct shell *s, const struct command_line *l);
+/* Makes j the account's command.  Call it after j's run function; `before` and `fault` are from
  * before that. */
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before,
-		      struct bytes fault_text);
+		      const char *fault);
 /* Reads the new trace records into the account.  Call it whenever the simulation or the command's
  * exit status may have changed. */
 void accounting_update(struct shell *s);

@@ -149,7 +149,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	shell_count_anew(s);
 	struct job *j = new_job(s, l);
 	struct account_mark before = account_mark(s->w);
-	struct bytes fault_text = accounting_fault_text(s, l);
+	const char *fault = accounting_keep_fault(s, l);
 	run_job(s, j, l);
 	bool is_rejected = j->rejected && !j->acted;
 	s->rejections += is_rejected;
@@ -161,7 +161,7 @@ static bool begin(struct shell *s, const struct command_line *l, bool may_reject
 	}
 	keep_job_text(s, j, l);
 	if (j->row->group != GROUP_LOOKING)
-		accounting_begin(s, j, before, fault_text);
+		accounting_begin(s, j, before, fault);
 	place_job(s, j, was_stepping);
 	accounting_update(s);
 	if (l->row->group == GROUP_FAULTS)
