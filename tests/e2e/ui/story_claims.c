@@ -319,9 +319,8 @@ static bool entry_was_replaced(const struct claim *c)
 static bool compacted(const struct claim *c)
 {
 	const struct request *req = committed_request(c->w, c->n[1]);
-	uint64_t written = mvcc_row_count(&newest(c->f->before)->store),
-		 left = mvcc_row_count(&newest(c->w)->store);
 	const struct mvcc *old = &newest(c->f->before)->store;
+	uint64_t written = mvcc_row_count(old), left = mvcc_row_count(&newest(c->w)->store);
 	/* A delayed response may tell of a compaction that an earlier command has seen. */
 	bool is_only_change =
 	    old->current_rev == newest(c->w)->store.current_rev && old->compact_rev < c->n[2];
@@ -1941,9 +1940,8 @@ static const struct claim_row claims[] = {
     /* story_numbers.c checks these. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
-     "(It|w[0-9]+) (needed|resumed at) revision [0-9]+, and revisions below|Its client waits|The "
-     "connection "
-     "times out|"
+     "(It|w[0-9]+) (needed|resumed at) revision [0-9]+, and revisions below|"
+     "Its client waits|The connection times out|"
      "[0-9]+ other watchers? also|Existing leases|--rev=|A put without --lease|"
      "The leader, S., was paused for)",
      NULL},

@@ -12,7 +12,7 @@ struct step_facts {
 	uint32_t command;    /* its number in the shell, which its calls carry */
 	/* The failed request that a sentence is about; 0: any that has failed during the command. */
 	uint64_t call;
-	/* A count may leave out the command's own watcher or job, or the client that a heading of `why` names. */
+	/* A count may leave out the command's own watcher or failure, or the client that a heading of `why` names. */
 	bool omits_one_result;
 };
 

@@ -525,6 +525,15 @@ static void complete_trace(struct player *p)
 		assert_true(player_step_command(p));
 }
 
+/* STORY tells the failure of the last command's own request apart from those of earlier commands. */
+static bool has_own_failure(const struct session_check *s)
+{
+	const struct call *own =
+	    account_request(&player_shell(s->rig.p)->account, player_world(s->rig.p));
+
+	return own && own->response && own->response->error;
+}
+
 static void type_and_check(struct session_check *s, const char *command)
 {
 	struct shell *before = shell_copy(player_mutable_shell(s->rig.p));
@@ -542,7 +551,7 @@ static void type_and_check(struct session_check *s, const char *command)
 				   .output = buf_str(&out),
 				   .compact_rev = newest(player_world(s->rig.p))->store.compact_rev,
 				   .command = start->number,
-				   .omits_one_result = start->watcher || line.cut.background};
+				   .omits_one_result = start->watcher || has_own_failure(s)};
 
 	/* Leaving the middle of a command adds inputs, even if the typed one is then rejected. */
 	if (player_shell(s->rig.p)->commands != before->commands &&
@@ -821,6 +830,7 @@ static void true_sentences_about_passing_states_are_accepted(void **state)
 	      "member add S4 --peer-urls=http://127.0.0.1:42380 &", "wait 3", "restart S3",
 	      "wait 2"},
 	     "S3 was not connected"},
+	    {9, {"member add S10 --peer-urls=http://127.0.0.1:52381"}, "and added the member "},
 	    {3,
 	     {"cut S2 S1 --oneway", "disk S1 --delay=6s",
 	      "member add S4 --peer-urls=http://127.0.0.1:42380", "disk S1 --delay=2s"},
