@@ -1934,7 +1934,7 @@ static const struct claim_row claims[] = {
     {N " commands finished", commands_finished},
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
-    {"(After `|Undo the faults|Until then, no write|To replace S)", NULL},
+    {"(After `|Undo the faults|For now, no write|To replace S)", NULL},
     /* This is a rule of etcd, not a claim about the session. */
     {"Old versions stay readable", NULL},
     /* story_numbers.c checks these. */

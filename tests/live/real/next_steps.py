@@ -68,7 +68,7 @@ SCENARIOS = {
     "remove-of-three": (3, r"wait 6; kill S3; wait 2; ! member remove S2; ? 2 connected, 3 needed; ? Undo the faults with `.*?`; wait 7; "
                            r"member remove S2"),
     "remove-of-five": (5, r"wait 6; kill S4 S5; wait 2; ! member remove S3; ? 3 connected, 4 needed; restart S4; wait 7; member remove S3"),
-    "add-to-one": (1, rf"wait 6; {ADD.replace('4', '2')}; ? Until then, no write can be committed; ! put a 1; "
+    "add-to-one": (1, rf"wait 6; {ADD.replace('4', '2')}; ? For now, no write can be committed; ! put a 1; "
                       r"? Undo the faults with `.*?`; wait 5; put b 1"),
     "key-without-lease": (3, r"put m/x v; lock m &; ? never ends unless; wait 3; = ^$; del m/x; wait 1; = ^m/"),
     "detached-key": (3, r"lock m --ttl=2 &; put m/1 id; kill r1; lock m &; wait 6; = ^$; ? never ends unless; del m/1; wait 1; = ^m/"),

@@ -183,7 +183,7 @@ static void put_unstarted(const struct world *w, struct buf *out)
 			    out, "S%u is a member, but has no process yet: `start S%u` starts it.",
 			    i, i);
 			if (narrative_lacks_quorum(w))
-				buf_puts(out, " Until then, no write can be committed.");
+				buf_puts(out, " For now, no write can be committed.");
 			return;
 		}
 }
