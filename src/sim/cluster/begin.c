@@ -80,14 +80,9 @@ static void booted_start(struct world *w)
 
 static void begin_members(struct world *w)
 {
-	int64_t connected_ms = w->cfg.boot_etcd ? 0 : LONG_AGO;
-
 	for (unsigned n = 1; n <= w->nmembers; n++)
 		introduce(w, n);
-	for (unsigned i = 0; i < MEMBERS_MAX; i++)
-		for (unsigned j = 0; j < MEMBERS_MAX; j++)
-			w->active_ms[i][j] =
-			    i < w->nmembers && j < w->nmembers ? connected_ms : NOT_CONNECTED;
+	peer_connections_init(w, w->cfg.boot_etcd ? 0 : LONG_AGO);
 	if (w->cfg.boot_etcd)
 		booted_start(w);
 	else

@@ -48,16 +48,23 @@ static void observe_partition(struct world *w, unsigned member, const uint8_t gr
 	observe_fault(w, member, 0, fault);
 }
 
+static void cut_direction(struct world *w, unsigned from, unsigned to)
+{
+	w->faulty = true;
+	if (net_connected(w, from, to))
+		w->cut_ms[from][to] = w->cut_ms[to][from] = w->now_ms;
+	w->cut[from][to] = true;
+}
+
 void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX])
 {
 	uint16_t before = world_cut_neighbours(w);
 
 	for (unsigned i = 0; i < w->nmembers; i++)
 		for (unsigned j = 0; j < w->nmembers; j++)
-			if (group[i] != group[j]) {
-				roster_cut(w, i + 1, j + 1);
-				w->cut[i + 1][j + 1] = true;
-			}
+			if (group[i] != group[j])
+				cut_direction(w, i + 1, j + 1);
+	peer_connections_review(w);
 	for (unsigned i = 0; i < w->nmembers; i++)
 		if (group[i] != group[0] || w->nmembers == 1)
 			observe_partition(w, i + 1, group, before);
@@ -67,10 +74,10 @@ void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway)
 {
 	uint16_t before = world_cut_neighbours(w);
 
-	roster_cut(w, from, to);
-	w->cut[from][to] = true;
+	cut_direction(w, from, to);
 	if (!oneway)
-		w->cut[to][from] = true;
+		cut_direction(w, to, from);
+	peer_connections_review(w);
 	struct trace_fault fault =
 	    fault_of_links(w, oneway ? FAULT_ONE_WAY_CUT : FAULT_CUT, before);
 
@@ -83,9 +90,8 @@ void sim_heal(struct world *w)
 {
 	uint16_t before = world_cut_neighbours(w);
 
-	roster_close_timed_out(w);
 	memset(w->cut, 0, sizeof w->cut);
-	roster_connect(w);
+	peer_connections_review(w);
 	memset(w->unreachable, 0, sizeof w->unreachable);
 	w->failed_endpoint = 0;
 	observe_fault(w, 0, 0, fault_of_links(w, FAULT_HEAL, before));
@@ -114,6 +120,7 @@ void sim_pause_member(struct world *w, unsigned member)
 	m->touched++;
 	m->condition = MEMBER_PAUSED;
 	m->since_ms = m->still_ms = w->now_ms;
+	peer_connections_review(w);
 	pause_begin(w, m);
 	observe_fault_text(w, FAULT_PAUSE, member, NULL);
 	connections_review(w);
@@ -128,7 +135,7 @@ void sim_resume_member(struct world *w, unsigned member)
 	m->touched++;
 	m->condition = MEMBER_UP;
 	m->since_ms = w->now_ms;
-	roster_resume(w, m);
+	peer_connections_review(w);
 	pause_end(w, m);
 	if (!w->cfg.election_random || prng_below(&w->prng, 4))
 		net_take_proposals_last(w, m);

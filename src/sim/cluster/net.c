@@ -110,9 +110,7 @@ static bool send_again(struct world *w, struct flight f)
 	if (f.due_ms > w->now_ms + LONGEST_PAUSE_MS)
 		f.due_ms = w->now_ms + LONGEST_PAUSE_MS;
 	if (f.due_ms - f.lost_ms > peer_notice_ms(w)) {
-		/* the connection is given up, and made anew */
-		w->active_ms[f.from - 1][f.to - 1] = w->now_ms;
-		w->active_ms[f.to - 1][f.from - 1] = w->now_ms;
+		peer_connections_reopen(w, f.from, f.to);
 		return false;
 	}
 	put_under_way(w, &f, place_of(w, f.due_ms));

@@ -201,8 +201,6 @@ void actors_free(struct world *w);
 bool roster_has_removed(const struct world *w, const struct member *peer, const struct member *m);
 /* Has anybody applied its removal? */
 bool roster_is_removed(const struct world *w, const struct member *m);
-/* Since when members that began together are connected. */
-#define LONG_AGO (INT64_MIN / 2)
 /* What every process of this world is given. */
 void roster_configure(const struct world *w, struct member *m);
 /* The member's number at a place in the order of ids. */
@@ -217,18 +215,6 @@ struct beginning {
 struct beginning roster_beginning(struct world *w);
 /* The surroundings of a member for an event that may ask for its connections. */
 struct server_env roster_env(struct world *w, unsigned member, int64_t active[MEMBERS_MAX]);
-/* Since when `from` has its connection to `to`; NOT_CONNECTED: it has none. */
-int64_t roster_active_since(const struct world *w, unsigned from, unsigned to);
-/* Opens each missing connection between two running members whose link is not cut. */
-void roster_connect(struct world *w);
-/* Closes a member's connections to its peers.  A peer behind a cut link keeps its end until that times out. */
-void roster_disconnect(struct world *w, unsigned member);
-/* Before the link is cut. */
-void roster_cut(struct world *w, unsigned a, unsigned b);
-/* Closes the connections that have timed out on cut links.  Call it before the links are healed. */
-void roster_close_timed_out(struct world *w);
-/* A member goes on that had stood still: whoever had given it up is connected anew. */
-void roster_resume(struct world *w, const struct member *m);
 /* Puts another occupant on the machine of that number: a new member, or the same one with other
  * data. */
 enum successor { OTHER_MEMBER, SAME_MEMBER };
@@ -265,6 +251,18 @@ void process_terminate(struct world *w, struct member *m);
 void process_run_stop(struct world *w);
 /* Does the member die just before it would do this? Then it is done. */
 bool process_strikes(struct world *w, struct member *m, enum kill_point point);
+
+/* peer_connections.c */
+/* Since when members that began together are connected. */
+#define LONG_AGO (INT64_MIN / 2)
+/* Connects the initial members with each other. */
+void peer_connections_init(struct world *w, int64_t opened_ms);
+/* Opens and closes connections.  Call it after each cut, heal, start, exit, pause and resume. */
+void peer_connections_review(struct world *w);
+/* Closes the connection between two members, and opens a new one if they can reach each other. */
+void peer_connections_reopen(struct world *w, unsigned a, unsigned b);
+/* Returns when `from` opened its connection to `to`, in ms; NOT_CONNECTED if it has none. */
+int64_t peer_connected_since(const struct world *w, unsigned from, unsigned to);
 
 /* disk.c */
 /* May a process start from this disk?  What has to be repaired is.  False: it has a failure. */

@@ -25,13 +25,13 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 		server_commit_batch(m);
 	}
 	server_crash(m, &w->prng);
+	peer_connections_review(w);
 	if (how == KILL_FATAL)
 		observe_log(w, m, "%s", m->failure);
 	observe_fault_text(w, kinds[how], m->number, how == KILL_FATAL ? m->failure : NULL);
 	if (m->silent) {
 		net_stop_retransmissions(w, m);
 	} else {
-		roster_disconnect(w, m->number);
 		for (unsigned i = 0; i < w->nmembers; i++) {
 			struct member *peer = w->members[i];
 			if (!member_up(peer) ||
@@ -74,7 +74,7 @@ static struct member *successor(struct world *w, const struct member *m)
 	for (size_t i = 0; i < conf->nvoters; i++) {
 		unsigned n = world_member_in_cluster(w, m->cluster, conf->voters[i]);
 		int64_t since =
-		    n && n != m->number ? roster_active_since(w, m->number, n) : NOT_CONNECTED;
+		    n && n != m->number ? peer_connected_since(w, m->number, n) : NOT_CONNECTED;
 		if (since < oldest) {
 			oldest = since;
 			best = world_member(w, n);
@@ -151,8 +151,7 @@ void process_start(struct world *w, unsigned member, bool again)
 	cfg.applied = m->applied < server_last_index(m) ? m->applied : server_last_index(m);
 	server_start(m, &cfg, sim_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
 	compactor_configure(w, m);
-	roster_disconnect(w, member);
-	roster_connect(w);
+	peer_connections_review(w);
 	observe_fault_text(w, again ? FAULT_RESTART : FAULT_START, member, NULL);
 	net_introduce(w, m);
 	/* Whoever still waited for the old process hears from the new one that it knows nothing of

@@ -1,5 +1,5 @@
 /* Which processes there are: the members of the start, those that are added while the world runs,
- * and those that stop because they have been removed; and since when they are connected.
+ * and those that stop because they have been removed.
  *
  * A number (S1, S2, ...) is a place on the screen and keeps its lane.  A member that is added takes
  * the number of its peer URL or of its name if that is free, else the next one.  If a restore has left
@@ -12,77 +12,12 @@
 #include "etcd/api/version.h"
 #include "sim/cluster/files.h"
 
-/* ---- connections ---- */
-
-/* From etcd 3.5 on only TCP's keep-alives test a connection, and a paused process's kernel answers them. */
-static bool pause_keeps_connections(const struct world *w)
-{
-	return etcd_has(w->cfg.etcd_version, ETCD_PEER_STREAMS_KEEP_ALIVE);
-}
-
-int64_t roster_active_since(const struct world *w, unsigned from, unsigned to)
-{
-	const struct member *peer = world_member(w, to);
-	int64_t since = w->active_ms[from - 1][to - 1], lost = INT64_MAX;
-
-	if (from == to)
-		return LONG_AGO;
-	if (world_restored_between(w, world_member(w, from)->cluster, peer->cluster))
-		return NOT_CONNECTED;
-	if (pause_keeps_connections(w) ? !member_alive(peer) : !member_up(peer))
-		lost = peer->silent || member_alive(peer) ? peer->still_ms : LONG_AGO;
-	else if (!net_connected(w, from, to))
-		lost = w->cut_ms[from][to];
-	return lost == INT64_MAX || w->now_ms - lost < peer_notice_ms(w) ? since : NOT_CONNECTED;
-}
-
-void roster_connect(struct world *w)
-{
-	for (unsigned a = 1; a <= w->nmembers; a++)
-		for (unsigned b = 1; b <= w->nmembers; b++)
-			if (w->active_ms[a - 1][b - 1] == NOT_CONNECTED && net_connected(w, a, b) &&
-			    member_up(world_member(w, a)) && member_up(world_member(w, b)))
-				w->active_ms[a - 1][b - 1] = w->now_ms;
-}
-
-void roster_disconnect(struct world *w, unsigned member)
-{
-	for (unsigned peer = 1; peer <= w->nmembers; peer++) {
-		w->active_ms[member - 1][peer - 1] = NOT_CONNECTED;
-		if (net_connected(w, member, peer))
-			w->active_ms[peer - 1][member - 1] = NOT_CONNECTED;
-	}
-}
-
-void roster_cut(struct world *w, unsigned a, unsigned b)
-{
-	w->faulty = true;
-	if (net_connected(w, a, b))
-		w->cut_ms[a][b] = w->cut_ms[b][a] = w->now_ms;
-}
-
-void roster_close_timed_out(struct world *w)
-{
-	for (unsigned a = 1; a <= w->nmembers; a++)
-		for (unsigned b = 1; b <= w->nmembers; b++)
-			if (!net_connected(w, a, b) &&
-			    w->now_ms - w->cut_ms[a][b] >= peer_notice_ms(w))
-				w->active_ms[a - 1][b - 1] = NOT_CONNECTED;
-}
-
-void roster_resume(struct world *w, const struct member *m)
-{
-	if (!pause_keeps_connections(w) && w->now_ms - m->still_ms >= peer_notice_ms(w))
-		roster_disconnect(w, m->number);
-	roster_connect(w);
-}
-
 struct server_env roster_env(struct world *w, unsigned member, int64_t active[MEMBERS_MAX])
 {
 	struct server_env env = sim_env(w);
 
 	for (unsigned i = 1; i <= w->nmembers; i++)
-		active[i - 1] = roster_active_since(w, member, i);
+		active[i - 1] = peer_connected_since(w, member, i);
 	env.active_since = active;
 	return env;
 }

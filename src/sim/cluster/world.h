@@ -133,6 +133,13 @@ struct past_writes {
 	uint64_t count;			   /* ever added */
 };
 
+/* One end of the connection between two members (peer_connections.c). */
+struct peer_connection {
+	int64_t opened_ms;    /* NOT_CONNECTED: it is closed */
+	int64_t silent_ms;    /* since when nothing arrives; INT64_MAX: it is not silent */
+	bool peer_has_exited; /* it closes as soon as the peer's machine can respond */
+};
+
 /* The latest time that a stream was opened again at another address. */
 struct stream_move {
 	uint8_t from; /* 0: it has never moved */
@@ -360,15 +367,14 @@ struct world {
 	struct member *members[MEMBERS_MAX]; /* S1 is members[0]; owned */
 	/* false until a link is first cut or set; until then links are not looked at */
 	bool faulty;
-	bool cut[LINK_ENDS][LINK_ENDS];		     /* [from][to] */
-	int64_t cut_ms[LINK_ENDS][LINK_ENDS];	     /* when the cut began */
-	bool unreachable[LINK_ENDS];		     /* a client has timed out on its cut link */
-	struct link link[LINK_ENDS][LINK_ENDS];	     /* [from][to] */
-	int64_t link_last_ms[LINK_ENDS][LINK_ENDS];  /* when the last thing sent arrives */
-	struct origin origin;			     /* what a member that is added begins with */
-	struct peer peers[MEMBERS_MAX];		     /* who S1, S2, ... are */
-	int64_t active_ms[MEMBERS_MAX][MEMBERS_MAX]; /* since when peers are connected, but for what
-							is cut or down */
+	bool cut[LINK_ENDS][LINK_ENDS];		    /* [from][to] */
+	int64_t cut_ms[LINK_ENDS][LINK_ENDS];	    /* when the cut began */
+	bool unreachable[LINK_ENDS];		    /* a client has timed out on its cut link */
+	struct link link[LINK_ENDS][LINK_ENDS];	    /* [from][to] */
+	int64_t link_last_ms[LINK_ENDS][LINK_ENDS]; /* when the last thing sent arrives */
+	struct origin origin;			    /* what a member that is added begins with */
+	struct peer peers[MEMBERS_MAX];		    /* who S1, S2, ... are */
+	struct peer_connection peer_connections[MEMBERS_MAX][MEMBERS_MAX]; /* [own end][peer] */
 
 	/* One instant: first ticks, lessors, limits; then local work; then messages. */
 	struct {

@@ -91,11 +91,18 @@ static void link(struct digest *d, const struct world *w, unsigned from, unsigne
 	digest_add(d, l->reorder);
 }
 
+static void peer_connection(struct digest *d, const struct peer_connection *c)
+{
+	digest_int(d, c->opened_ms);
+	digest_int(d, c->silent_ms);
+	digest_add(d, c->peer_has_exited);
+}
+
 static void links(struct digest *d, const struct world *w)
 {
 	for (unsigned i = 0; i < w->nmembers; i++)
 		for (unsigned j = 0; j < w->nmembers; j++)
-			digest_int(d, w->active_ms[i][j]);
+			peer_connection(d, &w->peer_connections[i][j]);
 	for (unsigned i = 0; i < LINK_ENDS && w->faulty; i++)
 		for (unsigned j = 0; j < LINK_ENDS; j++)
 			link(d, w, i, j);

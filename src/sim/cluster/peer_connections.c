@@ -1,0 +1,71 @@
+/* The connections between members, as each end sees them.  Raft's messages do not depend on them.  They decide
+ * whether the membership may change, and to whom a leader hands over (etcd: Transport.ActiveSince). */
+#include "sim/cluster/private.h"
+
+#include "base/minmax.h"
+#include "etcd/api/version.h"
+
+static struct peer_connection opened_at(int64_t ms)
+{
+	return (struct peer_connection){.opened_ms = ms, .silent_ms = INT64_MAX};
+}
+
+void peer_connections_init(struct world *w, int64_t opened_ms)
+{
+	for (unsigned a = 0; a < MEMBERS_MAX; a++)
+		for (unsigned b = 0; b < MEMBERS_MAX; b++)
+			w->peer_connections[a][b] = opened_at(
+			    a < w->nmembers && b < w->nmembers ? opened_ms : NOT_CONNECTED);
+}
+
+static bool has_timed_out(const struct world *w, const struct peer_connection *c)
+{
+	return c->silent_ms <= w->now_ms - peer_notice_ms(w);
+}
+
+/* From etcd 3.5 on only TCP's keep-alives test a connection, and a paused process's kernel answers them. */
+static bool is_silent(const struct world *w, const struct member *m)
+{
+	if (m->condition == MEMBER_PAUSED)
+		return !etcd_has(w->cfg.etcd_version, ETCD_PEER_STREAMS_KEEP_ALIVE);
+	return m->silent;
+}
+
+static void review_end(struct world *w, const struct member *m, const struct member *peer)
+{
+	struct peer_connection *c = &w->peer_connections[m->number - 1][peer->number - 1];
+	bool is_heard =
+	    net_connected(w, m->number, peer->number) && !is_silent(w, m) && !is_silent(w, peer);
+
+	c->peer_has_exited = c->peer_has_exited || !member_alive(peer);
+	if (!member_alive(m) || has_timed_out(w, c) || (is_heard && c->peer_has_exited))
+		*c = opened_at(NOT_CONNECTED);
+	if (c->opened_ms == NOT_CONNECTED && is_heard && member_up(m) && member_up(peer))
+		*c = opened_at(w->now_ms);
+	c->silent_ms = is_heard ? INT64_MAX : min_i64(c->silent_ms, w->now_ms);
+}
+
+void peer_connections_review(struct world *w)
+{
+	for (unsigned a = 0; a < w->nmembers; a++)
+		for (unsigned b = 0; b < w->nmembers; b++)
+			review_end(w, w->members[a], w->members[b]);
+}
+
+void peer_connections_reopen(struct world *w, unsigned a, unsigned b)
+{
+	w->peer_connections[a - 1][b - 1] = opened_at(NOT_CONNECTED);
+	w->peer_connections[b - 1][a - 1] = opened_at(NOT_CONNECTED);
+	peer_connections_review(w);
+}
+
+int64_t peer_connected_since(const struct world *w, unsigned from, unsigned to)
+{
+	const struct peer_connection *c = &w->peer_connections[from - 1][to - 1];
+
+	if (from == to)
+		return LONG_AGO;
+	if (world_restored_between(w, world_member(w, from)->cluster, world_member(w, to)->cluster))
+		return NOT_CONNECTED;
+	return has_timed_out(w, c) ? NOT_CONNECTED : c->opened_ms;
+}
