@@ -86,13 +86,14 @@ bool why_has_leader_again(const struct shell *s, const struct call *c)
 	       link_cut_direction(w, LINK_CLIENT, member) == CUT_NEITHER;
 }
 
-/* Whether the change of the membership was rejected because this voter, among others, was not connected. */
+/* Whether the change of the membership was rejected because this voter, among others, was not connected.
+ * If some voter had connected only recently, a removal may be rejected too, so the result is false. */
 static bool was_missing(const struct call *c, unsigned member)
 {
 	const struct response *r = c->response;
 
 	return (r->error == ERR_UNHEALTHY || r->error == ERR_NOT_ENOUGH_STARTED) &&
-	       (r->voters.missing & ~r->voters.recent) >> member & 1;
+	       !r->voters.recent && r->voters.missing >> member & 1;
 }
 
 /* A dead voter counts towards the quorum that `member add` needs. */

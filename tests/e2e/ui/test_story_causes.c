@@ -1288,6 +1288,20 @@ static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define ADD_ON_S1 "member add S4 --peer-urls=http://127.0.0.1:42380 --endpoints=S1"
+
+static void no_removal_is_advised_while_a_connection_is_new(void **state)
+{
+	static const struct session sessions[] = {
+	    {"kill S1; kill S3 --power; restart S1; " ADD_ON_S1, NULL, NULL, "To replace"},
+	    {"kill S3; kill S1; restart S1; " ADD_ON_S1, NULL, NULL, "To replace"},
+	    {"kill S3; " ADD_ON_S1, NULL, "To replace S3", NULL},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 static void the_all_clear_names_the_faults_in_force(void **state)
 {
 	static const struct session sessions[] = {
@@ -1571,6 +1585,7 @@ int main(void)
 	    cmocka_unit_test(a_delayed_keep_alive_is_not_told_as_impossible),
 	    cmocka_unit_test(a_member_in_a_long_fsync_lags_as_its_status_says),
 	    cmocka_unit_test(a_request_at_an_outdated_leader_gets_no_all_clear),
+	    cmocka_unit_test(no_removal_is_advised_while_a_connection_is_new),
 	    cmocka_unit_test(the_all_clear_names_the_faults_in_force),
 	    cmocka_unit_test(a_slow_disk_or_a_pending_dial_gets_no_false_assurance),
 	    cmocka_unit_test(no_removal_is_advised_while_a_removed_member_leads),
