@@ -1,5 +1,6 @@
 /* The connections between members, as each end sees them.  Raft's messages do not depend on them.  They decide
- * whether the membership may change, and to whom a leader hands over (etcd: Transport.ActiveSince). */
+ * whether the membership may change, to whom a leader hands over, and the text of a timeout
+ * (etcd: Transport.ActiveSince). */
 #include "sim/cluster/private.h"
 
 #include "base/minmax.h"
@@ -36,9 +37,11 @@ static void review_end(struct world *w, const struct member *m, const struct mem
 	struct peer_connection *c = &w->peer_connections[m->number - 1][peer->number - 1];
 	bool is_heard =
 	    net_connected(w, m->number, peer->number) && !is_silent(w, m) && !is_silent(w, peer);
+	/* The kernel of a paused member also gets the packet that closes the connection. */
+	bool can_notice_exit = !w->cut[peer->number][m->number] && !peer->silent;
 
 	c->peer_has_exited = c->peer_has_exited || !member_alive(peer);
-	if (!member_alive(m) || has_timed_out(w, c) || (is_heard && c->peer_has_exited))
+	if (!member_alive(m) || has_timed_out(w, c) || (c->peer_has_exited && can_notice_exit))
 		*c = opened_at(NOT_CONNECTED);
 	if (c->opened_ms == NOT_CONNECTED && is_heard && member_up(m) && member_up(peer))
 		*c = opened_at(w->now_ms);
@@ -57,6 +60,12 @@ void peer_connections_reopen(struct world *w, unsigned a, unsigned b)
 	w->peer_connections[a - 1][b - 1] = opened_at(NOT_CONNECTED);
 	w->peer_connections[b - 1][a - 1] = opened_at(NOT_CONNECTED);
 	peer_connections_review(w);
+}
+
+void peer_connections_forget(struct world *w, unsigned member)
+{
+	for (unsigned i = 0; i < MEMBERS_MAX; i++)
+		w->peer_connections[i][member - 1] = opened_at(NOT_CONNECTED);
 }
 
 int64_t peer_connected_since(const struct world *w, unsigned from, unsigned to)

@@ -253,7 +253,7 @@ void process_run_stop(struct world *w);
 bool process_strikes(struct world *w, struct member *m, enum kill_point point);
 
 /* peer_connections.c */
-/* Since when members that began together are connected. */
+/* The time at which the connections of a settled cluster were opened. */
 #define LONG_AGO (INT64_MIN / 2)
 /* Connects the initial members with each other. */
 void peer_connections_init(struct world *w, int64_t opened_ms);
@@ -261,6 +261,8 @@ void peer_connections_init(struct world *w, int64_t opened_ms);
 void peer_connections_review(struct world *w);
 /* Closes the connection between two members, and opens a new one if they can reach each other. */
 void peer_connections_reopen(struct world *w, unsigned a, unsigned b);
+/* Closes the others' connections to a member whose number goes to a new member. */
+void peer_connections_forget(struct world *w, unsigned member);
 /* Returns when `from` opened its connection to `to`, in ms; NOT_CONNECTED if it has none. */
 int64_t peer_connected_since(const struct world *w, unsigned from, unsigned to);
 

@@ -197,6 +197,7 @@ static void place(struct world *w, unsigned number, uint64_t id, uint32_t cluste
 	m->condition = condition;
 	roster_replace(w, m, OTHER_MEMBER);
 	m->disk.left_over = left;
+	peer_connections_forget(w, number);
 }
 
 /* ---- members that have lost everything ---- */
