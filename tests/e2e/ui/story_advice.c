@@ -78,6 +78,13 @@ static bool write_fails(const struct trial *t)
 	return !type(t->sh, BYTES("put probe 1")) || a_member_has_changed_its_voters(t);
 }
 
+/* Without pre-vote, elections can outlast the advised wait, so the advice has a condition. */
+static bool still_lacks_leader(const struct trial *t, const struct watch_client *k)
+{
+	return strstr(t->sentence, "if its member has a leader") && !t->sh->w->cfg.pre_vote &&
+	       k->cancel_reason == ERR_NO_LEADER;
+}
+
 /* Advice does not foresee a compaction that is in doubt either. */
 static bool watch_lives(const struct trial *t)
 {
@@ -85,7 +92,7 @@ static bool watch_lives(const struct trial *t)
 	    strtoul(strstr(t->sentence, "`resume w") + strlen("`resume w"), NULL, 10);
 	const struct watch_client *k = world_watch(t->sh->w, (uint32_t)number);
 
-	return k->state == WATCH_LIVE || membership_has_changed(t) ||
+	return k->state == WATCH_LIVE || membership_has_changed(t) || still_lacks_leader(t, k) ||
 	       k->cancel_compact > most_applied_member(t->before)->store.compact_rev;
 }
 
