@@ -86,9 +86,9 @@ bool why_has_leader_again(const struct shell *s, const struct call *c)
 	       link_cut_direction(w, LINK_CLIENT, member) == CUT_NEITHER;
 }
 
-/* Whether the change of the membership was rejected because this voter, among others, was not connected.
- * If some voter had connected only recently, a removal may be rejected too, so the result is false. */
-static bool was_missing(const struct call *c, unsigned member)
+/* Whether the change of the membership was rejected because this voter was not connected.  No other connection
+ * may be new, because a removal could then be rejected too. */
+static bool calls_for_removal(const struct call *c, unsigned member)
 {
 	const struct response *r = c->response;
 
@@ -106,7 +106,8 @@ static void put_removal(struct buf *out, const struct shell *s, const struct cal
 	if (c->req->kind == REQ_MEMBER_ADD && c->ending == ENDED_BY_RESPONSE && faults->n == 1 &&
 	    !address_is_endpoint(faults->v->address) && sim_has_leader(s->w) &&
 	    (faults->v->kind == ACTIVE_CRASH || faults->v->kind == ACTIVE_UNSTARTED) &&
-	    !world_member(s->w, faults->v->address)->raft && was_missing(c, faults->v->address) &&
+	    !world_member(s->w, faults->v->address)->raft &&
+	    calls_for_removal(c, faults->v->address) &&
 	    !quorum_obstacle(s->w, world_leader(s->w)).kind &&
 	    !is_about_to_step_down(s->w, world_member(s->w, world_leader(s->w))))
 		buf_printf(out, "To replace S%u, run `member remove S%u` first. ",
