@@ -1288,6 +1288,20 @@ static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
+#define MOVED_AND_PAUSED "kill S1; restart S1; wait leader; pause S2; wait 2; resume S2; wait 1"
+
+static void a_watcher_that_has_moved_stays_on_its_new_member(void **state)
+{
+	static const struct session sessions[] = {
+	    {"set etcd 3.4; watch b; " MOVED_AND_PAUSED, NULL, "w1 watches \"b\" on S2", "resumed"},
+	    {"set etcd 3.6; watch b; " MOVED_AND_PAUSED, NULL, "w1 watches \"b\" on S2", "resumed"},
+	    {"informer b; put b 1; " MOVED_AND_PAUSED, NULL, "w1 watches \"b\" on S2", "resumed"},
+	};
+
+	(void)state;
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 #define ADD_ON_S1 "member add S4 --peer-urls=http://127.0.0.1:42380 --endpoints=S1"
 
 static void no_removal_is_advised_while_a_connection_is_new(void **state)
@@ -1585,6 +1599,7 @@ int main(void)
 	    cmocka_unit_test(a_delayed_keep_alive_is_not_told_as_impossible),
 	    cmocka_unit_test(a_member_in_a_long_fsync_lags_as_its_status_says),
 	    cmocka_unit_test(a_request_at_an_outdated_leader_gets_no_all_clear),
+	    cmocka_unit_test(a_watcher_that_has_moved_stays_on_its_new_member),
 	    cmocka_unit_test(no_removal_is_advised_while_a_connection_is_new),
 	    cmocka_unit_test(the_all_clear_names_the_faults_in_force),
 	    cmocka_unit_test(a_slow_disk_or_a_pending_dial_gets_no_false_assurance),

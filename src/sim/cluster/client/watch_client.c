@@ -216,19 +216,13 @@ static bool waits_at(const struct watch_client *c, const struct member *m)
 	return watch_client_is_connected(c) && c->at == m->number && c->waits_for_leader;
 }
 
-static void end_wait(struct world *w, struct watch_client *c)
-{
-	c->waits_for_leader = false;
-	watch_client_reconnect(w, c);
-}
-
 void watch_client_member_ready(struct world *w, const struct member *m)
 {
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
 
 		if (waits_at(c, m) && c->connection.open && c->connection.life == m->life)
-			end_wait(w, c);
+			watch_client_reconnect(w, c);
 	}
 }
 
@@ -290,6 +284,6 @@ void watch_client_check_leader(struct world *w, struct member *m)
 		w->index.awaited[m->number] = true;
 		bool awaits_promotion = c->told_created && server_is_learner(m);
 		if (!awaits_promotion && w->now_ms >= c->dial_ms)
-			end_wait(w, c);
+			watch_client_reconnect(w, c);
 	}
 }

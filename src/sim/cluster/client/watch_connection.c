@@ -64,8 +64,7 @@ void watch_client_connect(struct world *w, struct watch_client *c)
 	c->at = address_is_endpoint(address) ? 0 : address;
 	c->endpoint = address_is_endpoint(address) ? address : 0;
 	c->state = WATCH_WAITING;
-	if (!c->told_created) /* or it would reconnect once created, and could get an old event */
-		c->waits_for_leader = false;
+	c->waits_for_leader = false; /* the member sets it again if it cannot serve the watch yet */
 	observe_watch_request(w, c);
 	watch_client_set_stream(w, c, w->next_stream++);
 	watch_client_retry_at(w, c, 0);
