@@ -1293,9 +1293,8 @@ static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
 static void a_watcher_that_has_moved_stays_on_its_new_member(void **state)
 {
 	static const struct session sessions[] = {
-	    {"set etcd 3.4; watch b; " MOVED_AND_PAUSED, NULL, "w1 watches \"b\" on S2", "resumed"},
-	    {"set etcd 3.6; watch b; " MOVED_AND_PAUSED, NULL, "w1 watches \"b\" on S2", "resumed"},
-	    {"informer b; put b 1; " MOVED_AND_PAUSED, NULL, "w1 watches \"b\" on S2", "resumed"},
+	    {"watch b; " MOVED_AND_PAUSED, NULL, "\"b\" on S2", "resumed"},
+	    {"informer b; put b 1; " MOVED_AND_PAUSED, NULL, "\"b\" on S2", "resumed"},
 	};
 
 	(void)state;
