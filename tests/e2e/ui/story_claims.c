@@ -1374,10 +1374,13 @@ static bool all_were_canceled(const struct claim *c)
 	return each_named(c, c->text[1], was_just_canceled);
 }
 
+/* The new list may still be in flight. */
 static bool informer_listed_again(const struct claim *c)
 {
-	return watcher(c)->nlists > world_watch(c->f->before, (uint32_t)c->n[1])->nlists &&
-	       watcher(c)->cancel_reason == ERR_COMPACTED;
+	const struct watch_client *k = watcher(c);
+
+	return (k->list_call || k->nlists > world_watch(c->f->before, k->number)->nlists) &&
+	       k->cancel_reason == ERR_COMPACTED;
 }
 
 static bool a_watcher_lacked_a_leader(const struct claim *c)

@@ -920,7 +920,7 @@ static void true_sentences_about_a_lessons_state_are_accepted(void **state)
 	static const struct {
 		int lesson;
 		size_t step;
-		const char *commands[4], *sentence;
+		const char *commands[5], *sentence;
 	} cases[] = {
 	    {9, 4, {"disk S2 --delay=2s", "del a"}, "w1 resumed on S2"},
 	    {-16, 2, {"put a v --endpoints=S3"}, "became revision 2"},
@@ -929,6 +929,10 @@ static void true_sentences_about_a_lessons_state_are_accepted(void **state)
 	     1,
 	     {"watch b --endpoints=S3", "wait 6", "compact 2"},
 	     "if its member has a leader"},
+	    {10,
+	     8,
+	     {"watch a --endpoints=S3", "net S2 --loss=50%", "member remove S1", "get b"},
+	     "so it lists again"},
 	    {11, 1, {"lease grant 5", "lock n &", "wait 6"}, "Lease 1 expired at 5 s"},
 	    {6,
 	     6,
