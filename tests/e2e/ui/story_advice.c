@@ -81,8 +81,12 @@ static bool write_fails(const struct trial *t)
 /* Without pre-vote, elections can outlast the advised wait, so the advice has a condition. */
 static bool still_lacks_leader(const struct trial *t, const struct watch_client *k)
 {
-	return strstr(t->sentence, "if its member has a leader") && !t->sh->w->cfg.pre_vote &&
-	       k->cancel_reason == ERR_NO_LEADER;
+	bool is_canceled_again = k->state == WATCH_IS_CANCELED &&
+				 k->cancel_reason == ERR_NO_LEADER &&
+				 k->connection.opened_ms > t->before->now_ms;
+
+	return is_canceled_again && !t->sh->w->cfg.pre_vote &&
+	       strstr(t->sentence, "if its member has a leader");
 }
 
 /* Advice does not foresee a compaction that is in doubt either. */
