@@ -106,6 +106,13 @@ class Released(Case):
         self.assertEqual(read(path).count("set fault-model simple\n"), 1)
         self.assertEqual(os.listdir(self.folder).count("session-1.scope"), 0)
 
+    def test_a_resumed_watcher_of_an_old_recording_follows_the_leader(self):
+        commands = "kill S1\nwait 2\nrestart S1\nmove-leader S1\nput k new\nget k --print-value-only\n"
+        for setup in "watch k\n", "put a 1\nwatch k\n", "watch k\nput a 1\nprogress w1\n":
+            with self.subTest(setup):
+                status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + setup + commands))
+                self.assertEqual((status, output.splitlines()[-1]), (0, "new"))
+
     def test_raw_bytes_of_an_old_recording_replay(self):
         with open(self.file("session.scope"), "wb") as f:
             f.write(TITLE.encode() + b"# \xe4\nput a \xe4\nwhy \xe4\nput b x\0y\n")
