@@ -67,6 +67,23 @@ const struct trace_record *claim_find_record(const struct claim *c, enum trace_s
 	return NULL;
 }
 
+static bool reports_revision(const struct claim *c, const struct trace_record *r)
+{
+	const struct response *response = r->reply.response;
+
+	return !response->error && response->header.revision == c->n[0] &&
+	       (response_changed_store(response) || r->reply.req->kind == REQ_LEASE_REVOKE);
+}
+
+bool claim_revision_is_new(const struct claim *c, int64_t revision)
+{
+	struct claim write = *c;
+
+	write.n[0] = revision;
+	return revision > newest(c->f->before)->store.current_rev ||
+	       claim_find_record(&write, IN_COMMAND, TRACE_REPLY, reports_revision);
+}
+
 bool claim_each_lease(const struct claim *c, int capture,
 		      bool (*holds)(const struct claim *c, int64_t lease))
 {

@@ -50,6 +50,8 @@ typedef bool record_test(const struct claim *c, const struct trace_record *r);
 /* Returns the newest trace record of that kind which passes the test; NULL if none does. */
 const struct trace_record *claim_find_record(const struct claim *c, enum trace_span span,
 					     enum trace_kind kind, record_test *test);
+/* Returns whether the revision was created during the command, or a write's response reported it then. */
+bool claim_revision_is_new(const struct claim *c, int64_t revision);
 /* Returns whether `holds` is true of each lease in a capture of LIST. */
 bool claim_each_lease(const struct claim *c, int capture,
 		      bool (*holds)(const struct claim *c, int64_t lease));

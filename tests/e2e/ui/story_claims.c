@@ -1437,21 +1437,21 @@ static bool watcher_is_early(const struct claim *c)
 	       world_member(c->w, k->at)->store.current_rev < c->n[2];
 }
 
-static bool answers_write_before_watch(const struct claim *c, const struct trace_record *r)
+static bool has_new_revision_below(const struct claim *c, int64_t limit)
 {
-	return request_is_write(r->reply.req) && !r->reply.response->error &&
-	       r->reply.response->header.revision < c->n[2];
+	for (int64_t revision = limit - 1; revision > 0; revision--)
+		if (claim_revision_is_new(c, revision))
+			return true;
+	return false;
 }
 
-/* Writes to other keys may have passed the watcher's start since.  A write is also new if only its response is. */
+/* Later writes to other keys may have taken the store past the watcher's start revision. */
 static bool starts_after_new_write(const struct claim *c)
 {
 	const struct watch_client *k = watcher(c);
-	bool has_new_write =
-	    k->from > newest(c->f->before)->store.current_rev + 1 ||
-	    claim_find_record(c, IN_COMMAND, TRACE_REPLY, answers_write_before_watch);
 
-	return watcher_is_early(c) || (!k->nevents && k->from == c->n[2] && has_new_write);
+	return watcher_is_early(c) ||
+	       (!k->nevents && k->from == c->n[2] && has_new_revision_below(c, k->from));
 }
 
 static bool lease_was_created(const struct claim *c)

@@ -373,22 +373,6 @@ static bool revision_has_lease(const struct claim *c)
 	return i < mvcc_row_count(store) && row_lease(mvcc_row(store, i)) == hex(c, 2);
 }
 
-static bool is_put_of_revision(const struct claim *c, const struct trace_record *r)
-{
-	return (is_success(r, REQ_PUT) || is_success(r, REQ_TXN)) &&
-	       r->reply.response->header.revision == c->n[0];
-}
-
-/* A slow member may respond to a put that others applied during an earlier command. */
-static bool is_news(const struct claim *c, int64_t revision)
-{
-	struct claim put = *c;
-
-	put.n[0] = revision;
-	return revision > newest(c->f->before)->store.current_rev ||
-	       claim_find_record(&put, IN_COMMAND, TRACE_REPLY, is_put_of_revision);
-}
-
 static bool key_was_detached(const struct claim *c)
 {
 	const struct mvcc *store = &newest(c->w)->store;
@@ -397,7 +381,7 @@ static bool key_was_detached(const struct claim *c)
 		const struct row *row = mvcc_row(store, i), *old = mvcc_row_before(store, row);
 
 		if (old && row_lease(old) == hex(c, 1) && !row_lease(row) &&
-		    !row_is_tombstone(row) && is_news(c, row->main))
+		    !row_is_tombstone(row) && claim_revision_is_new(c, row->main))
 			return true;
 	}
 	return false;
