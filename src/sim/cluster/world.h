@@ -219,7 +219,7 @@ struct watch_client {
 	 * for the next one: when it connects again it gets that one again (clientv3: watch.go,
 	 * serveSubstream). */
 	bool repeats;
-	bool resumed; /* by `resume`, or to follow the leader: then no revision is repeated */
+	bool resumed; /* the application has named the next revision itself: nothing is repeated */
 	/* etcd's bugs that it has met: it got the last change from before its start, a change before
 	 * its --rev, a change twice, a change after its progress notification, or not at all. */
 	bool got_old, got_early, got_twice, got_late, missed_delete;

@@ -100,7 +100,7 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 		s->next_rev =
 		    x->asked_rev ? x->asked_rev : world_member(w, x->at)->store.current_rev + 1;
 	}
-	if (x->repeats) { /* etcd's own fault: it gets a change again, or never */
+	if (x->repeats || s->repeated) { /* etcd's own fault: it gets a change again, or never */
 		s->next_rev = from;
 		s->told_rev = 0;
 	}
@@ -329,6 +329,7 @@ static void check_watch(struct checker *c, const struct world *w, size_t i)
 		check_response(c, w, s, x);
 	s->nevents = x->nevents;
 	s->nprogress = x->nprogress;
+	s->repeated = x->repeats;
 }
 
 void check_watches(struct checker *c, const struct world *w, bool all)

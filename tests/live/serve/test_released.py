@@ -113,6 +113,12 @@ class Released(Case):
                 status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + setup + commands))
                 self.assertEqual((status, output.splitlines()[-1]), (0, "new"))
 
+    def test_a_moved_watcher_of_an_old_recording_still_repeats_an_event(self):
+        """The client of etcd 3.4 resumes at the revision of a progress notification."""
+        commands = "kill S3\nrestart S3\nwatch k\nput k 1\nmove-leader S2\nprogress\nkill S2\nwait 2\n"
+        status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + commands))
+        self.assertEqual((status, output.count("w1: PUT k 1 ")), (0, 2))
+
     def test_raw_bytes_of_an_old_recording_replay(self):
         with open(self.file("session.scope"), "wb") as f:
             f.write(TITLE.encode() + b"# \xe4\nput a \xe4\nwhy \xe4\nput b x\0y\n")

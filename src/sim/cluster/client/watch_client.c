@@ -172,7 +172,7 @@ static void move(struct world *w, struct watch_client *c)
 {
 	if (w->cfg.simple_faults && c->at && c->connection.open &&
 	    member_up(world_member(w, c->at)))
-		c->resumed = true;
+		c->repeats = false;
 	watch_client_reconnect(w, c);
 }
 
