@@ -100,7 +100,8 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 		s->next_rev =
 		    x->asked_rev ? x->asked_rev : world_member(w, x->at)->store.current_rev + 1;
 	}
-	if (x->repeats || s->repeated) { /* etcd's own fault: it gets a change again, or never */
+	/* etcd's own fault: it gets a change again, or never.  A move only ends the repetition. */
+	if (x->repeats || (s->repeated && from == x->seen + 1)) {
 		s->next_rev = from;
 		s->told_rev = 0;
 	}

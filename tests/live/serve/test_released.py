@@ -108,7 +108,7 @@ class Released(Case):
 
     def test_a_resumed_watcher_of_an_old_recording_follows_the_leader(self):
         commands = "kill S1\nwait 2\nrestart S1\nmove-leader S1\nput k new\nget k --print-value-only\n"
-        for setup in "watch k\n", "put a 1\nwatch k\n", "watch k\nput a 1\nprogress w1\n":
+        for setup in "watch k\n", "put a 1\nwatch k\n", "watch k\nput a 1\nprogress w1\n", "watch k --rev=7\nprogress\n":
             with self.subTest(setup):
                 status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + setup + commands))
                 self.assertEqual((status, output.splitlines()[-1]), (0, "new"))
@@ -118,6 +118,12 @@ class Released(Case):
         commands = "kill S3\nrestart S3\nwatch k\nput k 1\nmove-leader S2\nprogress\nkill S2\nwait 2\n"
         status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + commands))
         self.assertEqual((status, output.count("w1: PUT k 1 ")), (0, 2))
+
+    def test_an_injected_bug_of_a_moved_watcher_is_still_reported(self):
+        commands = "bug watch-from-last-seen\nput k 1\nwatch k\nkill S3\nmove-leader S2\nput k 2\n"
+        status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + commands))
+        self.assertEqual(status, 1)
+        self.assertIn("Watches Are Ordered is broken", output)
 
     def test_raw_bytes_of_an_old_recording_replay(self):
         with open(self.file("session.scope"), "wb") as f:
