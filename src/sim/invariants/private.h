@@ -59,7 +59,7 @@ struct seen_watch {
 	bool placed;	  /* the revision from which the connection begins is known */
 	bool started;	  /* next_rev is known */
 	bool elsewhere;	  /* what it has is of a cluster that is no more */
-	bool repeated;	  /* the client had `repeats` at the last check; a move may clear it */
+	bool repeated;	  /* at the last check, the client would have resumed a revision early */
 	int64_t next_rev; /* what it has is complete below this revision */
 	int64_t told_rev; /* that it is complete up to here it was told last; 0: never */
 	uint64_t pos;	  /* place in the model's changes from which on the next event must be */

@@ -100,7 +100,8 @@ static void check_place(struct checker *c, const struct world *w, struct seen_wa
 		s->next_rev =
 		    x->asked_rev ? x->asked_rev : world_member(w, x->at)->store.current_rev + 1;
 	}
-	/* etcd's own fault: it gets a change again, or never.  A move only ends the repetition. */
+	/* etcd's client may resume at the last revision that it was told of, and so repeat or miss events.
+	 * Under `fault-model simple`, its move to the leader resumes just after that revision. */
 	if (x->repeats || (s->repeated && from == x->seen + 1)) {
 		s->next_rev = from;
 		s->told_rev = 0;

@@ -114,7 +114,7 @@ class Released(Case):
                 self.assertEqual((status, output.splitlines()[-1]), (0, "new"))
 
     def test_a_moved_watcher_of_an_old_recording_still_repeats_an_event(self):
-        """The client of etcd 3.4 resumes at the revision of a progress notification."""
+        """The client of etcd 3.4 resumes at the revision of a progress notification.  The count of events is golden."""
         commands = "kill S3\nrestart S3\nwatch k\nput k 1\nmove-leader S2\nprogress\nkill S2\nwait 2\n"
         status, output = run(ETCDSCOPE, "run", self.file("old.scope", TITLE + commands))
         self.assertEqual((status, output.count("w1: PUT k 1 ")), (0, 2))
