@@ -146,16 +146,12 @@ static void every_option_works_in_every_spelling_and_place(void **state)
 				try_option(row, mode);
 }
 
-/* Counts the mode's options that have this name, or a longer one that it abbreviates. */
-static int count_meanings(enum mode mode, const char *name, bool with_abbreviations)
+static int count_meanings(enum mode mode, const char *name)
 {
 	int n = 0;
 
 	for (const struct option_row *row = option_table; row->name; row++)
-		n += option_is_in(row, mode) &&
-		     (strcmp(row->name, name) == 0 ||
-		      (with_abbreviations && row->shortest &&
-		       bytes_starts(bytes_of(row->name), bytes_of(name))));
+		n += option_is_in(row, mode) && strcmp(row->name, name) == 0;
 	return n;
 }
 
@@ -166,52 +162,12 @@ static void options_of_other_modes_are_rejected(void **state)
 	(void)state;
 	for (enum mode mode = 0; mode < MODE_COUNT; mode++)
 		for (const struct option_row *row = option_table; row->name; row++) {
-			assert_in_range(count_meanings(mode, row->name, false), 0, 1);
-			if (count_meanings(mode, row->name, true))
+			assert_in_range(count_meanings(mode, row->name), 0, 1);
+			if (count_meanings(mode, row->name))
 				continue;
 			assert_false(parse(&p, "--%s=x %s", row->name, words_of(mode)));
 			assert_non_null(strstr(p.error, "is not an option of"));
 		}
-}
-
-/* What getopt_long accepted in release 1f623311: the part in brackets may be cut anywhere. */
-static void released_abbreviations_keep_their_meaning(void **state)
-{
-	static const struct {
-		const char *modes, *options;
-	} released[] = {
-	    {"x,demo,repl,run,open,serve,theme,connect,run --endpoints=x",
-	     "th[eme]=dark co[lor]=16 a[scii] p[lain] mo[tion]=on h[elp] vers[ion]"},
-	    {"x,demo,repl,run,open,serve,theme", "m[embers]=5 s[eed]=7"},
-	    {"x,demo,repl,run,open,serve", "ch[eck]=off"},
-	    {"theme", "ch[eck]"},
-	    {"x,demo,repl", "r[estore] r[estore]=journal-1"},
-	    {"run,run --endpoints=x", "tran[script] veri[fy] veri[fy]=all u[pdate]"},
-	    {"run", "trac[e] trac[e]=raft"},
-	    {"run,open,run --endpoints=x", "w[rite-out]=json"},
-	    {"ctl", "c[ontrol]=x wr[ite-out]=json wa[it]=1s h[elp]"},
-	    {"sim", "s[eeds]=5 t[ime]=1 m[embers]=5 e[vents]=9 f[aults]=net c[heck]=off j[obs]=1 "
-		    "o[ut]=x l[ist] h[elp]"},
-	};
-	char mode[32], stem[16], rest[16], value[32];
-	struct parsed full, cut;
-
-	(void)state;
-	for (size_t i = 0; i < sizeof released / sizeof *released; i++)
-		for (const char *m = released[i].modes; sscanf(m, "%31[^,]", mode) == 1;
-		     m += strlen(mode) + (m[strlen(mode)] == ','))
-			for (const char *o = released[i].options; o; o = strchr(o + 1, ' ')) {
-				*value = '\0';
-				assert_true(
-				    sscanf(o, " %15[^[][%15[^]]]%31[^ ]", stem, rest, value) >= 2);
-				parse(&full, "%s --%s%s%s", mode, stem, rest, value);
-				for (int n = 0; rest[n]; n++) {
-					parse(&cut, "%s --%s%.*s%s", mode, stem, n, rest, value);
-					if (!same(&cut, &full))
-						fail_msg("%s --%s%.*s: %s", mode, stem, n, rest,
-							 cut.error);
-				}
-			}
 }
 
 static void expect_words(const char *line, enum mode mode, const char *words)
@@ -256,6 +212,10 @@ static void errors_say_what_is_expected(void **state)
 	    {"connect --cluster=maybe", "invalid value --cluster=maybe: expected true or false"},
 	    {"connect --dial-timeout=0s",
 	     "invalid value --dial-timeout=0s: expected a duration such as 5s"},
+	    {"run --veri x", "unknown option --veri: did you mean --verify? see `etcdscope --help`"},
+	    {"sim --seed=5", "--seed is not an option of sim: it applies to demo, repl, run, open, "
+			     "serve, theme; did you mean --seeds?"},
+	    {"run --check=end x", "invalid value --check=end: expected off or step"},
 	    {"-hx", "unknown option -x: see `etcdscope --help`"},
 	};
 	struct parsed p;
@@ -290,7 +250,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_option_works_in_every_spelling_and_place),
 	    cmocka_unit_test(options_of_other_modes_are_rejected),
-	    cmocka_unit_test(released_abbreviations_keep_their_meaning),
 	    cmocka_unit_test(options_end_where_the_mode_says),
 	    cmocka_unit_test(errors_say_what_is_expected),
 	    cmocka_unit_test(the_environment_gives_defaults_to_connect_but_not_to_run),

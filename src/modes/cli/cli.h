@@ -80,8 +80,6 @@ enum option_kind {
 struct option_row {
 	const char *name;
 	char letter;
-	/* The length of its shortest abbreviation; 0: none.  Released abbreviations are permanent. */
-	unsigned char shortest;
 	unsigned modes; /* MODE_BITs; one name may have several rows with different modes */
 	bool in_command;
 

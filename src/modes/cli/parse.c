@@ -43,18 +43,13 @@ static struct spelling spelling_of(const char *word)
 
 static const struct option_row *find_in(unsigned modes, struct spelling s)
 {
-	const struct option_row *abbreviated = NULL;
-
 	for (const struct option_row *row = option_table; row->name; row++) {
 		if (!(row->modes & modes))
 			continue;
 		if (s.is_letter ? row->letter == s.name.p[0] : bytes_is(s.name, row->name))
 			return row;
-		if (!abbreviated && !s.is_letter && row->shortest && s.name.n >= row->shortest &&
-		    bytes_starts(bytes_of(row->name), s.name))
-			abbreviated = row;
 	}
-	return abbreviated;
+	return NULL;
 }
 
 /* Prefers the mode's own options to those of other modes.  NULL: no mode has it. */
@@ -182,7 +177,7 @@ static bool reject_unknown(struct parser *p, struct spelling s)
 static bool reject_foreign(struct parser *p)
 {
 	struct spelling s = {.name = bytes_of(p->foreign->name)};
-	const char *separator = "";
+	const char *guess = nearest(p->a->mode, s.name), *separator = "";
 
 	buf_printf(p->err, "--%s is not an option of ", p->foreign->name);
 	mode_put_name(p->err, p->a->mode);
@@ -197,6 +192,8 @@ static bool reject_foreign(struct parser *p)
 	}
 	if (bytes_is(s.name, "record"))
 		buf_puts(p->err, "; " HOW_TO_RECORD);
+	else if (guess && bytes_starts(bytes_of(guess), s.name))
+		buf_printf(p->err, "; did you mean --%s?", guess);
 	return false;
 }
 

@@ -331,7 +331,7 @@ static void check_watch(struct checker *c, const struct world *w, size_t i)
 		check_response(c, w, s, x);
 	s->nevents = x->nevents;
 	s->nprogress = x->nprogress;
-	s->repeated = x->repeats;
+	s->repeated = x->repeats && w->cfg.simple_faults;
 }
 
 void check_watches(struct checker *c, const struct world *w, bool all)

@@ -53,7 +53,7 @@ usage 'demo takes one number, name or file: etcdscope demo 1' demo 1 2
 usage 'invalid argument 5: sim takes only options, such as --seeds=A..B' sim 5
 usage '--restore is not an option of run: it applies to demo, repl' run --restore x
 usage 'theme requires --check: etcdscope theme --check NAME' theme dark
-usage 'invalid value --check=x: expected off, step or end' run --check x
+usage 'invalid value --check=x: expected off or step' run --check x
 usage 'nothing: the script cannot be read (No such file or directory): see `etcdscope --help`' nothing
 
 for mode in repl '--plain demo' 'run x' --version; do

@@ -33,8 +33,6 @@ has "$work/out" 'A serializable read'
 talk undo
 has "$work/out" 'already at the start'
 
-talk 'member list' --m=5 --motion=off
-is '--m is short for --members' "$(grep -c ', started, ' "$work/out")" 5
 try --motion=fast
 is 'status of --motion=fast' $status 2
 has "$work/err" auto

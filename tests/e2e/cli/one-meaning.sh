@@ -59,7 +59,7 @@ script 'put a 0' bug 'bug --off' 'put a 1'
 expect 'run pipe' 0
 for setting in version 'set check end' 'new --check=end'; do
 	script "$setting" 'set check' check
-	piped 'run --check=end f.scope'
+	piped 'run f.scope'
 	is "the mode after $setting" "$(grep -c -e '^step$' -e '^all rules hold' out)" 2
 done
 script 'put a 0' 'bug commit-half --continue' 'put a 1'

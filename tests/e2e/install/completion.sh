@@ -32,7 +32,6 @@ echo "$modes" | while read -r mode; do offer "$mode --"; done | tr -d = | tr ' '
 echo "$modes" | while read -r mode; do
 	offered=" $(offer "$mode --" | tr -d =) "
 	while read -r option; do
-		case $mode:$option in sim:--seed) continue ;; esac # abbreviates --seeds
 		# shellcheck disable=SC2086
 		said=$("$ETCDSCOPE" "$option=" $mode /missing /missing 2>&1 </dev/null)
 		case $offered in *" $option "*) is_offered=yes ;; *) is_offered=no ;; esac

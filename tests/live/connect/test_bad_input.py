@@ -43,7 +43,7 @@ class BadInput(Case):
 
     def test_options_of_the_simulator_are_rejected(self):
         member = self.member()
-        for option in "--members=3", "--mem=5", "--seed=2", "--check=step":
+        for option in "--members=3", "--seed=2", "--check=step":
             self.assertIn("is not an option of connect", self.pipe(member, "", option))
 
     def test_a_transcript_without_its_password_creates_no_user(self):
