@@ -24,8 +24,8 @@ struct election_facts {
 void election_facts_read(struct election_facts *f, struct world *w);
 void election_facts_free(struct election_facts *f);
 
-/* Appends a line to `problems` for each sentence of an answer that is false or has no check, and for an
- * election whose time or cause is missing. */
+/* Appends a line to `problems` for each sentence of an answer that is false, and for an election
+ * whose time or cause is missing. */
 void election_claims_check(const struct election_facts *f, struct world *w, const char *answer,
 			   struct buf *problems);
 

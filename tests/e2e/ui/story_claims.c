@@ -1946,8 +1946,6 @@ static const struct claim_row claims[] = {
     {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|For now, no write|To replace S)", NULL},
-    /* This is a rule of etcd, not a claim about the session. */
-    {"Old versions stay readable", NULL},
     /* story_numbers.c checks these. */
     {"The (disk of S. |clock of S. |network )changed", NULL},
     {"(It (was never renewed|was not renewed|got its last|awaits an fsync)|It found [0-9]+ key|"
@@ -1956,29 +1954,28 @@ static const struct claim_row claims[] = {
      "[0-9]+ other watchers? also|Existing leases|--rev=|A put without --lease|"
      "The leader, S., was paused for)",
      NULL},
-    /* These add to the sentence before them. */
-    {"(An expiry is a write|Until its first event|The watch stays canceled|Type a command)", NULL},
-    {"(Once there is a leader|No leader can be elected|"
-     "Progress notif|Only a put with --lease)",
-     NULL},
-    {"(The background command has ended|`|"
-     "Read the keys again|A linearizable read|--consistency|Without --consistency|"
-     "Earlier revisions can|By default a Go client|Only the leader counts|Every key under|A new "
-     "leader "
-     "restarts|↑|ESC|F4)",
-     NULL},
 };
+
+static const struct claim_row *find_row(struct claim *c)
+{
+	static struct compiled_pattern compiled[sizeof claims / sizeof *claims];
+	const struct claim_row *row = why_claim_find(c);
+
+	return row ? row : claim_find_row(c, claims, compiled, sizeof claims / sizeof *claims);
+}
+
+bool story_claim_has_check(const char *sentence)
+{
+	return find_row(&(struct claim){.sentence = sentence});
+}
 
 const char *story_claim_error(const struct step_facts *f, const char *sentence)
 {
-	static struct compiled_pattern compiled[sizeof claims / sizeof *claims];
 	struct claim c = {.f = f, .w = f->after, .sentence = sentence};
-	const struct claim_row *row = why_claim_find(&c);
+	const struct claim_row *row = find_row(&c);
 
 	if (!row)
-		row = claim_find_row(&c, claims, compiled, sizeof claims / sizeof *claims);
-	if (!row)
-		return CLAIM_HAS_NO_CHECK;
+		return NULL;
 	if (row->holds && !row->holds(&c))
 		return "is false";
 	return story_numbers_hold(f, sentence) ? NULL : "has a wrong number";

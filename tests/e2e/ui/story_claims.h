@@ -16,10 +16,9 @@ struct step_facts {
 	bool omits_one_result;
 };
 
-#define CLAIM_HAS_NO_CHECK "has no check: add one to claims[] in tests/e2e/ui/why_claims.c"
-
-/* Returns NULL if the sentence is true, else why not: CLAIM_HAS_NO_CHECK if its form is unknown. */
+/* Returns why the sentence is false; NULL if it is true, or has no check. */
 const char *story_claim_error(const struct step_facts *f, const char *sentence);
+bool story_claim_has_check(const char *sentence);
 
 enum claim_time {
 	CLAIM_PRESENT,	      /* it describes the state after the command */

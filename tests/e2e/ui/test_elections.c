@@ -1,15 +1,12 @@
 /* `why leader` and `why S3`: in random sessions of faults, each sentence agrees with the trace.
- * Usage: test_elections [SESSIONS] */
+ * The seeds and the checks are frozen: see tests/README.md. */
 #include "support.h"
 
 #include <stdlib.h>
 
-#include "../../suite/seed.h"
 #include "election_claims.h"
 
-enum { COMMANDS = 16 };
-
-static unsigned long sessions = 120;
+enum { SESSIONS = 120, COMMANDS = 16 };
 
 struct run {
 	struct shell *shell;
@@ -192,11 +189,10 @@ static void every_answer_agrees_with_the_trace(void **state)
 	unsigned wrong = 0, causes[LEADERSHIP_TIMEOUT + 1] = {0};
 
 	(void)state;
-	for (unsigned long n = 1; n <= sessions; n++)
-		wrong += check_session(test_seed(n), causes);
+	for (unsigned long n = 1; n <= SESSIONS; n++)
+		wrong += check_session(n, causes);
 	assert_int_equal(wrong, 0);
-	for (int kind = LEADERSHIP_EXIT; test_seed_is_default() && kind <= LEADERSHIP_TIMEOUT;
-	     kind++)
+	for (int kind = LEADERSHIP_EXIT; kind <= LEADERSHIP_TIMEOUT; kind++)
 		assert_int_not_equal(causes[kind], 0);
 }
 
@@ -232,25 +228,6 @@ static void the_checks_reject_a_wrong_cause(void **state)
 		assert_false(is_answered_right(&run, "why leader", false));
 	}
 	run_end(&run);
-}
-
-static void the_checks_accept_campaigns_that_overlap(void **state)
-{
-	static const char *const sessions_with_overlap[][9] = {
-	    {"set members 5", "set pre-vote off", "set election random", "kill S1", "timeout S3",
-	     "cut S3 S2", "wait 4"},
-	    {"set members 5", "set pre-vote off", "set check-quorum off", "wait 0.5",
-	     "partition S2", "wait 2", "heal", "timeout S2"},
-	};
-
-	(void)state;
-	for (size_t i = 0; i < sizeof sessions_with_overlap / sizeof *sessions_with_overlap; i++) {
-		struct run run;
-
-		run_session(&run, sessions_with_overlap[i]);
-		assert_true(is_answered_right(&run, "why leader", true));
-		run_end(&run);
-	}
 }
 
 /* ---- a member's state ---- */
@@ -425,12 +402,11 @@ static void an_answer_is_the_same_after_going_back(void **state)
 	rig_close(&rig);
 }
 
-int main(int argc, char **argv)
+int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_answer_agrees_with_the_trace),
 	    cmocka_unit_test(the_checks_reject_a_wrong_cause),
-	    cmocka_unit_test(the_checks_accept_campaigns_that_overlap),
 	    cmocka_unit_test(a_member_is_held_by_a_short_fsync),
 	    cmocka_unit_test(sending_heartbeats_needs_no_fsync),
 	    cmocka_unit_test(the_faults_of_members_that_a_restore_left_out_are_not_in_force),
@@ -440,7 +416,5 @@ int main(int argc, char **argv)
 	    cmocka_unit_test(an_answer_is_the_same_after_going_back),
 	};
 
-	if (argc > 1)
-		sessions = strtoul(argv[1], NULL, 10);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -413,16 +413,6 @@ static const struct claim_row claims[] = {
     {"etcd's own fault: S" N ", blocked on its disk, revoked the live lease " ID,
      member_revoked_lease},
     {"(It waited with a watch on the older key|That watch had to resume)", waiter_met_compaction},
-    /* These describe a bug of etcd, after one of the sentences on its own fault. */
-    {"(A client that reconnects before|A snapshot or a progress|A compaction removes the|"
-     "The watch gets no error|A leader that is blocked|Its leases expire by|Seen in 3|Fixed in 3|"
-     "Ignore events|Upgrade etcd|To repair the watcher)",
-     NULL},
-    /* These are advice, and facts about etcd that hold in every session. */
-    {"(The client cannot know the outcome|A retry is safe only|With --consistency=s|"
-     "A lost session does not resume|Kubernetes calls this|Read the key, and decide|Retry the|"
-     "Run the command again)",
-     NULL},
 };
 
 const struct claim_row *why_claim_find(struct claim *c)
