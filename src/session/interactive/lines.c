@@ -189,6 +189,12 @@ static bool misses_variables(struct session *s, struct bytes line, struct buf *e
 	return true;
 }
 
+/* Whether the lines so far are a script of their own, which `run` could be given too. */
+static bool is_piped_script(const struct session *s)
+{
+	return !s->reader.is_typed && !s->loads && !s->restored;
+}
+
 /* Runs the reader's current command.  Sets *names_variables if it needs the note on variables. */
 static enum session_result run_command(struct session *s, bool *names_variables, struct buf *out,
 				       struct buf *err)
@@ -205,6 +211,8 @@ static enum session_result run_command(struct session *s, bool *names_variables,
 	    is_misencoded(s, l, err) || !line_reader_check_host(r, player_shell(s->player), err) ||
 	    (r->is_typed && kill_delays_client(player_shell(s->player), l, err)) ||
 	    (r->is_typed && background_name_is_reserved(player_shell(s->player), l, err)) ||
+	    (is_piped_script(s) &&
+	     !request_names_check_piped(&s->piped_names, l, player_world(s->player), err)) ||
 	    !line_reader_check_exit(r, err);
 	enum session_result result = rejects ? SESSION_ERROR : session_run_parsed(s, l, out, err);
 
@@ -425,6 +433,8 @@ static enum session_result take_line(struct session *s, struct bytes line, struc
 		session_annotate(s, line);
 		session_sync(s, err);
 	}
+	if (!opened && kind == LINE_QUESTION && is_piped_script(s))
+		request_names_ask(&s->piped_names, player_world(s->player));
 	if (!opened && kind == LINE_OUTPUT)
 		script_status_recorded(&s->reader.status, line);
 	if (!opened && bytes_is(line, "=") && player_exercise(s->player)) /* the screen's key */

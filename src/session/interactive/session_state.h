@@ -5,6 +5,7 @@
 #include "session/exercise/catalog.h"
 #include "session/script/gather.h"
 #include "session/script/line_reader.h"
+#include "session/script/request_names.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/journal/left_journal.h"
 #include "session/interactive/paste_progress.h"
@@ -69,6 +70,7 @@ struct session {
 	bool was_rejected;     /* that command has printed an error instead of becoming an input */
 	struct gathered lines; /* of a command that is not finished */
 	struct line_reader reader;	   /* of typed and pasted lines */
+	struct request_names piped_names;  /* of piped lines that follow no loaded script */
 	struct variables script_variables; /* see session_keep_script_variables */
 	struct paste_progress paste;
 	bool joined;			   /* restored from a journal without `branches` */

@@ -78,8 +78,7 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
  * before any runs. */
 const struct command_line *line_reader_next_any(struct line_reader *r);
 /* Call it before running the command that line_reader_next returned.  Returns false, with a message in
- * `err`, for an `exit` that would pass on the status of a filter.  Reading does not reject that, so that
- * stored scripts still open. */
+ * `err`, for an `exit` that would pass on the status of a filter. */
 bool line_reader_check_exit(struct line_reader *r, struct buf *err);
 /* Call it likewise, with the shell that would run the command.  Returns false, with a message in `err`, if
  * another member would respond for the command's container or host (container.h). */

@@ -435,6 +435,42 @@ static void drop_timeouts(struct migration *m, const struct scope *s, const stru
 	}
 }
 
+/* Replaces the line's first `exit` or `quit` that has no condition, and its operand, with `quit`. */
+static void put_quit(struct migration *m, struct bytes line)
+{
+	m->line_end = line.p + line.n;
+	for (const char *at = line.p + pasted_prompt(line); at < m->line_end;) {
+		struct bytes rest =
+		    without_leading_blanks((struct bytes){at, (size_t)(m->line_end - at)});
+
+		copy_to(m, rest.p, 0);
+		if (bytes_starts(rest, BYTES("exit")) || bytes_starts(rest, BYTES("quit"))) {
+			rest.n = (size_t)(find_bare(m, ";&|#") - rest.p);
+			copy_to(m, rest.p, without_trailing_blanks(rest).n);
+			buf_puts(&m->out, "quit");
+			return;
+		}
+		at = find_bare(m, ";") + 1;
+	}
+}
+
+/* Releases up to 1.0.23 opened a script whose `exit` would pass on the status of a filter. */
+static void replace_filtered_exit(struct migration *m, const struct scope *s,
+				  const struct scope_item *it)
+{
+	struct line_reader *r = &m->transcript;
+	struct buf ignored = {0};
+	bool is_rejected = false;
+
+	line_reader_at(r, it->line);
+	if (line_reader_read(r, it->text, scope_following(s, it->text), false, &ignored))
+		while (!is_rejected && line_reader_next(r, true))
+			is_rejected = !line_reader_check_exit(r, &ignored);
+	if (is_rejected)
+		put_quit(m, it->text);
+	buf_free(&ignored);
+}
+
 typedef void item_rewriter(struct migration *m, const struct scope *s, const struct scope_item *it);
 
 static bool rewrite(struct buf *text, bool is_recording, item_rewriter *change)
@@ -458,6 +494,14 @@ static bool rewrite(struct buf *text, bool is_recording, item_rewriter *change)
 	return has_changed;
 }
 
+static bool migrate_exit(struct buf *text)
+{
+	struct bytes all = buf_bytes(text);
+
+	return (bytes_find(all, BYTES("exit")) || bytes_find(all, BYTES("$?"))) &&
+	       rewrite(text, false, replace_filtered_exit);
+}
+
 static bool migrate(struct buf *text, bool is_recording)
 {
 	if (!text->n || command_mode() == IN_CONNECT)
@@ -466,7 +510,8 @@ static bool migrate(struct buf *text, bool is_recording)
 	bool has_changed =
 	    bytes_find(buf_bytes(text), BYTES("timeout")) && rewrite(text, false, drop_timeouts);
 
-	return rewrite(text, is_recording, migrate_item) || has_changed;
+	has_changed |= rewrite(text, is_recording, migrate_item);
+	return migrate_exit(text) || has_changed;
 }
 
 bool migrate_lines(struct buf *text)

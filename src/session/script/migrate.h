@@ -7,6 +7,7 @@
  *   get k | grep '['                   get k | grep -F '['
  *   timeout 5 etcdctl get k            etcdctl get k
  *   quit now                           quit
+ *   get k | grep v; exit               get k | grep v; quit
  *   wait 1 2s                          wait 12s
  *   why no leader; put a 1             why no leader
  *   say S1's log; watch S2's           say "S1's log; watch S2's"

@@ -14,13 +14,17 @@
 struct request_names {
 	bool is_in_set_up;
 	bool has_question;
-	bool are_shifted; /* the set-up of this cluster has taken numbers */
-	bool are_used;	  /* some command has had such a name */
+	bool are_used;	/* some command has had such a name */
+	uint64_t shift; /* how many numbers the set-up of this cluster has taken */
 };
 
 /* Call it at each question of a script whose set-up takes numbers. */
 void request_names_ask(struct request_names *n, const struct world *w);
 /* Call it before each command.  Returns false, with the cause in `err`, if the script must stop. */
 bool request_names_check(struct request_names *n, const struct command_line *l, struct buf *err);
+/* Does the same for a pipe into the prompt, whose author may have read the numbers that it prints.  A
+ * name is accepted if `run` would have no such request yet, so the latest request's always is. */
+[[nodiscard]] bool request_names_check_piped(struct request_names *n, const struct command_line *l,
+					     const struct world *w, struct buf *err);
 
 #endif

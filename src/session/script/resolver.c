@@ -74,12 +74,9 @@ static bool read_line(struct resolver *r, struct bytes line, struct buf *err)
 	return true;
 }
 
-/* The result has no `||`, so an `exit` that takes the last status must say which it means.  After a filter it
- * has that of `run`, which rejects it (line_reader_check_exit). */
+/* The result has no `||`, so an `exit` that takes the last status must say which it means. */
 static struct bytes explicit_exit(const struct resolver *r)
 {
-	if (r->reader.follows_filter)
-		return BYTES("exit 2");
 	return r->ignores_status ? BYTES("exit") : BYTES("exit $?");
 }
 
@@ -116,6 +113,8 @@ static bool read_commands(struct resolver *r, const struct scope_item *it, struc
 		    line_reader_next(&r->reader, !has_condition || r->stage->sh->exit_status == 0);
 		if (!l)
 			return true;
+		if (!line_reader_check_exit(&r->reader, err))
+			return false;
 		if (r->mode.allows && !r->mode.allows(r->mode.arg, l, err))
 			return false;
 		add_command(r, *it, l);

@@ -1,0 +1,46 @@
+#!/bin/sh
+# A script that is opened, or piped into the prompt, has the result that it has under `run`.
+. tests/e2e/cli/expect.inc
+cd "$work" || exit
+export XDG_STATE_HOME="$work"
+
+# Pipes the lines into the program, whose arguments are the words of $1.  Leaves $status, and all output in `out`.
+piped()
+{
+	arguments=$1
+	shift
+	# shellcheck disable=SC2086
+	printf '%s\n' "$@" | "$ETCDSCOPE" $arguments >out 2>&1
+	status=$?
+}
+
+# An `exit` after a filter.
+for exit in '; exit' '
+exit $?'; do
+	echo "get a | grep a$exit" >f.scope
+	for mode in repl demo; do
+		piped "$mode f.scope" 'save saved.scope'
+		is "$mode of $(cat f.scope)" "$status $(grep -c 'f.scope:[12]: a filter such as grep sets no exit status' out)" '2 1'
+	done
+done
+
+# The numbers of requests after a set-up.
+for mode in repl --plain; do
+	piped "$mode" 'lock L &' '#? q' 'lock M &' 'interrupt r1' 'del L --prefix'
+	is "$mode: a number of the set-up" "$status $(grep -c 'r1 means another request' out)" '2 1'
+	grep -qx 1 out || complain "$mode has released the set-up's lock: $(cat out)"
+done
+for command in 'kill r2' 'terminate r2' 'why r2'; do
+	piped repl 'put a 1' '#? q' 'lock L &' 'lock L &' "$command"
+	is "$command after a set-up" "$status $(grep -c 'r2 means another request' out)" '2 1'
+done
+piped repl 'put a 1' '#? q' 'lock L &' 'interrupt r2' 'del L --prefix'
+is 'the number that the pipe has just printed' "$status $(grep -c -e '^r2: L/' -e '^0$' out)" '0 2'
+piped repl 'lock L &' 'lock L &' 'interrupt r1' '#? q' 'put a 1'
+is 'a number before the first question' "$status" 0
+piped repl '#?' 'put a 1' '#? q' 'lock L &' 'lock L &' 'interrupt r2'
+is 'a number in a demo without a set-up' "$status" 0
+piped repl 'put a 1' '#? q' new 'lock L &' 'lock L &' 'interrupt r1'
+is 'a number in a new cluster' "$status" 0
+
+finish
