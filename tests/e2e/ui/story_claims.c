@@ -109,15 +109,6 @@ static bool entry_could_change_nothing(const struct claim *c)
 	return req && (req->kind != REQ_PUT || req->put.lease || newest(c->w)->alarms.n);
 }
 
-static bool several_writes_were_applied(const struct claim *c)
-{
-	unsigned writes = 0;
-
-	for (uint64_t i = newest(c->f->before)->applied + 1; i <= newest(c->w)->applied; i++)
-		writes += committed_request(c->w, (int64_t)i) != NULL;
-	return writes > 1;
-}
-
 /* Whether the entry had made the revision before this step, while its client still waited. */
 static bool awaited_response(const struct claim *c, int64_t revision)
 {
@@ -271,32 +262,6 @@ static bool entry_is_pending(const struct claim *c)
 	       (!c->text[2][0] || can_follow_applied_entries(c));
 }
 
-/* Returns the term of the entry on a member's disk; 0 if it has none. */
-static uint64_t stored_term(const struct claim *c, unsigned number)
-{
-	const struct member *m = world_member(c->w, number);
-	uint64_t term = 0;
-
-	return storage_term(&m->storage, (uint64_t)c->n[1], &term) == STORAGE_OK ? term : 0;
-}
-
-static bool voter_stores_entry(const struct claim *c, uint64_t term)
-{
-	for (unsigned i = 1; i <= c->w->nmembers; i++)
-		if (conf_is_voter(server_conf(newest(c->w)), world_member(c->w, i)->id) &&
-		    stored_term(c, i) == term)
-			return true;
-	return false;
-}
-
-static bool only_non_voters_store_entry(const struct claim *c)
-{
-	for (unsigned i = 1; i <= c->w->nmembers; i++)
-		if (stored_term(c, i) && !voter_stores_entry(c, stored_term(c, i)))
-			return entry_is_pending(c);
-	return false;
-}
-
 static bool entry_follows_later_term(const struct claim *c)
 {
 	const struct entry *e = applied_entry(c->w, (uint64_t)c->n[3]);
@@ -329,15 +294,6 @@ static bool compacted(const struct claim *c)
 	       (!is_only_change || written - left == (uint64_t)c->n[3]);
 }
 
-/* A later compaction of the same command hides the number of rows. */
-static bool compacted_earlier(const struct claim *c)
-{
-	const struct request *req = committed_request(c->w, c->n[1]);
-
-	return req && req->kind == REQ_COMPACTION && req->compaction.revision == c->n[2] &&
-	       newest(c->w)->store.compact_rev > c->n[2];
-}
-
 static bool is_compacted_below(const struct claim *c)
 {
 	return newest(c->w)->store.compact_rev >= c->n[1];
@@ -346,11 +302,6 @@ static bool is_compacted_below(const struct claim *c)
 static bool store_is_at(const struct claim *c)
 {
 	return world_member(c->w, world_counters_member(c->w))->store.current_rev == c->n[1];
-}
-
-static bool member_is_at(const struct claim *c)
-{
-	return member(c, 1)->store.current_rev == c->n[2];
 }
 
 static bool read_was_possible(const struct claim *c)
@@ -389,12 +340,6 @@ static bool read_is_stale(const struct claim *c)
 	       rows_of(c->w, c->n[4], &row);
 }
 
-static bool read_found_deleted_key(const struct claim *c)
-{
-	return mvcc_get(&member(c, 1)->store, bytes_of(c->text[3]), c->n[2]) &&
-	       !mvcc_get(&newest(c->w)->store, bytes_of(c->text[3]), 0);
-}
-
 static bool key_was_deleted(const struct claim *c)
 {
 	const struct mvcc *store = &newest(c->w)->store;
@@ -420,11 +365,6 @@ static bool created_later(const struct claim *c)
 
 	return mvcc_get(store, bytes_of(c->text[1]), c->n[2]) &&
 	       !mvcc_get(store, bytes_of(c->text[1]), c->n[3]);
-}
-
-static bool was_absent(const struct claim *c)
-{
-	return !mvcc_get(&newest(c->w)->store, bytes_of(c->text[1]), c->n[2]);
 }
 
 static bool is_forwarded_now(const struct world *w, uint64_t call)
@@ -503,20 +443,6 @@ static bool write_is_queued(const struct claim *c)
 {
 	return claim_find_record(c, c->f->call ? IN_SESSION : IN_COMMAND, TRACE_REPLY,
 				 is_queued_write);
-}
-
-static bool is_write_on_slow_link(const struct claim *c, const struct trace_record *r)
-{
-	const struct call *call = world_call(c->w, r->reply.call);
-
-	return call && (!c->f->call || call->id == c->f->call) && request_is_write(call->req) &&
-	       call->response->error && call->at == c->n[1] && call->due_ms >= c->w->now_ms &&
-	       !call_is_committed(c->w, call->id);
-}
-
-static bool write_is_in_flight(const struct claim *c)
-{
-	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_write_on_slow_link);
 }
 
 /* Whether the failed write is on a link, or waits at its member. */
@@ -672,40 +598,6 @@ static bool came_up(const struct claim *c, unsigned number)
 	return !old->raft && (now->raft || old->life != now->life);
 }
 
-static bool lacks_entry(const struct member *m, uint64_t index, uint64_t term)
-{
-	const struct entry *e = server_entry(m, index);
-
-	return !e || e->term != term;
-}
-
-/* The entry was uncommitted before the command, or the member appended it during the command. */
-static bool lost_an_entry(const struct claim *c, unsigned number)
-{
-	const struct member *before = world_member(c->f->before, number);
-	const struct member *after = world_member(c->w, number);
-
-	for (uint64_t i = server_committed(before) + 1; i <= server_last_index(before); i++)
-		if (lacks_entry(after, i, server_entry(before, i)->term))
-			return true;
-	for (uint64_t i = c->f->before->ntrace; i < c->w->trace->end; i++) {
-		const struct trace_record *r = trace_get(c->w->trace, i);
-
-		if (r->kind == TRACE_APPEND && r->member == number &&
-		    lacks_entry(after, r->entries.last, r->entries.term))
-			return true;
-		if (r->kind == TRACE_TRUNCATE && r->member == number &&
-		    lacks_entry(after, r->entries.first, r->entries.term))
-			return true; /* it may have been only in memory, during a long fsync */
-	}
-	return false;
-}
-
-static bool all_lost_an_entry(const struct claim *c)
-{
-	return each_named(c, c->text[1], lost_an_entry);
-}
-
 static bool all_went_down(const struct claim *c)
 {
 	return each_named(c, c->text[1], went_down);
@@ -788,16 +680,6 @@ static bool packet_awaits_resend(const struct claim *c)
 	return false;
 }
 
-/* The same, for either direction. */
-static bool forward_link_is_as_told(const struct claim *c)
-{
-	struct claim back = *c;
-
-	back.n[1] = c->n[2];
-	back.n[2] = c->n[1];
-	return link_is_as_told(c) || link_is_as_told(&back);
-}
-
 static bool is_cut_one_way(const struct claim *c)
 {
 	return c->w->cut[c->n[1]][c->n[2]] && !c->w->cut[c->n[2]][c->n[1]];
@@ -808,46 +690,9 @@ static bool client_is_cut_off(const struct claim *c)
 	return c->w->cut[LINK_CLIENT][c->n[1]] && c->w->cut[c->n[1]][LINK_CLIENT];
 }
 
-static bool transfers_leadership(const struct claim *c)
-{
-	return member(c, 1)->raft && raft_transferee(member(c, 1)->raft);
-}
-
-static bool is_proposal_lost_just_now(const struct claim *c, const struct trace_record *r)
-{
-	return r->event == c->w->events && r->msg.type == MSG_PROP && r->member == c->n[1] &&
-	       r->peer == c->n[2];
-}
-
-/* A member accepts no proposal once it knows that it, or the sender, has been removed.  It also drops one
- * that arrives while it has no leader. */
-static bool drops_proposals(const struct claim *c)
-{
-	const struct member *receiver = member(c, 2);
-
-	if (membership_is_removed(&receiver->membership, member(c, 1)->id) ||
-	    membership_is_removed(&receiver->membership, receiver->id))
-		return true;
-	return runs(receiver) && !raft_lead(receiver->raft) &&
-	       claim_find_record(c, IN_SESSION, TRACE_LOST, is_proposal_lost_just_now);
-}
-
-static bool does_not_lead(const struct claim *c)
-{
-	return member(c, 1)->raft && raft_role(member(c, 1)->raft) != STATE_LEADER;
-}
-
 static bool nothing_is_cut(const struct claim *c)
 {
 	return memchr(c->w->cut, true, sizeof c->w->cut) == NULL;
-}
-
-static bool proposal_is_in_flight(const struct claim *c)
-{
-	for (size_t i = c->w->net_head; i < c->w->net.n; i++)
-		if (c->w->net.v[i].m.type == MSG_PROP)
-			return !nothing_is_cut(c);
-	return false;
 }
 
 static bool leads(const struct claim *c)
@@ -871,31 +716,6 @@ static bool reported_leader(const struct claim *c)
 	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_status_with_leader);
 }
 
-static bool is_status_of_member(const struct claim *c, const struct trace_record *r)
-{
-	return r->reply.req->kind == REQ_STATUS && !r->reply.response->error &&
-	       r->member == c->n[0];
-}
-
-/* Captures: members, verb, entry.  A member has the entry if it reported it, or has applied it since. */
-static bool statuses_show_entry(const struct claim *c)
-{
-	struct claim one = *c;
-
-	for (const char *p = strchr(c->text[1], 'S'); p; p = strchr(p + 1, 'S')) {
-		one.n[0] = p[1] - '0';
-		const struct trace_record *r =
-		    claim_find_record(&one, IN_COMMAND, TRACE_REPLY, is_status_of_member);
-		uint64_t entry = (uint64_t)c->n[3];
-		bool is_told_to_lag = strstr(c->text[2], "behind");
-
-		if (!r || is_told_to_lag == (r->reply.response->status->raft_index >= entry ||
-					     member(&one, 0)->applied >= entry))
-			return false;
-	}
-	return true;
-}
-
 static bool is_paused(const struct claim *c)
 {
 	return member(c, 1)->condition == MEMBER_PAUSED;
@@ -914,11 +734,6 @@ static bool continues(const struct claim *c)
 static bool is_down(const struct claim *c)
 {
 	return member(c, 1)->condition == MEMBER_DOWN;
-}
-
-static bool has_exited(const struct claim *c)
-{
-	return is_down(c) || member(c, 1)->condition == MEMBER_REMOVED;
 }
 
 /* A client learns of a power failure only when the machine is back. */
@@ -973,11 +788,6 @@ static bool applied_request_below(const struct claim *c, uint64_t end, int64_t r
 			return true;
 	}
 	return false;
-}
-
-static bool was_committed_late(const struct claim *c)
-{
-	return applied_request_below(c, newest(c->w)->applied + 1, 0);
 }
 
 static bool was_committed_earlier(const struct claim *c)
@@ -1080,26 +890,10 @@ static bool quorum_is(const struct claim *c)
 	return c->n[2] == server_conf(newest(c->w))->nvoters && c->n[1] == c->n[2] / 2 + 1;
 }
 
-static bool added_learner(const struct claim *c)
-{
-	const struct member_info *info =
-	    membership_find(&newest(c->w)->membership, member(c, 2)->id);
-
-	return entry_is_committed(c) && info && info->is_learner;
-}
-
 static bool changed_membership(const struct claim *c)
 {
 	return entry_is_committed(c) &&
 	       is_voter_for(newest(c->w), member(c, 3)) == (strcmp(c->text[2], "added") == 0);
-}
-
-static bool added_member_without_process(const struct claim *c)
-{
-	uint64_t id = strtoull(c->text[2], NULL, 16);
-
-	return entry_is_committed(c) && membership_find(&newest(c->w)->membership, id) &&
-	       !world_member_with_id(c->w, id);
 }
 
 static bool is_removed(const struct claim *c)
@@ -1139,16 +933,6 @@ static bool is_disconnected(const struct claim *c)
 static bool awaits_slow_fsync(const struct claim *c)
 {
 	return server_awaits_fsync(member(c, 1)) && member(c, 1)->cycle.fsync_ms;
-}
-
-static bool has_skewed_clock(const struct claim *c)
-{
-	return member(c, 1)->clock.rate_ppm;
-}
-
-static bool id_was_removed(const struct claim *c)
-{
-	return membership_is_removed(&newest(c->w)->membership, strtoull(c->text[1], NULL, 16));
 }
 
 static bool is_rejected_for_recent_voter(const struct claim *c, const struct trace_record *r)
@@ -1215,38 +999,6 @@ static bool follows_leader_with_check_quorum(const struct claim *c)
 	return c->w->cfg.check_quorum && member(c, 1)->raft && raft_lead(member(c, 1)->raft);
 }
 
-static bool has_voted_or_has_leader(const struct claim *c)
-{
-	const struct raft *own = member(c, 1)->raft;
-
-	return own && (raft_vote(own) || raft_lead(own));
-}
-
-static bool has_newer_log_than_another(const struct claim *c)
-{
-	const struct raft *own = member(c, 1)->raft;
-
-	if (!own)
-		return false;
-	uint64_t last = raft_last_index(own);
-
-	for (unsigned i = 1; i <= c->w->nmembers; i++) {
-		const struct raft *other = world_member(c->w, i)->raft;
-
-		if (other && raft_entry_term(other, last) != raft_entry_term(own, last))
-			return true;
-	}
-	return false;
-}
-
-static bool was_in_later_term(const struct claim *c)
-{
-	for (unsigned i = 1; i <= c->f->before->nmembers; i++)
-		if (server_term(world_member(c->f->before, i)) + 1 < server_term(member(c, 1)))
-			return true;
-	return false;
-}
-
 /* A member that has died during the command has no role. */
 static bool keeps_its_term_and_role(const struct claim *c)
 {
@@ -1256,19 +1008,6 @@ static bool keeps_its_term_and_role(const struct claim *c)
 		return false;
 	return !member(c, 1)->raft ||
 	       (before->raft && raft_role(before->raft) == raft_role(member(c, 1)->raft));
-}
-
-static bool has_removed_a_member(const struct claim *c)
-{
-	return member(c, 1)->membership.nremoved > 0;
-}
-
-static bool has_no_candidate(const struct claim *c)
-{
-	for (unsigned i = 1; i <= c->w->nmembers; i++)
-		if (campaigns(world_member(c->w, i)))
-			return false;
-	return true;
 }
 
 static bool is_in_flight(const struct claim *c)
@@ -1354,13 +1093,6 @@ static bool watcher_is_cut(const struct claim *c)
 	return watcher(c)->state == WATCH_IS_CUT;
 }
 
-static bool watcher_is_canceled(const struct claim *c)
-{
-	return watcher(c)->state == WATCH_IS_CANCELED &&
-	       (c->n[3] ? watcher(c)->cancel_compact == c->n[3] && c->n[2] < c->n[3]
-			: watcher(c)->cancel_reason == ERR_NO_LEADER);
-}
-
 static bool was_just_canceled(const struct claim *c, unsigned number)
 {
 	char line[32];
@@ -1372,15 +1104,6 @@ static bool was_just_canceled(const struct claim *c, unsigned number)
 static bool all_were_canceled(const struct claim *c)
 {
 	return each_named(c, c->text[1], was_just_canceled);
-}
-
-/* The new list may still be in flight. */
-static bool informer_listed_again(const struct claim *c)
-{
-	const struct watch_client *k = watcher(c);
-
-	return (k->list_call || k->nlists > world_watch(c->f->before, k->number)->nlists) &&
-	       k->cancel_reason == ERR_COMPACTED;
 }
 
 static bool a_watcher_lacked_a_leader(const struct claim *c)
@@ -1594,25 +1317,9 @@ static bool left_working_member(const struct claim *c, unsigned number)
 	       !has_faulty_link(c->w, LINK_CLIENT);
 }
 
-static bool got_old_event_from_etcd(const struct claim *c)
-{
-	return watcher(c)->got_old && !left_working_member(c, first_member_of_watcher(c));
-}
-
 static bool resumed_by_itself(const struct claim *c)
 {
 	return watcher_resumed(c) && !left_working_member(c, previous_member_of_watcher(c));
-}
-
-static bool missed_compacted_delete(const struct claim *c)
-{
-	const struct watch_client *k = watcher(c);
-	const struct mvcc *store = &world_member(c->w, k->at)->store;
-
-	for (size_t i = 0; i < store->nlost_deletes; i++)
-		if (key_range_has(k->range, store->lost_deletes[i]))
-			return k->from <= store->compact_rev;
-	return false;
 }
 
 static bool is_renewal_by_leader(const struct claim *c, const struct trace_record *r)
@@ -1651,18 +1358,6 @@ static bool keep_alive_failed_at(const struct claim *c)
 	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_failed_keep_alive_at);
 }
 
-static bool is_lease_response_of_term(const struct claim *c, const struct trace_record *r)
-{
-	return request_lease(r->reply.req) == hex(c, 1) &&
-	       r->reply.response->header.raft_term == (uint64_t)c->n[2];
-}
-
-static bool former_leader_responded(const struct claim *c)
-{
-	return lease_in(c->w, hex(c, 1)) && newest(c->w)->applied_term > (uint64_t)c->n[2] &&
-	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_lease_response_of_term);
-}
-
 static bool nobody_counts_lease(const struct claim *c)
 {
 	for (unsigned i = 1; i <= c->w->nmembers; i++)
@@ -1697,47 +1392,6 @@ static bool lock_is_free(const struct claim *c)
 	return !oldest || !row_lease(oldest) || row_key(oldest).n > strlen(c->text[1]) + 3;
 }
 
-static int64_t count_in_output(const struct claim *c, const char *part)
-{
-	int64_t count = 0;
-
-	for (const char *p = strstr(c->f->output, part); p; p = strstr(p + 1, part))
-		count++;
-	return count;
-}
-
-static bool output_has_lines(const struct claim *c)
-{
-	int64_t count = count_in_output(c, " expired or revoked.");
-
-	if (strstr(c->text[2], "canceled"))
-		count = count_in_output(c, ": canceled: ");
-	else if (strstr(c->text[2], "failed"))
-		count = count_in_output(c, ": Error: ") + count_in_output(c, ": Failed to ");
-	return count == c->n[1] || (c->f->omits_one_result && count == c->n[1] + 1);
-}
-
-static bool is_success_of_command(const struct claim *c, const struct trace_record *r)
-{
-	return r->reply.command == c->n[0] && !r->reply.response->error;
-}
-
-static bool commands_finished(const struct claim *c)
-{
-	struct claim one = *c;
-	int64_t count = 0;
-
-	for (one.n[0] = 1; one.n[0] < c->f->command; one.n[0]++)
-		count +=
-		    claim_find_record(&one, IN_COMMAND, TRACE_REPLY, is_success_of_command) != NULL;
-	return c->n[1] <= count;
-}
-
-static bool leases_existed(const struct claim *c)
-{
-	return c->n[1] < (int64_t)c->w->next_lease;
-}
-
 /* ---- the table ---- */
 
 #define END "[Sa-z ]+([0-9]?)" /* of a link: "S2", or "the client", which has the number 0 */
@@ -1749,20 +1403,11 @@ static const struct claim_row claims[] = {
     {"Entry " N " was committed once (.*) had it on disk ." N " of " N "., and became revision " N
      "(.*)",
      quorum_made_revision},
-    {"S" N " forwarded the write to S" N ", but the link [a-z]+s (cut|slow|losing)",
-     forward_link_is_as_told},
-    {"S. forwarded the write to S" N ", which no longer led", does_not_lead},
-    {"S. forwarded the write to S" N ", which dropped it during a leadership transfer",
-     transfers_leadership},
-    {"S" N " forwarded the write to S" N ", which dropped it", drops_proposals},
     {"S. forwarded the write to S" N ", which (is|was) paused", is_paused},
     {"S. forwarded the write to S" N ", which ((is|was) down|ha. no power)", is_down},
-    {"S. forwarded the write to S" N ", which then went down", has_exited},
     {"S. forwarded the write to S" N ", which had been removed", is_removed},
-    {"A forwarded write waits on a cut link", proposal_is_in_flight},
     {"S" N " leads now", leads},
     {"S" N " reports that (it|S" N ") leads( in term " N ")?$", reported_leader},
-    {"(S[0-9S, and]*) (lags? behind|have|are at) entry " N "$", statuses_show_entry},
     {"The network is split into " N " groups:(.*)", groups_are_cut},
     {"w" N " waits for revision " N, watcher_is_early},
     {"w" N " got no event: it waits for revision " N, starts_after_new_write},
@@ -1771,23 +1416,16 @@ static const struct claim_row claims[] = {
     {"Since `[a-z]+ r[0-9]+`, nobody renews lease " ID, lease_exists},
     {"S" N " is a (pre-)?candidate in term " N, is_candidate},
     {"S" N "[S0-9, and]* ignored the vote request", follows_leader_with_check_quorum},
-    {"S" N "[S0-9, and]* refused: a member votes only for a log", has_newer_log_than_another},
-    {"S" N "[S0-9, and]* refused: a member votes once per term", has_voted_or_has_leader},
-    {"S" N "[S0-9, and]* did not vote: the request was for a past term", was_in_later_term},
     {"()S" N "[S0-9, and]* (did not get the vote request: the link is cut|sent a response that)",
      member_has_faulty_link},
     {"()S" N "[S0-9, and]* did not get the vote request$", is_disconnected},
-    {"S" N "[S0-9, and]* rejected the connection: the candidate was removed", has_removed_a_member},
     {"S" N " started no election", keeps_its_term_and_role},
-    {"No running member is a candidate", has_no_candidate},
     {"Entry " N " is neither in a log nor in flight()", entry_is_pending},
     {"S" N " was the leader and will stop", is_removed},
     {"The client closed its silent connection after " SECONDS, time_passed},
     {"In force: (.*)", faults_hold},
     {"The quorum is " N " of " N, quorum_is},
-    {"Entry " N " was committed and added S" N " as a learner", added_learner},
     {"Entry " N " was committed and (added|removed) S" N, changed_membership},
-    {"Entry " N " was committed and added the member " ID, added_member_without_process},
     {"S" N " (has been removed|had been removed|stopped, because it was removed)", is_removed},
     {"S" N " (is a member, but has no process|was added and never started|ha. not been started)",
      is_unstarted},
@@ -1809,18 +1447,15 @@ static const struct claim_row claims[] = {
     {"The failed `[^`]*` is lost: it is neither in a log nor in flight", forward_was_lost},
     {"The write was applied anyway, as entry " N, entry_is_committed},
     {"Entry " N " was applied, but it changed nothing", entry_could_change_nothing},
-    {"It is not the only failed write that was committed", several_writes_were_applied},
     {"That made revision " N "(.*)", revision_has_content},
     {"The revoke of lease [0-9a-f]+ became revision " N "(.*)", revision_has_content},
     {"Entry " N " was committed, but changed no key: the revision stays " N, entry_changed_nothing},
     {"Entry " N " was committed and compacted the store at revision " N ", removing " N, compacted},
-    {"Entry " N " was committed and compacted the store at revision " N "$", compacted_earlier},
     {"Entry " N " was committed and created lease " ID " with a TTL of " N, lease_was_created},
     {"Entry " N " was committed and revoked lease " ID, lease_was_revoked},
     {"Entry " N " is committed", entry_awaits_apply},
     {"Entry " N " is stored on ([^(]*)", entry_is_pending},
     {"Entry " N " is not on any disk yet()", entry_is_pending},
-    {"Entry " N " is not on any voter's disk()", only_non_voters_store_entry},
     {"Entry " N " of term " N " will never be committed: one of term " N, entry_was_replaced},
     {"Entry " N " of term " N " will never be committed: the committed entry " N " before it",
      entry_follows_later_term},
@@ -1830,8 +1465,6 @@ static const struct claim_row claims[] = {
     {"The latest write became revision " N "(.*)", revision_has_content},
     {"A lease's expiry became revision " N "(.*)", revision_has_content},
     {"r[0-9]+ [a-z ]+, but its key " KEY " is gone", key_is_gone},
-    {"Revision [0-9]+ is from before w" N " started", got_old_event_from_etcd},
-    {"w" N "( and [0-9]+ other watchers?)? missed a delete", missed_compacted_delete},
     {"Keep-alives restarted the TTL of leases? " LIST, all_were_kept_alive},
     {"The client reports an expiry, but lease " ID " still exists", lease_remains},
     {"Without a running leader, no lease can expire", nobody_counts_lease},
@@ -1840,18 +1473,13 @@ static const struct claim_row claims[] = {
     {"Earlier, S" N " became the leader in term " N, was_elected_earlier},
     {"The failed `[^`]*` was committed after all, before this request(, as revision " N ")?$",
      was_committed_earlier},
-    {"The failed `[^`]*` was committed after all$", was_committed_late},
     {"There was no such key to delete", deleted_nothing},
     {"S" N " read " KEY " at the past revision " N "(.*)", read_was_of_past},
-    {"S" N " responded without a log entry; its store is at revision " N, member_is_at},
     {"S" N " read " KEY " at revision " N "(.*)", read_was_possible},
     {"S" N " read ()[^\"]+\"[^\"]*\" at revision " N "(.*)", read_was_possible},
     {"S" N " served a stale read from its own store, at revision " N ": " KEY
      " was [a-z ]+ revision " N,
      read_is_stale},
-    {"S" N " served a stale read from its own store, at revision " N ": " KEY
-     " was deleted at a later revision",
-     read_found_deleted_key},
     {"It found version " N ", from revision " N, found_version},
     {KEY " was deleted( with its lease)? at revision " N, key_was_deleted},
     {"(The compare|All compares) held", took_then},
@@ -1876,16 +1504,13 @@ static const struct claim_row claims[] = {
     {"(An election starts after a timeout|No running member leads)", no_leader_runs},
     {"S" N " is connected to the leader but still behind", is_behind},
     {"(S[0-9S, and]*) caught up to entry " N ", revision " N, all_caught_up},
-    {"(.*) replaced uncommitted entries", all_lost_an_entry},
     {"S" N " replaced its entry " N, replaced_entry},
     {"No response in " SECONDS, time_passed},
     {"(w[0-9, wand]*)(others)? got ", all_got_events},
     {"w" N " watches .* on S" N, watcher_is_live},
     {"w" N " is disconnected", watcher_is_cut},
-    {"w" N " was canceled: it [a-z ]* revision " N ", and revisions below " N, watcher_is_canceled},
     {"(It|w[0-9]+|w[0-9]+ was canceled: it) was on S" N ", which had no leader",
      a_watcher_lacked_a_leader},
-    {"w" N " needed a compacted revision", informer_listed_again},
     {"(w[0-9, wand]*) (was|were) canceled$", all_were_canceled},
     {"Revision " N " has been compacted, so `resume", revision_is_compacted},
     {"Lease " ID " expired on S. at [0-9.]+ s, but", lease_remains},
@@ -1898,8 +1523,6 @@ static const struct claim_row claims[] = {
     {"w" N " waits for an event that the link from S" N " delays", event_is_delayed},
     {"Lease " ID " (expired|was revoked)", lease_ended},
     {"Lease " ID " has " N " s left", lease_remains},
-    {"Lease " ID " exists, but the response came from the former leader of term " N,
-     former_leader_responded},
     {"The keep-alive renewed lease " ID, lease_existed},
     {"The leader reports -?[0-9]+ s for lease " ID, lease_existed},
     {"The leader has no lease " ID, lease_is_missing},
@@ -1914,7 +1537,6 @@ static const struct claim_row claims[] = {
     {KEY " was created at revision " N ", after " N, created_later},
     {"The write (has not been committed|is lost)", write_is_uncommitted},
     {"The forwarded write (is in flight)", write_is_uncommitted},
-    {"The write is in flight to S" N, write_is_in_flight},
     {"The write is queued on S" N, write_is_queued},
     {"The command was interrupted after " SECONDS, was_interrupted_after},
     {"(The command was|The server's request timeout|Its session "
@@ -1932,18 +1554,11 @@ static const struct claim_row claims[] = {
     {"S" N " ha. yet to apply its publish entry", is_starting},
     {"S" N " ha. yet to apply committed entries", has_unapplied_entries},
     {"S" N " (has )?entered a new term", holds_request_of_older_term},
-    {"S" N " counted the TTL on its own clock", has_skewed_clock},
     {"S" N " had been connected for five seconds or less", connected_recently},
-    {ID " was removed, and member IDs are never reused", id_was_removed},
     {"A later keep-alive, sent to S" N ", failed", keep_alive_failed_at},
     {"r[0-9]+ was interrupted before its response", was_interrupted},
-    {KEY " did not exist at revision " N ": it had been deleted, and was created again later",
-     was_absent},
     {"It keeps lease " ID, lease_exists},
     {"There are no leases", has_no_lease},
-    {N " (watchers were canceled|commands failed|commands stopped)", output_has_lines},
-    {N " commands finished", commands_finished},
-    {N " leases expired", leases_existed},
     /* story_advice.c tries these. */
     {"(After `|Undo the faults|For now, no write|To replace S)", NULL},
     /* story_numbers.c checks these. */

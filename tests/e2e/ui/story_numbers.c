@@ -151,11 +151,6 @@ static bool time_passed(const struct claim *c)
 	return milliseconds(c, 1) == c->w->now_ms - c->f->before->now_ms;
 }
 
-static bool member_is_at(const struct claim *c)
-{
-	return member(c, 1)->store.current_rev == c->n[2];
-}
-
 static bool counts_voters(const struct claim *c)
 {
 	return c->n[1] == server_conf(newest(c->w))->nvoters;
@@ -167,25 +162,6 @@ static bool all_await_fsync(const struct claim *c)
 		if (!server_awaits_fsync(world_member(c->w, (unsigned)(p[1] - '0'))))
 			return false;
 	return true;
-}
-
-static bool is_pause(const struct claim *c, const struct trace_record *r)
-{
-	return r->fault.kind == FAULT_PAUSE && r->member == c->n[1] && r->ms == c->n[0];
-}
-
-/* Captures: member, duration.  A pause also ends with a kill. */
-static bool ends_pause(const struct claim *c, const struct trace_record *r)
-{
-	struct claim start = *c;
-
-	start.n[0] = r->ms - milliseconds(c, 2);
-	return r->member == c->n[1] && claim_find_record(&start, IN_SESSION, TRACE_FAULT, is_pause);
-}
-
-static bool was_paused_for(const struct claim *c)
-{
-	return claim_find_record(c, IN_SESSION, TRACE_FAULT, ends_pause);
 }
 
 static bool disk_has_delay(const struct claim *c)
@@ -493,11 +469,8 @@ static const struct claim_row phrases[] = {
     {"--rev=" N " reads its last value", precedes_tombstone},
     {"compacted by etcdctl at " SECONDS, compacted_at},
     {SECONDS " passed", time_passed},
-    {"S" N " started, and is at revision " N, member_is_at},
-    {"S" N " is only at " N, member_is_at},
     {"of " N " voters", counts_voters},
     {"awaits an fsync on (.*)", all_await_fsync},
-    {"S" N ", was paused for " SECONDS, was_paused_for},
     {"disk of S" N " changed: --delay=" N "ms", disk_has_delay},
     {"clock of S" N " changed: --skew=[+]" N "%", clock_has_skew},
     {"network changed: (client )?S" N " (delay|loss) " N, links_have_setting},

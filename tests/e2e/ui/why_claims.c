@@ -39,17 +39,6 @@ static bool found_nothing(const struct claim *c)
 	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_empty_result);
 }
 
-static bool is_stale_result(const struct claim *c, const struct trace_record *r)
-{
-	return r->ms == milliseconds(c, 1) && r->reply.req->kind == REQ_RANGE &&
-	       r->reply.response->header.revision < newest(c->w)->store.current_rev;
-}
-
-static bool read_stale_data(const struct claim *c)
-{
-	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_stale_result);
-}
-
 /* ---- the all-clear ---- */
 
 static bool lacks_leader_with_quorum(const struct claim *c)
@@ -168,27 +157,6 @@ static bool puts_key(const struct request *req, const char *key)
 	return req->kind == REQ_PUT && bytes_is(req->put.key, key);
 }
 
-static bool is_uncommitted_put(const struct claim *c, const struct trace_record *r)
-{
-	return puts_key(r->request.req, c->text[1]) && !call_is_committed(c->w, r->request.call);
-}
-
-static bool put_is_uncommitted(const struct claim *c)
-{
-	return claim_find_record(c, IN_SESSION, TRACE_REQUEST, is_uncommitted_put);
-}
-
-static bool is_dropped_proposal(const struct claim *c, const struct trace_record *r)
-{
-	return r->reply.response->error == ERR_PROPOSAL_DROPPED &&
-	       (!c->text[2][0] || !call_is_committed(c->w, r->reply.call));
-}
-
-static bool proposal_was_dropped(const struct claim *c)
-{
-	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_dropped_proposal);
-}
-
 static bool is_undelivered(const struct claim *c, const struct trace_record *r)
 {
 	const struct call *call = world_call(c->w, r->reply.call);
@@ -200,21 +168,6 @@ static bool is_undelivered(const struct claim *c, const struct trace_record *r)
 static bool request_was_undelivered(const struct claim *c)
 {
 	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_undelivered);
-}
-
-static bool is_repeated_add(const struct claim *c, const struct trace_record *r)
-{
-	const struct membership *members = &newest(c->w)->membership;
-
-	for (size_t i = 0; r->reply.response->error == ERR_MEMBER_EXISTS && i < members->n; i++)
-		if (strcmp(members->members[i].peer_url, r->reply.req->member.peer_url) == 0)
-			return true;
-	return false;
-}
-
-static bool member_was_added_before(const struct claim *c)
-{
-	return claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_repeated_add);
 }
 
 /* ---- leases and watchers ---- */
@@ -258,51 +211,6 @@ static bool keep_alive_failed(const struct claim *c)
 	return claim_find_record(c, IN_SESSION, TRACE_REPLY, is_failed_keep_alive);
 }
 
-static bool is_blocked_on_disk(const struct claim *c)
-{
-	return server_awaits_fsync(member(c, 1));
-}
-
-static bool is_missed_put(const struct claim *c, const struct trace_record *r)
-{
-	const struct watch_client *k = world_watch(c->w, (uint32_t)c->n[0]);
-	const struct proposal *p = r->apply.entry ? r->apply.entry->payload : NULL;
-	int64_t revision = r->apply.revision_after;
-
-	if (!p || p->req->kind != REQ_PUT || revision == r->apply.revision_before)
-		return false;
-	return revision > k->seen && revision < k->cancel_compact &&
-	       key_range_has(k->range, p->req->put.key);
-}
-
-static bool a_canceled_watcher_missed_no_put(const struct claim *c)
-{
-	struct claim watcher = *c;
-
-	for (size_t i = 0; i < c->w->watches.n; i++) {
-		watcher.n[0] = c->w->watches.v[i].number;
-		if (c->w->watches.v[i].cancel_compact &&
-		    !claim_find_record(&watcher, IN_SESSION, TRACE_APPLY, is_missed_put))
-			return true;
-	}
-	return false;
-}
-
-static bool got_event_again(const struct claim *c)
-{
-	return world_watch(c->w, (uint32_t)c->n[1])->got_old;
-}
-
-static bool got_early_event(const struct claim *c)
-{
-	return world_watch(c->w, (uint32_t)c->n[1])->got_early;
-}
-
-static bool missed_delete(const struct claim *c)
-{
-	return world_watch(c->w, (uint32_t)c->n[1])->missed_delete;
-}
-
 static bool is_expiry_on_member(const struct claim *c, const struct trace_record *r)
 {
 	return r->lease.news == LEASE_EXPIRED && r->member == c->n[1] && r->lease.id == hex(c, 2);
@@ -312,13 +220,6 @@ static bool member_revoked_lease(const struct claim *c)
 {
 	return !lease_in(c->w, hex(c, 2)) &&
 	       claim_find_record(c, IN_SESSION, TRACE_LEASE, is_expiry_on_member);
-}
-
-static bool waiter_met_compaction(const struct claim *c)
-{
-	return newest(c->w)->store.compact_rev > 0 &&
-	       strstr(c->f->output,
-		      ": Error: etcdserver: mvcc: required revision has been compacted");
 }
 
 /* ---- a request that raced a write ---- */
@@ -332,12 +233,6 @@ static bool is_early_rejection(const struct claim *c, const struct trace_record 
 static bool store_advanced_after_rejection(const struct claim *c)
 {
 	return c->n[1] < c->n[2] && c->n[2] <= newest(c->w)->store.current_rev &&
-	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_early_rejection);
-}
-
-static bool revision_is_in_future(const struct claim *c)
-{
-	return c->n[1] < c->n[2] &&
 	       claim_find_record(c, IN_COMMAND, TRACE_REPLY, is_early_rejection);
 }
 
@@ -382,7 +277,6 @@ static const struct claim_row claims[] = {
     {SECONDS ", `[^`]*` failed: (.*)", error_was_printed},
     {SECONDS ", w" N " was canceled: (.*)", watcher_was_canceled},
     {SECONDS ", `[^`]*` found nothing", found_nothing},
-    {SECONDS ", `[^`]*` returned stale data", read_stale_data},
     {"There is no error .* explain$", has_leader_with_quorum},
     {"There is no error .*, and nothing is held up$", nothing_is_held_up},
     {"There is no error .*, but no leader has a quorum", lacks_leader_with_quorum},
@@ -391,28 +285,18 @@ static const struct claim_row claims[] = {
     {"The store has no key from " KEY " on", has_no_key_from},
     {"Its own key was deleted while it waited for the lock", lock_key_was_deleted},
     {"That key has no lease", lock_has_key_without_lease},
-    {"A write to " KEY " has not been committed", put_is_uncommitted},
     {"A write to " KEY " is committed, but no member has applied it", committed_put_is_unapplied},
     {"The store was at revision " N " when it rejected the request, and has since reached " N,
      store_advanced_after_rejection},
-    {"The store is at revision " N "; revision " N " does not exist yet", revision_is_in_future},
     {"The leader did not have lease " ID " yet", grant_was_overtaken},
     {"The lease exists, but was missing", a_grant_was_overtaken},
-    {"(Raft dropped the proposal|(No log has the write))", proposal_was_dropped},
     {"The command will still fail while alarm (NOSPACE|CORRUPT) is set", has_alarm},
     {"The request was never delivered", request_was_undelivered},
-    {"An earlier request has added a member with the same peer URL", member_was_added_before},
     {"(It had no keys|Its keys were deleted with it)", revoke_was_as_told},
     {"The lease( and its key)?(s)? remains? until a leader", such_a_lease_remains},
     {"The client gave up lease " ID, keep_alive_failed},
-    {"S" N " was blocked on its disk", is_blocked_on_disk},
-    {"It missed no event", a_canceled_watcher_missed_no_put},
-    {"etcd's own fault: w" N " has got the last change from before its start", got_event_again},
-    {"etcd's own fault: w" N " has got changes from before the revision", got_early_event},
-    {"etcd's own fault: w" N " has missed a delete", missed_delete},
     {"etcd's own fault: S" N ", blocked on its disk, revoked the live lease " ID,
      member_revoked_lease},
-    {"(It waited with a watch on the older key|That watch had to resume)", waiter_met_compaction},
 };
 
 const struct claim_row *why_claim_find(struct claim *c)
