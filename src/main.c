@@ -13,6 +13,7 @@
 #include "etcd/api/version.h"
 #include "modes/cli/cli.h"
 #include "modes/commands.h"
+#include "shell/interpreter/syntax/own_shell.h"
 #include "shell/interpreter/table.h"
 #include "tui/app/ui.h"
 
@@ -72,6 +73,8 @@ static int run(int argc, char **argv, struct buf *err)
 		puts("etcdscope " PROGRAM_VERSION " (etcd 3.4.23)");
 		return PROGRAM_FINE;
 	}
+	if (a.mode != MODE_OPEN && a.mode != MODE_CONNECT && a.mode != MODE_REAL_RUN)
+		own_shell_offer();
 	return mode->run(&a, err);
 }
 

@@ -48,6 +48,7 @@ struct arguments {
 enum options_end {
 	OPTIONS_ANYWHERE,
 	OPTIONS_END_AT_OPERAND,
+	OPTIONS_END_AT_PROGRAM, /* of `serve`: the words after `--` are a program, not operands */
 	OPTIONS_END_AT_COMMAND, /* of `open`; only options with `in_command` follow it */
 	OPTIONS_END_AT_TEXT	/* at the first word that is not an option, even with a dash */
 };

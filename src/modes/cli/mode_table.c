@@ -142,8 +142,11 @@ static bool check_serve(const struct arguments *a, struct buf *err)
 	if (!o->cert != !o->key || (o->ca && !o->cert))
 		return invalid(err,
 			       "TLS needs both --cert=FILE and --key=FILE, and --ca needs TLS");
+	if (o->command && (!o->command[0] || !o->command[0][0]))
+		return invalid(err, "expected a command after --: etcdscope serve -- sh test.sh");
 	return a->common.nwords <= 1 ||
-	       invalid(err, "serve takes one script or recording: etcdscope serve SCRIPT");
+	       invalid(err, "serve takes one script or recording, and a command only after --: "
+			    "etcdscope serve [SCRIPT] [-- COMMAND...]");
 }
 
 static bool check_credentials(const struct connect_options *o, struct buf *err)
@@ -240,15 +243,25 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	 .run = start_open},
     [MODE_SERVE] =
 	{.name = "serve",
-	 .operands = "[SCRIPT]",
+	 .operands = "[SCRIPT] [-- COMMAND...]",
 	 .summary = "serve the cluster to real etcd clients",
 	 .page = "etcdscope-serve",
 	 .introduction =
 	     "Serve etcd's gRPC API, JSON gateway and /metrics from the simulated cluster.\n"
 	     "SCRIPT runs before clients are accepted. To continue a recorded session, give\n"
-	     "the recording as SCRIPT.\n",
-	 .footer = "Without a terminal, serve prints the members' URLs, reads commands from\n"
-		   "standard input, and runs until it receives SIGTERM, SIGINT or `quit`.\n",
+	     "the recording as SCRIPT.\n\n"
+	     "COMMAND gets a private cluster, and serve exits with its status. In COMMAND,\n"
+	     "etcdctl reaches the members, and `etcdscope ctl` runs any command of etcdscope:\n\n"
+	     "  etcdscope serve -- bash --norc\n"
+	     "  etcdscope serve --etcd=3.6 --clock=manual -- sh -e test.sh\n\n"
+	     "Your ETCDCTL_ variables are removed, and ETCDCTL_ENDPOINTS is set. Delete any\n"
+	     "--endpoints flag from etcdctl's commands; do not unset the variable.\n"
+	     "This is not a sandbox: ssh, kubectl, systemctl and rm act for real. A script or\n"
+	     "~/.bashrc that exports ETCDCTL_ENDPOINTS reaches the cluster that it names.\n",
+	 .footer =
+	     "With neither COMMAND nor a terminal, serve prints the members' URLs, and reads\n"
+	     "commands from standard input until it receives SIGTERM, SIGINT or `quit`.\n",
+	 .options_end = OPTIONS_END_AT_PROGRAM,
 	 .check = check_serve,
 	 .run = start_serve},
     [MODE_CONNECT] =
@@ -275,11 +288,13 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	 .summary = "send a command to `etcdscope serve`",
 	 .page = "etcdscope-serve",
 	 .introduction =
-	     "Send one command to a running `etcdscope serve --control=PATH`. When the command\n"
-	     "has taken effect, ctl prints the output and exits with the command's status.\n"
+	     "Send one command to the `etcdscope serve` that started this shell or test, or to\n"
+	     "one with --control=PATH. When the command has taken effect, ctl prints the\n"
+	     "output and exits with the command's status.\n"
 	     "If COMMAND is a single argument, it is parsed as a whole command line.\n",
-	 .footer = "Commands to try: `show endpoints`, `show locks`, `kill leader`,\n"
-		   "`cut c1` (disconnects client c1), `heal` (repairs the network), `quit`.\n",
+	 .footer =
+	     "Commands to try: `show endpoints leader`, `show locks`, `kill leader`, `wait 5`,\n"
+	     "`cut c1` (disconnects client c1), `heal` (repairs the network), `quit`.\n",
 	 .options_end = OPTIONS_END_AT_OPERAND,
 	 .check = check_ctl,
 	 .run = start_ctl},

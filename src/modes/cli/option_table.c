@@ -9,14 +9,13 @@
 #define MEMBER(field) (((struct arguments *)0)->field)
 #define AT(field) .offset = offsetof(struct arguments, field), .size = sizeof MEMBER(field)
 /* These do not compile if the field has another type. */
-#define FLAG(field) .kind = _Generic(MEMBER(field), bool : OPTION_FLAG), AT(field)
+#define FLAG(field) .kind = _Generic(MEMBER(field), bool: OPTION_FLAG), AT(field)
 #define SWITCH(field)                                                                              \
-	.kind = _Generic(MEMBER(field), bool                                                       \
-			 : OPTION_SWITCH),                                                         \
-	.value = "BOOL", .is_optional = true, AT(field)
-#define TEXT(field) .kind = _Generic(MEMBER(field), const char * : OPTION_TEXT), AT(field)
+	.kind = _Generic(MEMBER(field), bool: OPTION_SWITCH), .value = "BOOL",                     \
+	.is_optional = true, AT(field)
+#define TEXT(field) .kind = _Generic(MEMBER(field), const char *: OPTION_TEXT), AT(field)
 #define DURATION(field)                                                                            \
-	.kind = _Generic(MEMBER(field), int64_t : OPTION_DURATION), .value = "DURATION", AT(field)
+	.kind = _Generic(MEMBER(field), int64_t: OPTION_DURATION), .value = "DURATION", AT(field)
 #define NUMBER(field, maximum) .kind = OPTION_NUMBER, .most = (maximum), AT(field)
 #define CUSTOM(function) .kind = OPTION_CUSTOM, .set = (function)
 
@@ -166,6 +165,12 @@ static bool set_allowed_hosts(struct arguments *a, const char *names, struct buf
 	(void)err;
 	a->serve.allow_host = names;
 	return !strpbrk(names, ":/* ");
+}
+
+static bool set_clock(struct arguments *a, const char *kind, struct buf *)
+{
+	a->serve.has_manual_clock = strcmp(kind, "manual") == 0;
+	return true;
 }
 
 static bool set_access(struct arguments *a, const char *level, struct buf *err)
@@ -322,9 +327,16 @@ const struct option_row option_table[] = {
     {.name = "plain", .modes = OPEN, FLAG(common.plain),
      .help = "show a prompt instead of the full-screen browser"},
 
+    {.name = "etcd", .modes = SERVE, .value = "VERSION", CUSTOM(set_etcd), .choices = ETCD_VERSION_NAMES,
+     .help = "simulate this etcd version, whichever the script names",
+     .details = "The recording names this version too."},
+    {.name = "clock", .modes = SERVE, .value = "KIND", CUSTOM(set_clock), .choices = "real|manual",
+     .help = "choose what advances the cluster's clock",
+     .choices_help = "real (real time, the default) or manual (only commands, such as `wait`)"},
     {.name = "listen", .modes = SERVE, .value = "ADDRESSES", TEXT(serve.listen),
      .help = "listen on these HOST:PORT addresses, one per member; port 0 selects a free port "
-	     "(default 127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379)",
+	     "(default 127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379, or free "
+	     "ports with COMMAND)",
      .details = "An address has the form 127.0.0.1:2379, [::1]:2379 or 2379. A member without an "
 		"address gets a free port. Built-in commands print these addresses, but their --endpoints takes names such as S1."},
     {.name = "record", .modes = SERVE, .value = "FILE", TEXT(serve.record),

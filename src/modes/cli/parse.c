@@ -282,6 +282,10 @@ static bool read_rest(struct parser *p, bool ended)
 
 	while (*p->next) {
 		char *word = *p->next++;
+		if (end == OPTIONS_END_AT_PROGRAM && strcmp(word, "--") == 0) {
+			p->a->serve.command = p->next;
+			break;
+		}
 		ended |= end == OPTIONS_END_AT_TEXT && !is_option_of(mode, word);
 		if (!ended && strcmp(word, "--") == 0) {
 			ended = true;

@@ -311,7 +311,9 @@ int start_serve(struct arguments *a, struct buf *err)
 	session_on_export(s, o->ascii ? screen_ascii_export : screen_export, session_player(s));
 	a->serve.script = o->nwords ? o->words[0] : NULL;
 	struct serving *sv = serve_open(s, hooks, &a->serve, err);
-	if (sv) {
+	if (sv && a->serve.command) {
+		status = serve_command(sv, o->plain, err);
+	} else if (sv) {
 		pid_t foreground = tcgetpgrp(STDIN_FILENO);
 		bool behind = foreground > 0 && foreground != getpgrp(); /* started with & */
 		if (o->plain || behind || !ui_can_draw() || ui_run(s, &uo) == UI_NO_SCREEN)

@@ -25,6 +25,11 @@ bool serve_close(struct serving *sv)
 	return true;
 }
 
+int serve_command(struct serving *, bool, struct buf *)
+{
+	return PROGRAM_USAGE;
+}
+
 int ctl_send(const struct ctl_options *o, char **words, int n)
 {
 	(void)o, (void)words, (void)n;

@@ -5,6 +5,7 @@
 #include "base/os/monotonic.h"
 #include "base/os/program.h"
 #include "base/os/signals.h"
+#include "shell/interpreter/rules.h"
 #include "sim/invariants/check.h"
 #include "modes/serve/serving.h"
 
@@ -40,7 +41,7 @@ static void count_time(struct serving *sv)
 	p->counted_us = now;
 	t->now_ms = now / 1000;
 	t->paused = !serving_runs(sv);
-	if (ran && !t->paused)
+	if (ran && !t->paused && !sv->options.has_manual_clock)
 		p->owed_us += scaled(passed < LEAP_MAX_US ? passed : LEAP_MAX_US, p->speed);
 	if (ran)
 		p->ran_ms = t->now_ms;
@@ -80,13 +81,16 @@ static void watch_rules(struct serving *sv)
 {
 	const struct violation *v = shell_violation(player_shell(sv->feed.player));
 
-	if (v && !sv->violated) {
+	if (v && !sv->violated && sv->options.command) {
+		rules_put(&sv->told, v); /* nobody would end a pause */
+	} else if (v && !sv->violated) {
 		buf_printf(&sv->told,
 			   "%s is broken: %s. The cluster is paused; `continue` resumes it.\n",
 			   v->rule, v->text);
 		sv->pace.paused = true;
 	}
 	sv->violated = v != NULL;
+	sv->was_violated |= sv->violated;
 }
 
 static void watch_memory(struct serving *sv)
@@ -170,7 +174,7 @@ enum loop_end loop_serve(struct serving *sv, int input, int ms)
 		    p->drawn_ms + (activity(sv) == p->drawn_activity ? CLOCK_FRAME_MS : FRAME_MS);
 		int64_t wait = min_i64(min_i64(frame_ms, end_ms) - now, SWEEP_MS);
 		wait = min_i64(wait, sv->net.traffic.next_deadline_ms - now);
-		if (serving_runs(sv))
+		if (serving_runs(sv) && (!sv->options.has_manual_clock || idle_us(sv) <= 0))
 			wait = min_i64(wait, (scaled(idle_us(sv), -p->speed) + 999) / 1000);
 		if (!poller_wait(&sv->net.poller, more || wait < 0 ? 0 : (int)wait))
 			return LOOP_TIME;

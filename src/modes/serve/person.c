@@ -114,6 +114,18 @@ static bool line_is(const struct command_line *l, const struct command_row *row,
 	return l->row == row && (word ? l->nargs == 1 && bytes_is(l->args[0], word) : !l->nargs);
 }
 
+/* Returns true, with a message in err, if the command would set the speed of a manual clock. */
+static bool reject_speed(const struct serving *sv, const struct command_line *l, struct buf *err)
+{
+	bool names_speed = l->row == &cmd_play && l->nargs && !line_is(l, &cmd_play, "toggle");
+
+	if (!sv->options.has_manual_clock ||
+	    !(names_speed || l->row == &cmd_faster || l->row == &cmd_slower))
+		return false;
+	buf_puts(err, "the clock is manual, so it has no speed: `wait 1` advances it by a second");
+	return true;
+}
+
 /* False: the command of a key means the same as without clients. */
 static bool press(struct serving *sv, const struct command_line *l)
 {
@@ -261,19 +273,34 @@ static void follow(struct activity *a, const struct command_line *l, struct buf 
 		buf_put_bytes(&a->filter, l->args[0]);
 }
 
+/* `why`.  Returns false if the simulator's own explanation applies. */
+static bool explain_clients(const struct serving *sv, struct buf *out)
+{
+	const struct player *p = sv->feed.player;
+	bool is_manual = sv->options.has_manual_clock;
+	bool tells_waiting = is_manual && sv->calls.n && !player_shell(p)->exit_status;
+
+	if (sv->violated || !player_is_at_end(p) || (!sv->activity.failure.n && !tells_waiting))
+		return false;
+	bool is_timeout = sv->activity.failure.n && activity_explain(&sv->activity, out);
+
+	if (tells_waiting || (is_manual && is_timeout))
+		status_put_manual_clock(sv, out);
+	return true;
+}
+
 /* Returns whether it has run the command; err says if that failed. */
 static bool run_about_clients(struct serving *sv, const struct command_line *l, struct buf *out,
 			      struct buf *err)
 {
 	if (l->row == &cmd_show)
-		return status_show(sv, l, out);
+		return status_show(sv, l, out, err);
 	if (l->row == &cmd_cut)
 		return cut_command(sv, l, err);
 	if (l->row == &cmd_follow && l->nargs)
 		follow(&sv->activity, l, err);
-	else if (l->row == &cmd_why && !l->nargs && sv->activity.failure.n && !sv->violated &&
-		 player_is_at_end(sv->feed.player))
-		activity_explain(&sv->activity, out);
+	else if (l->row == &cmd_why && !l->nargs)
+		return explain_clients(sv, out);
 	else
 		return false;
 	return true;
@@ -330,7 +357,7 @@ enum session_result person_types(void *serving, const struct command_line *l, st
 	player_set_line_status(sv->feed.player, 0);
 	if (l->row->layer == LAYER_PLAYER)
 		buf_clear(&sv->asked);
-	if (press(sv, l) || run_own(sv, l, out, err))
+	if (reject_speed(sv, l, err) || press(sv, l) || run_own(sv, l, out, err))
 		result = err->n ? SESSION_ERROR : SESSION_OK;
 	else if (l->row == &cmd_new || (l->row->layer == LAYER_SHELL && !player_only_looks(l)))
 		result = change(sv, l, out, err);

@@ -35,6 +35,8 @@ bool ports_choose(struct serving *sv, struct buf *err)
 {
 	const char *list = sv->options.listen;
 
+	if (!list && sv->options.command)
+		list = "";
 	for (unsigned i = 0; i < MEMBERS_MAX; i++) {
 		struct bytes text = list ? BYTES("0") : bytes_of(member_client_url(i + 1));
 		if (list && *list) {

@@ -2,6 +2,8 @@
  * the recording stands alone. */
 #include <errno.h>
 
+#include "base/split.h"
+#include "etcd/api/version.h"
 #include "session/script/from.h"
 #include "session/script/line_reader.h"
 #include "session/script/rows.h"
@@ -10,21 +12,68 @@
 #include "session/script/script_file.h"
 #include "shell/interpreter/spelling.h"
 
-/* `new` begins with the program's options, which a replay does not have. */
+/* Returns the name of the version that --etcd puts in the place of `word`; NULL if `word` stays. */
+static const char *pinned_version(const struct serving *sv, struct bytes word)
+{
+	unsigned pinned = serving_world(sv)->cfg.pinned_version;
+
+	for (unsigned version = ETCD_OLDEST; pinned && version <= ETCD_NEWEST; version++)
+		if (version != pinned && bytes_is(word, etcd_release(version)->name))
+			return etcd_release(pinned)->name;
+	return NULL;
+}
+
+/* Appends argument i of `new`, after a space. */
+static void put_argument(const struct serving *sv, const struct command_line *l, size_t i,
+			 struct buf *out)
+{
+	struct bytes word = l->args[i], flag = BYTES("--etcd=");
+	size_t skipped = bytes_starts(word, flag) ? flag.n : 0;
+	bool is_version = skipped || (i && bytes_is(l->args[i - 1], "--etcd"));
+	const char *pinned =
+	    is_version ? pinned_version(sv, (struct bytes){word.p + skipped, word.n - skipped})
+		       : NULL;
+
+	buf_putc(out, ' ');
+	if (pinned)
+		buf_printf(out, "%.*s%s", (int)skipped, word.p, pinned);
+	else
+		spelling_put_word(out, word);
+}
+
+static bool rewrite_new(const struct serving *sv, const struct command_line *l, struct buf *out)
+{
+	if (!sv->settings.n && !serving_world(sv)->cfg.pinned_version)
+		return false;
+	if (sv->settings.n)
+		buf_add(out, sv->settings.p, strcspn(sv->settings.p, "\n"));
+	else
+		buf_puts(out, "new");
+	for (size_t i = 0; i < l->nargs; i++)
+		put_argument(sv, l, i, out);
+	return true;
+}
+
+static bool rewrite_version(const struct serving *sv, const struct command_line *l, struct buf *out)
+{
+	bool sets_version = l->row->sets && l->nargs == 2 && bytes_is(l->args[0], "etcd");
+	const char *pinned = sets_version ? pinned_version(sv, l->args[1]) : NULL;
+
+	if (pinned)
+		buf_printf(out, "set etcd %s", pinned);
+	return pinned != NULL;
+}
+
+/* A replay does not have the program's options, with which `new` begins, nor --etcd. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out)
 {
 	if (l->row == &cmd_new)
 		sv->chose_lease_ids = command_line_has_argument(l, "--lease-ids");
 	else if (l->row->sets && l->nargs > 1 && bytes_is(l->args[0], "lease-ids"))
 		sv->chose_lease_ids = true;
-	if (l->row != &cmd_new || !sv->settings.n)
-		return passwords_hide(&sv->passwords, l, out);
-	buf_add(out, sv->settings.p, strcspn(sv->settings.p, "\n"));
-	for (size_t i = 0; i < l->nargs; i++) {
-		buf_putc(out, ' ');
-		spelling_put_word(out, l->args[i]);
-	}
-	return true;
+	if (l->row == &cmd_new)
+		return rewrite_new(sv, l, out);
+	return rewrite_version(sv, l, out) || passwords_hide(&sv->passwords, l, out);
 }
 
 /* Commands of the screen do nothing here, as in `etcdscope run`. */
@@ -46,20 +95,47 @@ static bool feed_parsed(struct serving *sv, const struct command_line *l, struct
 	return ok;
 }
 
-static bool feed_line(struct serving *sv, struct line_reader *r, struct bytes line,
+/* COMMAND must not run after a script that `etcdscope run` would fail.  Call it after each command;
+ * `recorded` is the recorded output of its line. */
+static bool check_status(const struct serving *sv, struct line_reader *r, struct bytes recorded,
+			 struct buf *why)
+{
+	const struct shell *sh = player_shell(sv->feed.player);
+	size_t at;
+
+	if (!sv->options.command || !r->command.row)
+		return true;
+	if (!line_reader_check_exit(r, why))
+		return false;
+	script_status_ran(r, r->has_quit ? 0 : sh->exit_status, sh->is_usage_error,
+			  shell_output(sh));
+	script_status_recorded(&r->status, recorded);
+	if (r->status.exit) {
+		buf_printf(why, "the script exited with status %d", r->status.exit);
+	} else if (r->status.rejections) {
+		struct bytes error = output_find_error(shell_output(sh), &at).text;
+
+		buf_put_bytes(why, error.n ? bytes_take(&error, '\n')
+					   : BYTES("this command was rejected"));
+	}
+	return !script_status_of(&r->status);
+}
+
+static bool feed_line(struct serving *sv, struct line_reader *r, const struct scope_item *it,
 		      struct bytes following, struct buf *why)
 {
+	struct bytes line = it->text;
 	const struct player *p = sv->feed.player;
 	struct buf output = {0};
 	bool ok = line_reader_read(r, line, following, false, why);
 
 	while (ok && line_reader_next(r, player_shell(p)->exit_status == 0)) {
 		ok = line_reader_check_host(r, player_shell(p), why) &&
-		     feed_parsed(sv, &r->command, why);
+		     feed_parsed(sv, &r->command, why) && check_status(sv, r, it->output, why);
 		if (r->has_fronted)
 			buf_put_bytes(&output, buf_bytes(&player_shell(p)->out));
 	}
-	ok = ok || line_reader_excuse(r, line, following, why);
+	ok = ok || (!script_status_of(&r->status) && line_reader_excuse(r, line, following, why));
 	line_reader_printed(r, buf_bytes(&output));
 	buf_free(&output);
 	return ok;
@@ -91,8 +167,7 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 
 	if (it->kind == ITEM_COMMAND)
 		line_reader_at(r, it->line);
-	if (it->kind == ITEM_COMMAND &&
-	    !feed_line(sv, r, it->text, scope_following(s, it->text), why))
+	if (it->kind == ITEM_COMMAND && !feed_line(sv, r, it, scope_following(s, it->text), why))
 		return false;
 	if (it->kind == ITEM_QUESTION)
 		feed_question(f, it->text);

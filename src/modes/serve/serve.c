@@ -163,6 +163,7 @@ struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 	struct serving *sv = xmalloc(sizeof *sv);
 	*sv = (struct serving){.session = s,
 			       .options = *o,
+			       .inheritance = child_read_inheritance(),
 			       .tokens.ttl_ms = o->token_ttl_ms,
 			       .scratch = heap_new(),
 			       .host = {.arg = sv,
@@ -183,7 +184,8 @@ struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 		free_serving(sv);
 		return NULL;
 	}
-	buf_printf(&sv->story, "serving %s", strrchr(sv->net.ports[0].url, '/') + 1);
+	buf_printf(&sv->story, "%sserving %s", o->has_manual_clock ? "manual clock, " : "",
+		   strrchr(sv->net.ports[0].url, '/') + 1);
 	player_set_title(sv->feed.player, sv->story.p);
 	session_set_host(s, &sv->host);
 	loop_begin(sv);
@@ -195,7 +197,7 @@ bool serve_close(struct serving *sv)
 	bool whole = save_finish(sv);
 	const char *path = sv->feed.recording.path;
 
-	if (whole && path && isatty(STDERR_FILENO))
+	if (whole && path && !sv->options.command && isatty(STDERR_FILENO))
 		message_printf(
 		    "the session is in %s: `etcdscope serve --record=%s %s` continues it", path,
 		    path, path);

@@ -9,7 +9,8 @@ struct serve_options {
 	const char *allow_host, *control;
 	const char
 	    *lease_ids; /* the value of that setting; NULL: the script's choice, or else member */
-	bool insecure;
+	char *const *command; /* the words after `--`, up to a NULL; NULL: there is no `--` */
+	bool insecure, has_manual_clock;
 	unsigned kube_nodes; /* simulated nodes for a real control plane */
 	int64_t token_ttl_ms;
 	size_t max_memory; /* bytes */
@@ -27,6 +28,10 @@ struct serving *serve_open(struct session *s, struct shell_hooks hooks,
 void serve_console(struct serving *sv, bool narrate);
 /* False: the recording is not whole, and a message has said so. */
 bool serve_close(struct serving *sv);
+/* Runs options.command, serves until it ends, and calls serve_close.  Returns the exit status, and may
+ * leave a message in err; if SIGINT killed the command, it kills this process too.
+ * narrate: it prints a line for each request, on standard error. */
+[[nodiscard]] int serve_command(struct serving *sv, bool narrate, struct buf *err);
 
 struct ctl_options {
 	const char *path, *format;

@@ -5,6 +5,7 @@
 #include "session/player/live.h"
 #include "modes/serve/activity/activity.h"
 #include "modes/serve/activity/lease_uses.h"
+#include "modes/serve/child/process.h"
 #include "modes/serve/index.h"
 #include "modes/serve/passwords.h"
 #include "modes/serve/recording.h"
@@ -48,7 +49,7 @@ struct raising {
 	enum error error;
 };
 
-/* The cluster's clock follows the machine's (loop.c). */
+/* The cluster's clock follows the machine's, unless it is manual (loop.c). */
 struct pace {
 	bool paused;
 	int speed;	    /* 2^speed */
@@ -88,7 +89,8 @@ struct serving {
 	struct tokens tokens;
 	struct poll_source input; /* standard input, while the caller of loop_serve waits for it */
 	VEC(struct client_cut) cuts;
-	struct control *control; /* NULL: no --control */
+	struct control *control;	/* NULL: there is no control socket */
+	struct inheritance inheritance; /* for options.command */
 
 	struct activity activity;
 	struct lease_uses leases;
@@ -108,12 +110,12 @@ struct serving {
 	struct heap *scratch;	    /* of the message that is being read */
 	struct buf message;	    /* the one that is being written */
 
-	struct buf settings;	 /* `new --members=5`, of the program's options; may be empty */
-	struct buf asked;	 /* the command that does what it warned of if it comes again */
-	struct file_stamp saved; /* of the file that `save` wrote last; zeroed: none */
-	bool chose_lease_ids;	 /* a command has set lease-ids since the last `new` */
-	bool violated;
-	struct buf told;		    /* lines for the person */
+	struct buf settings;	     /* `new --members=5`, of the program's options; may be empty */
+	struct buf asked;	     /* the command that does what it warned of if it comes again */
+	struct file_stamp saved;     /* of the file that `save` wrote last; zeroed: none */
+	bool chose_lease_ids;	     /* a command has set lease-ids since the last `new` */
+	bool violated, was_violated; /* an invariant, in this cluster; in any so far */
+	struct buf told;	     /* lines for the person */
 	struct buf story, notice, followed; /* of host_status */
 };
 
@@ -122,7 +124,7 @@ static inline const struct world *serving_world(const struct serving *sv)
 	return player_world(sv->feed.player);
 }
 
-/* Does the cluster's time pass? */
+/* Are clients served?  The cluster's time then passes too, unless the clock is manual. */
 static inline bool serving_runs(const struct serving *sv)
 {
 	return !sv->pace.paused && player_is_at_end(sv->feed.player) &&
@@ -198,8 +200,14 @@ enum loop_end loop_serve(struct serving *sv, int input, int ms);
 struct host_status status_of(void *serving);
 /* Where it listens and what is recorded, in lines. */
 void status_put_start(const struct serving *sv, struct buf *out);
-/* Runs `show clients`, `show endpoints` or `show activity`; false: the command is another one. */
-bool status_show(const struct serving *sv, const struct command_line *l, struct buf *out);
+/* Appends the members' addresses, separated by commas. */
+void status_put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out);
+/* Appends a line that names the clients who wait, and says that the clock is manual. */
+void status_put_manual_clock(const struct serving *sv, struct buf *out);
+/* Runs `show clients`, `show endpoints` or `show activity`; err says if that failed.  False: the
+ * command is another one. */
+bool status_show(const struct serving *sv, const struct command_line *l, struct buf *out,
+		 struct buf *err);
 /* Appends the leader, revision and members to an open JSON object. */
 void status_report_cluster(const struct serving *sv, struct buf *out);
 

@@ -4,15 +4,19 @@
 #include "base/plural.h"
 #include "base/text.h"
 #include "modes/serve/exchange.h"
+#include "shell/interpreter/command.h"
 #include "shell/output/report.h"
 
 enum { NAMED_MAX = 3 }; /* of those who wait */
 enum { STORY_LINES = 2 };
 
+static const char manual_clock[] =
+    "The clock is manual: an election, an expiry or a delay needs `wait`.";
+
 static const char *const states[] = {
     [PORT_CLOSED] = "refuses connections", [PORT_FROZEN] = "is silent", [PORT_OPEN] = "listens"};
 
-static void put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out)
+void status_put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out)
 {
 	for (unsigned i = 0; i < serving_world(sv)->nmembers; i++) {
 		const char *url = sv->net.ports[i].url;
@@ -33,7 +37,7 @@ static void put_warning(const struct serving *sv, struct buf *out)
 void status_put_start(const struct serving *sv, struct buf *out)
 {
 	buf_puts(out, "listening on ");
-	put_endpoints(sv, true, out);
+	status_put_endpoints(sv, true, out);
 	buf_putc(out, '\n');
 	put_warning(sv, out);
 	buf_putc(out, '\n');
@@ -98,6 +102,12 @@ static void put_waiting(const struct serving *sv, struct buf *out)
 	buf_free(&names);
 }
 
+void status_put_manual_clock(const struct serving *sv, struct buf *out)
+{
+	put_waiting(sv, out);
+	buf_printf(out, " %s\n", manual_clock);
+}
+
 /* ---- the story ---- */
 
 static void put_pause(const struct serving *sv, struct buf *out)
@@ -136,6 +146,8 @@ static void put_story(const struct serving *sv, struct buf *out)
 		buf_putc(out, ' ');
 		put_waiting(sv, out);
 	}
+	if (sv->options.has_manual_clock)
+		buf_printf(out, " %s", manual_clock);
 }
 
 /* What clients meet while something is wrong. */
@@ -185,7 +197,7 @@ struct host_status status_of(void *serving)
 	buf_clear(&sv->story);
 	if (!sv->requests && !sv->activity.total && serving_runs(sv) && !sv->pace.speed) {
 		buf_puts(&sv->story, "etcdctl --endpoints=");
-		put_endpoints(sv, sv->net.tls.context != NULL, &sv->story);
+		status_put_endpoints(sv, sv->net.tls.context != NULL, &sv->story);
 		buf_puts(&sv->story, " put a 1\n");
 		put_warning(sv, &sv->story);
 	} else {
@@ -289,7 +301,42 @@ static bool asks_for_json(const struct command_line *l)
 	       (bytes_is(l->args[1], "-w=json") || bytes_is(l->args[1], "--write-out=json"));
 }
 
-bool status_show(const struct serving *sv, const struct command_line *l, struct buf *out)
+static void put_endpoint(const struct serving *sv, struct bytes name, struct buf *out,
+			 struct buf *err)
+{
+	const struct world *w = serving_world(sv);
+	unsigned number = command_member(w, name);
+	enum member_condition condition =
+	    number ? world_member(w, number)->condition : MEMBER_ABSENT;
+
+	if (condition == MEMBER_REMOVED)
+		buf_printf(err, "S%u has been removed from the cluster", number);
+	else if (condition != MEMBER_ABSENT)
+		buf_printf(out, "%s\n", sv->net.ports[number - 1].url);
+	else if (bytes_is(name, "leader"))
+		buf_puts(err, "there is no leader: `wait leader` waits for an election");
+	else if (bytes_is(name, "follower"))
+		buf_puts(err, "there is no follower");
+	else
+		buf_printf(err, "unknown member \"%.*s\": expected %s, leader or follower",
+			   (int)name.n, name.p, command_member_range(w));
+}
+
+static void show_endpoints(const struct serving *sv, const struct command_line *l, struct buf *out,
+			   struct buf *err)
+{
+	if (l->nargs > 2) {
+		buf_puts(err, "usage: show endpoints [MEMBER]");
+	} else if (l->nargs == 2) {
+		put_endpoint(sv, l->args[1], out, err);
+	} else {
+		status_put_endpoints(sv, true, out);
+		buf_putc(out, '\n');
+	}
+}
+
+bool status_show(const struct serving *sv, const struct command_line *l, struct buf *out,
+		 struct buf *err)
 {
 	struct bytes what = l->nargs == 1 ? l->args[0] : BYTES("");
 
@@ -299,9 +346,8 @@ bool status_show(const struct serving *sv, const struct command_line *l, struct 
 		put_clients(sv, out);
 	} else if (bytes_is(what, "activity")) {
 		put_activity(&sv->activity, out);
-	} else if (bytes_is(what, "endpoints")) {
-		put_endpoints(sv, true, out);
-		buf_putc(out, '\n');
+	} else if (l->nargs && bytes_is(l->args[0], "endpoints")) {
+		show_endpoints(sv, l, out, err);
 	} else {
 		return false;
 	}

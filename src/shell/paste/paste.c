@@ -15,6 +15,7 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
+#include "shell/interpreter/syntax/own_shell.h"
 
 void pasted_free(struct pasted *p)
 {
@@ -224,8 +225,8 @@ static bool refuse_compound(struct reading *r)
 		return pasted_refuse(
 		    r, "shell options are not supported: remove the `set`, and append "
 		       "`|| exit` to each command whose failure must end the script");
-	return pasted_refuse(r, "%.*s is unsupported shell syntax: type the commands one by one",
-			     (int)(rest.p - r->s.p), r->s.p);
+	return pasted_refuse(r, "%.*s is unsupported shell syntax: type the commands one by one%s",
+			     (int)(rest.p - r->s.p), r->s.p, own_shell_pointer());
 }
 
 /* A program's assignments are commands, and its words have the quotes of scripts even after etcdctl. */

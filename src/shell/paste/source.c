@@ -1,5 +1,6 @@
 /* echo, printf and cat <<EOF in front of a bar: the bytes that bash would hand to etcdctl. */
 #include "shell/paste/private.h"
+#include "shell/interpreter/syntax/own_shell.h"
 
 /* Appends the character or the escape at *i to the input, and moves behind it. */
 static bool put_next(struct reading *r, struct bytes w, size_t *i, bool echo)
@@ -85,7 +86,7 @@ bool pasted_take_source(struct reading *r)
 		return pasted_refuse(r, "cannot run the host program %.*s%s", (int)name.n, name.p,
 				     bytes_starts(r->s, BYTES("| kubectl"))
 					 ? ": kubectl reads a file with -f FILE"
-					 : "");
+					 : own_shell_pointer());
 	if (r->s.n < 2 || r->s.p[0] != '|' || r->s.p[1] == '|')
 		return pasted_refuse(r, "%.*s is supported only in a pipe to etcdctl or kubectl",
 				     (int)name.n, name.p);

@@ -4,6 +4,7 @@
  * front of etcdctl must have a reason, so that `sudo echo etcdctl del a` deletes nothing.
  */
 #include "shell/paste/private.h"
+#include "shell/interpreter/syntax/own_shell.h"
 
 static const char *const local[] = {"sudo", "env",     "doas",	   "exec", "command", "nohup",
 				    "time", "timeout", "microk8s", "k3s",  NULL};
@@ -154,6 +155,6 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 	}
 	if (names && !ssh && suggest_fault(r))
 		return false;
-	return pasted_refuse(r, "cannot run the host program %.*s: expected an etcdctl command",
-			     (int)program.n, program.p);
+	return pasted_refuse(r, "cannot run the host program %.*s: expected an etcdctl command%s",
+			     (int)program.n, program.p, own_shell_pointer());
 }

@@ -6,6 +6,7 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/paste/private.h"
+#include "shell/interpreter/syntax/own_shell.h"
 
 struct comments {
 	VEC(const char *) starts; /* in the order of the line */
@@ -21,6 +22,9 @@ struct context {
 	bool is_condition; /* of a txn, which explains its own mistakes with < and > */
 	struct comments *comments;
 };
+
+static const char substitutes[] =
+    "has a command substitution, but no host program is run: type its result";
 
 static struct bytes after(struct bytes s, size_t n)
 {
@@ -62,7 +66,7 @@ static const char *judge_part(struct bytes rest, size_t n, struct context in)
 
 	if (c == '"' ? has_substitution((struct bytes){rest.p, n}, in.is_program)
 		     : begins_substitution(rest, in.is_program))
-		return "has a command substitution, but no host program is run: type its result";
+		return substitutes;
 	if (bytes_starts(rest, BYTES("$'")))
 		return "uses $'...', which only follows the word etcdctl: write \"...\"";
 	if ((c == '&' || c == '|' || c == ';') &&
@@ -252,5 +256,6 @@ void stray_put_error(struct buf *err, struct stray stray, bool may_be_password)
 			  false);
 		buf_puts(err, stray.word.n > SHOWN_BYTES ? "..." : "");
 	}
-	buf_printf(err, " %s, or put the word in single quotes if it is text", stray.reason);
+	buf_printf(err, " %s, or put the word in single quotes if it is text%s", stray.reason,
+		   stray.reason == substitutes ? own_shell_pointer() : "");
 }

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "shell/paste/private.h"
+#include "shell/interpreter/syntax/own_shell.h"
 
 bool pasted_refuse(struct reading *r, const char *fmt, ...)
 {
@@ -89,8 +90,10 @@ bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *
 		return true;
 	}
 	if (s.n > 1 && s.p[1] == '(')
-		return pasted_refuse(r, "$(...) is not supported, because it runs a host program: "
-					"type its result instead");
+		return pasted_refuse(r,
+				     "$(...) is not supported, because it runs a host program: "
+				     "type its result instead%s",
+				     own_shell_pointer());
 	if (s.n > 1 && s.p[1] == '{' && !read_braces(r, s, used, &name, &fallback))
 		return false;
 	if (!name.n && s.n > 1 && strchr("?$!@*#0123456789", s.p[1]))
@@ -267,7 +270,8 @@ static bool cut_variable(struct reading *r, struct cutting *c, bool quoted)
 bool pasted_refuse_program(struct reading *r)
 {
 	return pasted_refuse(
-	    r, "`...` is not supported, because it runs a host program: type its result instead");
+	    r, "`...` is not supported, because it runs a host program: type its result instead%s",
+	    own_shell_pointer());
 }
 
 static bool cut_double(struct reading *r, struct cutting *c)

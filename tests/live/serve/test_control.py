@@ -115,7 +115,7 @@ class Control(Case):
 
     def test_a_fault_of_one_member_begins_with_its_name(self):
         for command, line in [("disk leader --delay=20ms", "S1 fault disk --delay=20ms"), ("cut leader follower", "S1 fault cut S2"),
-                              ("kill S2", "S2 was killed"), ("restart S2", "S2 fault restart")]:
+                              ("kill S2", "S2 was killed"), ("restart S2", "S2 was restarted")]:
             self.assertEqual(self.ctl(command), (0, line + "\n"))
 
     def test_a_repeated_follower_is_not_two_members(self):

@@ -11,7 +11,8 @@
 
 enum activity_kind {
 	ACTIVITY_ROUTINE, /* a request, an event, a connection: kept only if a filter selects it */
-	ACTIVITY_NOTABLE, /* an expiry, a lock's new holder, a fault */
+	ACTIVITY_NOTABLE, /* an election, a lock's new holder, a fault */
+	ACTIVITY_EXPIRY,  /* of a lease */
 	ACTIVITY_FAILURE  /* an error that a client received */
 };
 
@@ -67,7 +68,7 @@ static inline bool activity_is_verbose(const struct activity *a)
 	return a->printed || a->filter.n;
 }
 
-/* explain.c: appends the failure with its cause and fix. */
-void activity_explain(const struct activity *a, struct buf *out);
+/* explain.c: appends the failure with its cause and fix.  Returns true if the client gave up waiting. */
+bool activity_explain(const struct activity *a, struct buf *out);
 
 #endif

@@ -2,6 +2,8 @@
 #include "modes/serve/activity/activity.h"
 #include "explain/error_log.h"
 
+static const char deadline[] = "context deadline exceeded", abandoned[] = "without a response";
+
 /* The first row whose text occurs in the failure applies. */
 static const struct {
 	const char *text, *explanation;
@@ -27,10 +29,10 @@ static const struct {
     {"required revision has been compacted",
      "The events that the watcher needs next were removed by a compaction. The client must read "
      "the keys again, then watch from that response's revision + 1."},
-    {"context deadline exceeded",
+    {deadline,
      "The client's own timeout passed before the response was ready: the lock was still held, the "
      "cluster had no quorum, or the session was paused. A write may still succeed."},
-    {"without a response",
+    {abandoned,
      "The client gave up, or its connection closed, while the request was pending. A write may "
      "still succeed. `show quorum` and `show members` tell whether the cluster can commit."},
     {"lease not found",
@@ -42,7 +44,7 @@ static const struct {
     {"base64", "The JSON gateway takes keys and values in base64: the key foo is \"Zm9v\"."},
 };
 
-void activity_explain(const struct activity *a, struct buf *out)
+bool activity_explain(const struct activity *a, struct buf *out)
 {
 	const char *reason = a->reason ? a->reason : buf_str(&a->failure);
 	struct buf known = {0};
@@ -51,10 +53,11 @@ void activity_explain(const struct activity *a, struct buf *out)
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
 		if (strstr(reason, causes[i].text)) {
 			buf_printf(out, "%s\n", causes[i].explanation);
-			return;
+			return causes[i].text == deadline || causes[i].text == abandoned;
 		}
 	}
 	if (error_text_explain(bytes_of(reason), &known, ""))
 		buf_put_bytes(out, buf_bytes(&known));
 	buf_free(&known);
+	return false;
 }

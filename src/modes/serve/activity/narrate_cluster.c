@@ -21,7 +21,7 @@ static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 		put_seconds(&text, r->ms - use->renewed_ms);
 		buf_puts(&text, " earlier");
 	}
-	activity_add(&sv->activity, ACTIVITY_NOTABLE,
+	activity_add(&sv->activity, ACTIVITY_EXPIRY,
 		     (struct activity_subject){.client = use ? use->client : NULL}, "%s", text.p);
 	buf_free(&text);
 }
@@ -55,7 +55,8 @@ static void narrate_member_fault(struct serving *sv, const struct trace_record *
 	static const char *const sentences[FAULT_KIND_COUNT] = {
 	    [FAULT_KILL] = "was killed",      [FAULT_TERMINATE] = "was stopped",
 	    [FAULT_POWER_OFF] = "lost power", [FAULT_START] = "was started",
-	    [FAULT_PAUSE] = "was paused",     [FAULT_RESUME] = "was resumed"};
+	    [FAULT_PAUSE] = "was paused",     [FAULT_RESUME] = "was resumed",
+	    [FAULT_RESTART] = "was restarted"};
 	struct buf line = {0};
 
 	if (sentences[r->fault.kind]) {

@@ -1,4 +1,5 @@
 /* Runs one command of the control socket (control.h). */
+#include "commands/simulator/rows.h"
 #include "session/run/run.h"
 #include "modes/serve/control/control.h"
 #include "session/player/live.h"
@@ -27,15 +28,21 @@ static void move_messages(const struct serving *sv, struct result *r)
 	r->out = result;
 }
 
-/* Faults print nothing themselves, but after `kill leader` a test needs to know who that was. */
+/* Faults print nothing themselves, but after `kill leader` a test needs to know who that was.  Of the
+ * effects of `wait`, it must know the expiries: real clients cannot renew a lease in skipped time. */
+static bool is_effect(const struct activity_line *line, const struct command_line *l)
+{
+	return line->kind == ACTIVITY_EXPIRY ||
+	       (line->kind == ACTIVITY_NOTABLE && l->row->group == GROUP_FAULTS);
+}
+
 static void put_effects(const struct activity *a, uint64_t since, const struct command_line *l,
 			struct buf *out)
 {
 	struct buf effects = {0};
 
 	for (uint64_t i = since; i < a->total; i++)
-		if (a->ring[i % ACTIVITY_KEPT].kind == ACTIVITY_NOTABLE &&
-		    a->total - i <= ACTIVITY_KEPT)
+		if (is_effect(&a->ring[i % ACTIVITY_KEPT], l) && a->total - i <= ACTIVITY_KEPT)
 			buf_printf(&effects, "%s\n", a->ring[i % ACTIVITY_KEPT].text.p);
 	if (effects.n && l->cut.npipes) {
 		buf_clear(out); /* the filters' result for no input */
@@ -52,6 +59,19 @@ static void report_pending(struct result *r)
 			  "`step` advances it and `continue` resumes the cluster");
 }
 
+/* The end of serve's COMMAND interrupts it. */
+static enum session_result run_command(struct serving *sv, const struct command_line *l,
+				       struct result *r)
+{
+	if (!sv->options.command)
+		return person_types(sv, l, &r->out, &r->err);
+	player_interrupt_on(sv->feed.player, child_interrupt());
+	enum session_result result = person_types(sv, l, &r->out, &r->err);
+
+	player_interrupt_on(sv->feed.player, NULL);
+	return result;
+}
+
 /* A person may be looking at the past, which a test's command must not change. */
 static void run_line(struct serving *sv, const struct line_reader *reader, struct result *r)
 {
@@ -64,7 +84,7 @@ static void run_line(struct serving *sv, const struct line_reader *reader, struc
 	if (!line_reader_check_host(reader, player_shell(p), &r->err))
 		return;
 	uint64_t next_call = serving_world(sv)->next_call;
-	enum session_result result = person_types(sv, l, &r->out, &r->err);
+	enum session_result result = run_command(sv, l, r);
 	if (result == SESSION_SCREEN) {
 		buf_clear(&r->err); /* the session's warning says the same */
 		buf_printf(&r->err, "%s works only when typed on the screen", l->row->name);
@@ -76,7 +96,7 @@ static void run_line(struct serving *sv, const struct line_reader *reader, struc
 		move_messages(sv, r);
 	if (r->status)
 		return;
-	if (l->row->group == GROUP_FAULTS)
+	if (l->row->group == GROUP_FAULTS || (l->row == &cmd_wait && sv->options.has_manual_clock))
 		put_effects(&sv->activity, lines, l, &r->out);
 	else if (serving_world(sv)->cfg.stepping && l->row->group != GROUP_TIME &&
 		 serving_world(sv)->next_call > next_call)
@@ -94,6 +114,9 @@ static void run_text(struct serving *sv, struct bytes text, struct result *r)
 				  "or quote a value that has ; && or ||");
 	else if (!is_valid || !line_reader_next(&reader, true) || !reader.command.row)
 		buf_puts(&r->err, r->err.n ? "" : "expected a command, such as: kill leader");
+	else if (reader.has_quit && sv->options.command)
+		buf_puts(&r->err, "this cluster runs until the command after `serve --` ends: exit "
+				  "from that command instead");
 	else if (reader.has_quit && reader.command.nargs)
 		buf_puts(&r->err, "quit takes no status in ctl");
 	else

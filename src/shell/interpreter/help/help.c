@@ -284,11 +284,12 @@ static const char about_shell[] =
 static const char about_serve[] =
     "`etcdscope serve` lets real clients connect, and adds these commands:\n\n"
     "  show clients | endpoints | activity   list connections, ports or events\n"
+    "  show endpoints MEMBER                 print one URL, as of S2 or leader\n"
     "  follow CLIENT | PREFIX | off          show only one client or key prefix\n"
     "  cut CLIENT [MEMBER]                   disconnect a client until `heal`\n\n"
-    "With serve --control=PATH, a test can run commands from outside:\n\n"
-    "  etcdscope ctl --control=PATH kill leader\n\n"
-    "More: etcdscope ctl --help, man etcdscope-serve\n";
+    "A test, or your own shell, can get a private cluster and send it commands:\n\n"
+    "  etcdscope serve -- sh -c 'etcdscope ctl kill leader'\n\n"
+    "More: etcdscope serve --help, man etcdscope-serve\n";
 
 /* Returns the page for a topic that is no command or term, or NULL. */
 static const char *page_about(struct bytes topic)

@@ -1,6 +1,7 @@
 #include "shell/interpreter/syntax/filter_words.h"
 
 #include "base/go/number.h"
+#include "shell/interpreter/syntax/own_shell.h"
 
 /* What follows `auger`, with its flag in any of the usual spellings. */
 static bool read_auger(struct pipe *p, const struct bytes *w, size_t n, struct buf *err)
@@ -87,8 +88,8 @@ bool filter_words_read(struct words *l, const struct bytes *w, size_t n, struct 
 		buf_printf(err,
 			   "cannot pipe into \"%.*s\": no host program is run; head [-N], tail "
 			   "[-N], grep [-v] TEXT, wc -l, cat, base64 -d, hexdump -C and auger "
-			   "decode are built in",
-			   (int)w[0].n, w[0].p);
+			   "decode are built in%s",
+			   (int)w[0].n, w[0].p, own_shell_pointer());
 		return false;
 	}
 	if (l->npipes == PIPES_MAX) {
