@@ -485,6 +485,8 @@ const struct entry *server_apply(struct member *m, struct server_env *env,
 	if (r)
 		*result = r->error ? APPLY_REJECTED : APPLY_ACCEPTED;
 	answer_applied(m, env, p, r);
+	if (r && !p->call && p->member == m->id)
+		server_note_own_applied(m, p, r->error);
 	if (p && !p->call && p->member == m->id && p->req->kind == REQ_COMPACTION)
 		compactor_done(&m->compactor, p->req->compaction.revision, env->now_ms);
 	server_serve_reads(m, env);

@@ -18,7 +18,6 @@ void server_commit_batch(struct member *m)
 	if (m->wal.durable < m->applied) /* reply-before-fsync: the file never overtakes the WAL */
 		wal_sync(&m->wal);
 	m->batch.committed = NULL;
-	latency_add(&m->stats.backend_commit, m->disk.delay_ms);
 }
 
 bool server_batch_timer(struct member *m, uint64_t opened_after)

@@ -191,7 +191,6 @@ size_t server_lease_look(struct member *m, struct server_env *env, int64_t ids[E
 				     .revoke = {.id = ids[i], .by_stuck_leader = is_stuck(m, env)}};
 		server_propose_own(m, env, req);
 	}
-	m->stats.leases_expired += (uint32_t)n;
 	if (env->set->lease_checkpoint)
 		propose_checkpoints(m, env);
 	return n;

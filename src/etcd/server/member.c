@@ -80,6 +80,7 @@ static void free_volatile(struct member *m)
 	idmap_free(&m->arrivals);
 	vec_free(&m->hashes);
 	vec_free(&m->held);
+	queue_free(&m->own_proposals);
 	compactor_stop(&m->compactor);
 }
 
@@ -112,6 +113,7 @@ struct member *server_copy(const struct member *from)
 	idmap_copy(&m->arrivals, &from->arrivals);
 	vec_copy(&m->hashes, &from->hashes);
 	vec_copy(&m->held, &from->held);
+	queue_copy(&m->own_proposals, &from->own_proposals);
 	vec_copy(&m->compactor.revs, &from->compactor.revs);
 	return m;
 }
@@ -143,7 +145,8 @@ void server_start(struct member *m, const struct raft_config *cfg, struct raft_l
 	m->refusal = REFUSAL_NONE;
 	m->disk.empty = false;
 	m->since_ms = m->started_ms = m->corrupt_checked_ms = now_ms;
-	m->stats = (struct member_stats){.leader_changes = leader != 0};
+	m->stats = (struct member_stats){.leader_changes = leader != 0,
+					 .has_saved_hard_state = leader != 0};
 	m->ids = 0;
 	m->lessor.min_ttl = min_ttl(cfg, extend_ms / cfg->election_tick);
 	m->leaderless_since_ms = leader ? INT64_MAX : now_ms;

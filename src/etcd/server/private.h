@@ -177,6 +177,10 @@ void server_begin_write(struct member *m, struct server_env *env, struct waiting
 struct proposal *server_proposal(struct member *m, uint64_t call, const struct request *req);
 /* Something of the server's own: nobody waits for it. */
 void server_propose_own(struct member *m, struct server_env *env, const struct request *req);
+/* For the metrics: such a proposal has been applied, with the result `e`. */
+void server_note_own_applied(struct member *m, const struct proposal *p, enum error e);
+/* For the metrics: counts those as failed that have been pending for the request timeout. */
+void server_time_out_own_proposals(struct member *m, int64_t now_ms);
 
 /* lease.c */
 /* Since 3.5: has this leader waited for its disk so long that it may have been replaced? */

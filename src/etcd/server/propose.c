@@ -112,9 +112,30 @@ struct proposal *server_proposal(struct member *m, uint64_t call, const struct r
 void server_propose_own(struct member *m, struct server_env *env, const struct request *req)
 {
 	struct proposal *p = server_proposal(m, 0, req);
+	int64_t limit_ms = env->now_ms + server_request_timeout_ms(env->set->election_ms);
 
 	p->made_ms = env->now_ms;
+	queue_push(&m->own_proposals, (struct own_proposal){p->id, limit_ms});
 	server_cause_proposal(m, env, p);
+}
+
+void server_note_own_applied(struct member *m, const struct proposal *p, enum error e)
+{
+	const struct own_proposal *pending = m->own_proposals.v;
+	size_t i = ids_place(pending, m->own_proposals.n, sizeof *pending, p->id);
+
+	if (i == m->own_proposals.n || pending[i].id != p->id)
+		return;
+	queue_remove(&m->own_proposals, i);
+	m->stats.leases_expired += p->req->kind == REQ_LEASE_REVOKE && !e;
+}
+
+void server_time_out_own_proposals(struct member *m, int64_t now_ms)
+{
+	while (m->own_proposals.n && m->own_proposals.v[0].limit_ms <= now_ms) {
+		queue_remove(&m->own_proposals, 0);
+		m->stats.proposals_failed++;
+	}
 }
 
 void server_begin_write(struct member *m, struct server_env *env, struct waiting *w)

@@ -123,6 +123,7 @@ static void store_written(struct member *m)
 
 	if (c->has_hard_state)
 		m->storage.hard_state = c->hard_state;
+	m->stats.has_saved_hard_state |= c->has_hard_state;
 	if (c->snapshot) {
 		storage_apply_snapshot(&m->storage, c->snapshot);
 		m->storage.to_send = *c->snapshot;
@@ -380,6 +381,7 @@ void server_tick(struct member *m, struct server_env *env)
 		server_ask_read_index(m, env);
 	if (m->membership.version != server_wanted_version(m))
 		server_monitor_version(m, env);
+	server_time_out_own_proposals(m, env->now_ms);
 	if (m->reports.n)
 		server_check_reports(m, env);
 	if (server_awaits_publish(m) &&

@@ -17,13 +17,19 @@ struct latency {
 
 struct member_stats {
 	struct latency wal_fsync;
-	struct latency backend_commit; /* empty unless backend-batch-interval is set */
 	struct latency commit; /* from a write's arrival at this member until it is applied here */
 	uint64_t puts, deletes, ranges; /* operations of the store */
 	uint64_t events;		/* events sent to watchers */
-	uint32_t leases_expired;	/* expired leases that it found as the leader */
+	uint32_t leases_expired; /* expired leases whose revoke it proposed, and applied in time */
 	uint32_t leader_changes;
 	uint32_t proposals_failed; /* dropped, timed out, or abandoned by their client */
+	bool has_saved_hard_state; /* until then, etcd reports 0 as the commit index */
+};
+
+/* A request that the member has proposed by itself, such as the revoke of an expired lease. */
+struct own_proposal {
+	uint64_t id;	  /* struct proposal's */
+	int64_t limit_ms; /* it counts as failed from then on */
 };
 
 static inline void latency_add(struct latency *l, uint32_t ms)

@@ -16,11 +16,14 @@ static bool compare(struct member *m, const struct compare *c)
 	return all;
 }
 
-static bool compare_all(struct member *m, const struct txn_request *t)
+/* Stops at the first compare that is false.  Adds those that it has read to *reads. */
+static bool compare_all(struct member *m, const struct txn_request *t, uint64_t *reads)
 {
-	for (size_t i = 0; i < t->ncompares; i++)
+	for (size_t i = 0; i < t->ncompares; i++) {
+		++*reads;
 		if (!compare(m, &t->compares[i]))
 			return false;
+	}
 	return true;
 }
 
@@ -32,9 +35,10 @@ struct plan {
 	struct plan *inner; /* one an operation; used where it is a transaction */
 };
 
-static void make_plan(struct member *m, const struct txn_request *t, struct plan *p)
+static void make_plan(struct member *m, const struct txn_request *t, struct plan *p,
+		      uint64_t *reads)
 {
-	p->succeeded = compare_all(m, t);
+	p->succeeded = compare_all(m, t, reads);
 	p->ops = p->succeeded ? t->success : t->failure;
 	p->n = p->succeeded ? t->nsuccess : t->nfailure;
 	p->inner = NULL;
@@ -43,7 +47,7 @@ static void make_plan(struct member *m, const struct txn_request *t, struct plan
 			continue;
 		if (!p->inner)
 			p->inner = xcalloc(p->n, sizeof *p->inner);
-		make_plan(m, &p->ops[i].txn, &p->inner[i]);
+		make_plan(m, &p->ops[i].txn, &p->inner[i], reads);
 	}
 }
 
@@ -120,8 +124,9 @@ static enum error refuse(const struct member *m, const struct plan *p, bool writ
 enum error server_refuse_txn(struct member *m, const struct txn_request *t)
 {
 	struct plan p;
+	uint64_t uncounted = 0;
 
-	make_plan(m, t, &p);
+	make_plan(m, t, &p, &uncounted);
 	enum error e = refuse(m, &p, true, false);
 	free_plan(&p);
 	return e;
@@ -174,7 +179,7 @@ struct response *server_apply_txn(struct member *m, const struct txn_request *t,
 	struct mvcc_txn txn;
 	struct plan p;
 
-	make_plan(m, t, &p);
+	make_plan(m, t, &p, &m->stats.ranges);
 	r->error = refuse(m, &p, write, server_is_heard(m));
 	if (!r->error && write) {
 		mvcc_txn_begin(&txn, &m->store, memo);

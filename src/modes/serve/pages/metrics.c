@@ -65,7 +65,7 @@ static void put_latency(struct buf *out, const char *name, const struct latency 
 
 static int64_t pending_proposals(const struct member *m)
 {
-	int64_t pending = 0;
+	int64_t pending = (int64_t)m->own_proposals.n;
 
 	for (size_t i = 0; i < m->waiting.n; i++)
 		pending += m->waiting.v[i].phase == AWAITS_APPLY;
@@ -85,7 +85,8 @@ static void put_server(struct buf *out, const struct world *w, const struct memb
 	gauge(out, "etcd_server_is_learner", server_is_learner(m), "1 if the member is a learner.");
 	counter(out, "etcd_server_leader_changes_seen_total", m->stats.leader_changes,
 		"New leaders seen.");
-	gauge(out, "etcd_server_proposals_committed_total", (int64_t)m->storage.hard_state.commit,
+	gauge(out, "etcd_server_proposals_committed_total",
+	      m->stats.has_saved_hard_state ? (int64_t)m->storage.hard_state.commit : 0,
 	      "The commit index.");
 	gauge(out, "etcd_server_proposals_applied_total", (int64_t)m->applied,
 	      "The applied index.");
@@ -115,16 +116,13 @@ static void put_store(struct buf *out, const struct member *m)
 	counter(out, "etcd_mvcc_put_total", m->stats.puts, "Puts applied.");
 	counter(out, "etcd_mvcc_delete_total", m->stats.deletes, "Deletes applied.");
 	counter(out, "etcd_mvcc_range_total", m->stats.ranges,
-		"Ranges read, without those of a transaction's comparisons.");
+		"Ranges read, with those of a transaction's compares.");
 	counter(out, "etcd_debugging_mvcc_events_total", m->stats.events,
 		"Events sent to watchers.");
 	counter(out, "etcd_debugging_server_lease_expired_total", m->stats.leases_expired,
 		"Leases that expired while this member was the leader.");
 	put_latency(out, "etcd_disk_wal_fsync_duration_seconds", &m->stats.wal_fsync,
 		    "Simulated duration of WAL fsyncs.");
-	if (latency_count(&m->stats.backend_commit))
-		put_latency(out, "etcd_disk_backend_commit_duration_seconds",
-			    &m->stats.backend_commit, "Simulated duration of backend commits.");
 }
 
 /* ---- calls of real clients ---- */
