@@ -32,6 +32,8 @@ enum action_kind {
 	ACT_READ_ON,
 	ACT_PROGRESS,
 	ACT_INTERRUPT,
+	ACT_PAUSE_CLIENT,
+	ACT_RESUME_CLIENT,
 	ACT_AUTH, /* a user, a role, turning authentication on and off */
 	ACT_DEFRAG,
 	ACT_DISARM,

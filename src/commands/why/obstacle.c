@@ -101,6 +101,10 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 
 	if (o.kind == OBSTACLE_NONE)
 		return false;
+	if (o.kind == OBSTACLE_CLIENT_PAUSED) {
+		buf_printf(out, "The client %s paused. ", tense == PAST ? "was" : "is");
+		return true;
+	}
 	if (o.starting)
 		buf_printf(out, "After a start, S%u serves no client until it has caught up. ",
 			   o.starting);
@@ -151,7 +155,7 @@ static bool is_named_by(const struct active_fault *f, struct obstacle o)
 	if (f->kind != ACTIVE_CRASH && f->kind != ACTIVE_PAUSE)
 		return false;
 	return (o.down | o.paused) >> f->address & 1 ||
-	       (o.kind && o.kind <= OBSTACLE_PAUSED && o.address == f->address);
+	       (o.kind >= OBSTACLE_DOWN && o.kind <= OBSTACLE_PAUSED && o.address == f->address);
 }
 
 static void put_faults(struct buf *out, const struct account *a, struct obstacle named,

@@ -196,7 +196,7 @@ static bool put_stalled(struct buf *out, const struct watch_client *k,
 	if (k->stalled)
 		buf_printf(out,
 			   "%s does not read its stream, so its events queue up. "
-			   "`stall %s --off` lets it read. ",
+			   "`resume %s` lets it read. ",
 			   name->subject, name->argument);
 	return k->stalled;
 }

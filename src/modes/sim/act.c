@@ -1,6 +1,9 @@
 /* Actions done to a world. */
 #include "modes/sim/private.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 /* False: nobody would type it now. */
 static bool complete_request(struct world *w, struct action *a)
 {
@@ -41,15 +44,53 @@ static void do_watcher(struct world *w, struct action *a)
 		a->kind = ACT_NOTHING;
 }
 
+/* Returns the newest open request that has a number and is not paused; NULL if there is none. */
+static const struct call *newest_running(const struct world *w)
+{
+	for (size_t i = w->calls.n; i-- > 0;) {
+		const struct call *c = &w->calls.v[i];
+
+		if (c->state == CALL_OPEN && c->number && !world_paused_client(w, c->command))
+			return c;
+	}
+	return NULL;
+}
+
 /* Ctrl-C for the newest request. */
 static void do_interrupt(struct world *w, struct action *a)
 {
-	for (size_t i = w->calls.n; i-- > 0;)
-		if (w->calls.v[i].state == CALL_OPEN && w->calls.v[i].number) {
-			a->number = (int64_t)w->calls.v[i].number;
-			sim_call_cancel(w, w->calls.v[i].id);
-			return;
-		}
+	const struct call *c = newest_running(w);
+
+	if (!c)
+		return;
+	a->number = (int64_t)c->number;
+	sim_call_cancel(w, c->id);
+}
+
+static void do_pause_client(struct world *w, struct action *a)
+{
+	const struct call *c = newest_running(w);
+	char name[sizeof "r4294967295"];
+
+	if (!c || !c->command) {
+		a->kind = ACT_NOTHING;
+		return;
+	}
+	size_t length = (size_t)snprintf(name, sizeof name, "r%" PRIu32, c->command);
+
+	a->number = c->command;
+	sim_pause_client(w, (struct paused_client){.command = c->command,
+						   .name = heap_dup_bytes(w->heap, name, length)});
+}
+
+static void do_resume_client(struct world *w, struct action *a)
+{
+	if (!w->paused_clients.n) {
+		a->kind = ACT_NOTHING;
+		return;
+	}
+	a->number = (int64_t)w->paused_clients.v[0].command;
+	sim_resume_client(w, w->paused_clients.v[0].command);
 }
 
 void action_do(struct world *w, struct action *a, errand_list *e)
@@ -80,6 +121,13 @@ void action_do(struct world *w, struct action *a, errand_list *e)
 		break;
 	case ACT_INTERRUPT:
 		do_interrupt(w, a);
+		errands_go_on(w, e);
+		break;
+	case ACT_PAUSE_CLIENT:
+		do_pause_client(w, a);
+		break;
+	case ACT_RESUME_CLIENT:
+		do_resume_client(w, a);
 		errands_go_on(w, e);
 		break;
 	default:

@@ -231,6 +231,7 @@ uint64_t action_request(struct world *w, const struct action *a)
 {
 	struct call_options o = action_call_options(a);
 
+	o.command = (uint32_t)w->next_number; /* so that it can be paused */
 	return sim_call(w, make_request(w, a), &o);
 }
 

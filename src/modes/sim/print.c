@@ -186,6 +186,11 @@ void action_print(struct buf *out, const struct action *a)
 		if (a->number)
 			buf_printf(out, "interrupt r%" PRId64 "\n", a->number);
 		break;
+	case ACT_PAUSE_CLIENT:
+	case ACT_RESUME_CLIENT:
+		buf_printf(out, "%s r%" PRId64 "\n",
+			   a->kind == ACT_PAUSE_CLIENT ? "pause" : "resume", a->number);
+		break;
 	default:
 		if (fault_name(a->kind))
 			fault_print(out, a);

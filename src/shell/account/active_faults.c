@@ -151,6 +151,9 @@ void active_faults_update(struct active_faults *faults, const struct world *w, c
 		found.v[i].is_obsolete = is_obsolete(w, found.v[i]);
 		found.v[i].is_repaired = is_repaired(w, found.v[i]);
 	}
+	for (size_t i = 0; i < NAMED_PAUSES; i++)
+		faults->paused_clients[i] =
+		    i < w->paused_clients.n ? w->paused_clients.v[i].name : NULL;
 	faults->n = found.n;
 	faults->v =
 	    found.n ? (const void *)heap_dup(w->heap, found.v, found.n * sizeof *found.v) : NULL;

@@ -32,7 +32,7 @@ struct active_fault {
 	const char *command; /* its text, in the world's heap; NULL: no command made it */
 };
 
-/* A background command that renewed a lease until another command ended it. */
+/* A background command that renewed a lease until another command ended it, or paused it for too long. */
 struct ended_client {
 	const char *command; /* "kill r1", in the world's heap */
 	const char *name;    /* of its client, such as "A" after `as A` */
@@ -41,13 +41,14 @@ struct ended_client {
 	struct bytes key;    /* the key of a `lock` or `elect`, in the world's heap; else empty */
 };
 
-enum { ENDED_CLIENTS = 4 };
+enum { ENDED_CLIENTS = 4, NAMED_PAUSES = 5 };
 
 /* A zeroed list is empty.  It owns nothing, so assignment copies it. */
 struct active_faults {
 	const struct active_fault *v; /* immutable, in the world's heap; sorted by kind */
 	size_t n;
 	struct ended_client clients[ENDED_CLIENTS]; /* newest first */
+	const char *paused_clients[NAMED_PAUSES];   /* the names of the first few; then NULL */
 };
 
 /* Reads the faults from the world.  New ones get `command`, which is in its heap or NULL. */

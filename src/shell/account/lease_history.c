@@ -47,6 +47,13 @@ static bool is_routine(const struct lease_history *h, const struct world *w, int
 	return true;
 }
 
+static const char *paused_renewer(const struct world *w, int64_t lease)
+{
+	const struct paused_client *paused = world_paused_renewer(w, lease);
+
+	return paused ? paused->name : NULL;
+}
+
 static void read_lease(struct lease_history *h, const struct world *w, const struct trace_record *r)
 {
 	struct heap *heap = w->heap;
@@ -65,6 +72,7 @@ static void read_lease(struct lease_history *h, const struct world *w, const str
 		change->skewed_ms = r->lease.skewed_ms;
 		if (h->pause.member == r->member)
 			change->pause = h->pause;
+		change->paused_client = paused_renewer(w, change->lease);
 		break;
 	case LEASE_PROMOTED:
 		append(h, heap, r, LEASE_CHANGE_NEW_LEADER);

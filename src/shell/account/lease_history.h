@@ -43,6 +43,8 @@ struct lease_change {
 	/* Grant, expiry, revoke: the lease is one of Kubernetes' own, which expire all the time. */
 	bool is_routine;
 	struct leader_pause pause; /* expiry: the member's latest pause */
+	const char
+	    *paused_client; /* expiry: the name of its renewer, if that was paused; or NULL */
 };
 
 /* Whether a change concerns only one of Kubernetes' own leases, and deletes no key.  A healthy API server

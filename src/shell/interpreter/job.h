@@ -45,6 +45,8 @@ struct job {
 	void (*after)(struct shell *s, struct job *j);
 	struct job_state *states;	 /* owned; two where one command runs another */
 	bool expired;			 /* the lease of its session is gone: ends WAIT_SIGNAL */
+	bool has_signal;		 /* sent while it was paused; it is handled at `resume` */
+	bool was_paused;		 /* and has done nothing since */
 	bool observes;			 /* `elect --listen` */
 	bool background;		 /* typed with & */
 	bool is_named;			 /* `as` has given its client's name */

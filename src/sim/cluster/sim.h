@@ -55,6 +55,13 @@ uint64_t sim_take_number(struct world *w);
 void sim_call_cancel(struct world *w, uint64_t call);
 /* The client whose calls carried this number closes its connection.  Only endpoints notice. */
 void sim_disconnect(struct world *w, uint64_t connection);
+/* SIGSTOP for a command that is not paused: its calls send nothing new and leave their responses unread,
+ * but their deadlines run on. */
+void sim_pause_client(struct world *w, struct paused_client client);
+/* SIGCONT for a paused command: its calls read their responses, or send their requests. */
+void sim_resume_client(struct world *w, uint64_t command);
+/* The same without a trace record, for a paused command that has been killed. */
+void sim_end_client_pause(struct world *w, uint64_t command);
 
 /* The pause before a client opens a lease stream again. */
 enum { LEASE_STREAM_REOPEN_MS = 500 };
@@ -91,6 +98,7 @@ void sim_unwatch(struct world *w, uint32_t watcher);
  * one in its inbox. */
 struct watch_note sim_take_note(struct world *w, uint32_t relay);
 void sim_drop(struct world *w, uint32_t watcher);
+/* Ends a stall.  Reconnects the watcher, unless it was stalled and has been neither dropped nor canceled. */
 void sim_resume(struct world *w, uint32_t watcher);
 /* Its client stops reading, or reads on. */
 void sim_stall(struct world *w, uint32_t watcher, bool stalled);

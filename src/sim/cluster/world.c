@@ -56,6 +56,7 @@ struct world *world_copy(struct world *w)
 	vec_copy(&c->net, &w->net);
 	vec_copy(&c->calls, &w->calls);
 	vec_copy(&c->lease_streams, &w->lease_streams);
+	vec_copy(&c->paused_clients, &w->paused_clients);
 	vec_copy(&c->notes, &w->notes);
 	vec_copy(&c->files, &w->files);
 	vec_copy(&c->dirs, &w->dirs);
@@ -83,6 +84,7 @@ void world_free(struct world *w)
 	vec_free(&w->net);
 	vec_free(&w->calls);
 	vec_free(&w->lease_streams);
+	vec_free(&w->paused_clients);
 	vec_free(&w->notes);
 	vec_free(&w->files);
 	vec_free(&w->dirs);
@@ -122,6 +124,14 @@ const struct call *world_recall(const struct world *w, uint64_t id)
 	for (size_t i = 0; !c && i < PAST_WRITES && w->past_writes.v[i]; i++)
 		c = w->past_writes.v[i]->id == id ? w->past_writes.v[i] : NULL;
 	return c;
+}
+
+const struct paused_client *world_paused_client(const struct world *w, uint64_t command)
+{
+	const struct paused_client *all = w->paused_clients.v;
+	size_t i = ids_place(all, w->paused_clients.n, sizeof *all, command);
+
+	return i < w->paused_clients.n && all[i].command == command ? &all[i] : NULL;
 }
 
 void watch_client_free(struct watch_client *c)

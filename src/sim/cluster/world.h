@@ -123,6 +123,14 @@ struct call {
 	uint32_t actor;		  /* whose it is; 0: no actor's */
 	uint32_t connection;	  /* see sim_disconnect */
 	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
+	const struct response *unread; /* a result that came while its client was paused; or NULL */
+};
+
+/* A background command whose process is frozen (client/paused.c). */
+struct paused_client {
+	uint64_t command; /* its number in the shell */
+	const char *name; /* by which it was paused, as it can be typed: "A", "r1"; in the heap */
+	int64_t since_ms;
 };
 
 /* The latest writes that have left w->calls, except those whose command or real client got the result: a failed one can
@@ -430,6 +438,7 @@ struct world {
 	VEC(struct watch_client) relays;  /* numbered from FIRST_RELAY */
 	struct latest_ids inboxes_filled; /* numbers of relays */
 	VEC(struct lease_stream) lease_streams;
+	VEC(struct paused_client) paused_clients; /* in order of their commands */
 };
 
 /* Looking. */
@@ -489,6 +498,10 @@ bool write_is_on_client_link(const struct world *w, uint64_t call);
 bool watch_client_is_under_way(const struct world *w, uint64_t stream);
 /* May a client make the request again without harm, if it does not know what became of it? */
 bool retry_is_safe(const struct request *req);
+/* Returns the pause of a shell command; NULL if it is not paused.  Valid until the next pause or resume. */
+const struct paused_client *world_paused_client(const struct world *w, uint64_t command);
+/* Returns the pause of a client that renews the lease; NULL if there is none, or a running client renews it too. */
+const struct paused_client *world_paused_renewer(const struct world *w, int64_t lease);
 /* Returns the watcher or relay; NULL if there is none of that number. */
 const struct watch_client *world_watch(const struct world *w, uint32_t number);
 

@@ -1212,7 +1212,7 @@ static void a_waiters_watcher_is_named_by_its_command(void **state)
 	    {"drop r2", "r2's watcher is disconnected"},
 	    {"resume r2", "r2's watcher watches \"L/1\" on S1"},
 	    {"stall r2", "r2's watcher does not read its stream"},
-	    {"interrupt r1", "`stall r2 --off` lets it read"},
+	    {"interrupt r1", "`resume r2` lets it read"},
 	    {"stall r2 --off", "no longer waits"},
 	};
 	struct buf story = {0};

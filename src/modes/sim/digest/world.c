@@ -228,6 +228,8 @@ static void clients(struct digest *d, const struct world *w)
 	digest_add(d, w->calls.n);
 	for (size_t i = 0; i < w->calls.n; i++)
 		call(d, &w->calls.v[i]);
+	for (size_t i = 0; i < w->paused_clients.n; i++)
+		digest_text(d, w->paused_clients.v[i].name);
 	for (unsigned i = 0; i < LINK_ENDS; i++)
 		digest_add(d, w->unreachable[i]);
 	digest_add(d, w->watches.n);

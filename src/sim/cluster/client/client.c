@@ -32,15 +32,17 @@ bool write_is_on_client_link(const struct world *w, uint64_t call)
 	return c && is_on_link(w, c);
 }
 
-/* Forgets the oldest finished calls.  A write stays until it arrives.  The commands' latest failed
- * writes also stay while their forwarded proposals are in flight, so that their outcome is recorded. */
+/* Forgets the oldest finished calls.  A write stays until it arrives, and a paused client's call until
+ * it is read.  The commands' latest failed writes also stay while their forwarded proposals are in flight,
+ * so that their outcome is recorded. */
 static void trim(struct world *w)
 {
 	size_t open = w->index.limits.heap.n, finished = w->calls.n - open, kept = 0, failed = 0;
-	size_t most_on_links = w->later.n; /* each has its arrival in that queue */
+	/* A write on a link has its arrival in that queue.  A `lock` has two calls at a time. */
+	size_t most_needed = w->later.n + 2 * w->paused_clients.n;
 
 	/* A pass reads every call, so wait until it can forget a large share of them. */
-	if (w->calls.n < MOST_CALLS || finished < open || finished < 2 * most_on_links)
+	if (w->calls.n < MOST_CALLS || finished < open || finished < 2 * most_needed)
 		return;
 	for (size_t i = 0; i < w->calls.n; i++)
 		failed += is_failed_write(&w->calls.v[i]);
@@ -48,8 +50,9 @@ static void trim(struct world *w)
 		const struct call *c = &w->calls.v[i];
 		bool is_old = c->state == CALL_DONE && finished-- > KEEP_FINISHED;
 		bool is_recent_failure = is_failed_write(c) && failed-- <= KEEP_FINISHED;
-		bool is_needed =
-		    is_on_link(w, c) || (is_recent_failure && forward_is_in_flight(w, c->id));
+		bool is_needed = is_on_link(w, c) ||
+				 (c->unread && world_paused_client(w, c->command)) ||
+				 (is_recent_failure && forward_is_in_flight(w, c->id));
 
 		if (is_old && !is_needed)
 			stages_note_forgotten(w, &w->calls.v[i]);
@@ -179,6 +182,8 @@ void client_dispatch(struct world *w, struct call *c)
 {
 	unsigned at = route(w, c);
 
+	if (world_paused_client(w, c->command))
+		at = 0;
 	set_limit(w, c, &c->again_ms, 0);
 	set_limit(w, c, &c->gives_up_ms, 0);
 	if (!at) {
@@ -303,6 +308,7 @@ static void finish(struct world *w, struct call *c, const struct response *r)
 	c->end_ms = w->now_ms;
 	c->done_event = w->events;
 	c->response = r;
+	c->unread = world_paused_client(w, c->command) ? r : NULL;
 	if (!c->arrived)
 		note_before(c, world_member(w, world_counters_member(w)));
 	if (r->header.raft_term)
@@ -316,6 +322,11 @@ static void finish(struct world *w, struct call *c, const struct response *r)
 
 static void end(struct world *w, struct call *c, const struct response *r)
 {
+	if (world_paused_client(w, c->command)) {
+		c->unread = r;
+		c->replied = true;
+		return;
+	}
 	int64_t pause_ms = retry_pause_ms(w, c, r->error);
 
 	if (c->lease_stream)
@@ -326,6 +337,19 @@ static void end(struct world *w, struct call *c, const struct response *r)
 		client_dispatch(w, c);
 	else
 		set_limit(w, c, &c->again_ms, w->now_ms + pause_ms);
+}
+
+void client_continue(struct world *w, struct call *c)
+{
+	const struct response *unread = c->unread;
+
+	if (unread) {
+		c->unread = NULL;
+		c->replied = false;
+		end(w, c, unread);
+	} else if (c->parked) {
+		client_dispatch(w, c);
+	}
 }
 
 static void send_reply(struct world *w, struct call *c, const struct response *r)
@@ -461,7 +485,8 @@ void client_member_removed(struct world *w, unsigned member)
 {
 	for (size_t i = 0; i < w->calls.n; i++) {
 		struct call *c = &w->calls.v[i];
-		if (c->state != CALL_DONE && c->at == member && !c->parked && !is_sent_once(c))
+		if (c->state != CALL_DONE && c->at == member && !c->parked && !c->unread &&
+		    !is_sent_once(c))
 			client_dispatch(w, c);
 	}
 }

@@ -114,6 +114,8 @@ void client_arrive(struct world *w, unsigned member, uint64_t call);
 void client_reply(struct world *w, struct member *m, uint64_t call);
 /* Delivers a response to its client, which ends or retries the call. */
 void client_reply_arrives(struct world *w, const struct reply *r);
+/* Lets an open call of a client that was paused read its response, or send its request. */
+void client_continue(struct world *w, struct call *c);
 /* Handles the open calls of a member that has died: reads try another member, and writes that may
  * have arrived fail as Unavailable.  After a power failure or across a cut link, that happens when
  * the client's keep-alive times out. */

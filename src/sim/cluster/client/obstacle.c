@@ -384,6 +384,8 @@ static int64_t wait_to_explain(const struct world *w, const struct call *c)
 
 struct obstacle call_obstacle(const struct world *w, const struct call *c)
 {
+	if ((c->unread || c->parked) && world_paused_client(w, c->command))
+		return (struct obstacle){.kind = OBSTACLE_CLIENT_PAUSED};
 	if (c->endpoint)
 		return of_endpoint_call(w, c);
 	struct obstacle process = of_process(world_member(w, c->at));

@@ -129,7 +129,12 @@ void sim_progress(struct world *w, uint32_t number)
 void sim_resume(struct world *w, uint32_t number)
 {
 	struct watch_client *c = watch_client_named(w, number);
+	bool only_reads_on =
+	    c->stalled && c->state != WATCH_IS_CUT && c->state != WATCH_IS_CANCELED;
 
+	sim_stall(w, number, false);
+	if (only_reads_on)
+		return;
 	watch_client_leave(w, c);
 	c->resumed = true;
 	c->from = watch_client_resumes_from(w, c);

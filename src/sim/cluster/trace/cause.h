@@ -18,6 +18,7 @@ enum call_ending {
 
 enum obstacle_kind {
 	OBSTACLE_NONE,
+	OBSTACLE_CLIENT_PAUSED, /* the client cannot send the request, or read the response */
 	/* The process at `address`: */
 	OBSTACLE_DOWN,
 	OBSTACLE_POWERED_OFF,

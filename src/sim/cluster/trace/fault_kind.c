@@ -25,6 +25,8 @@ static const struct fault_row rows[] = {
     [FAULT_LOST_REQUEST] = {.word = "request"},
     [FAULT_LOST_REPLY] = {.word = "reply"},
     [FAULT_BROKEN_WATCH] = {.word = "connection of"},
+    [FAULT_CLIENT_PAUSE] = {.word = "pause"},
+    [FAULT_CLIENT_RESUME] = {.word = "resume"},
     [FAULT_PROGRAM_KILL] = {.word = "kill"},
     [FAULT_PROGRAM_TERMINATE] = {.word = "terminate"},
     [FAULT_PROGRAM_RESTART] = {.word = "restart"},

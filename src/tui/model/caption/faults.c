@@ -116,8 +116,10 @@ enum caption_rank caption_fault(struct caption *c)
 		return write_text(c, "", " shuts down");
 	case FAULT_PROGRAM_RESTART:
 		return write_text(c, "", " starts again");
+	case FAULT_CLIENT_PAUSE:
 	case FAULT_PROGRAM_PAUSE:
 		return write_text(c, "", " is paused");
+	case FAULT_CLIENT_RESUME:
 	case FAULT_PROGRAM_RESUME:
 		return write_text(c, "", " resumes");
 	case FAULT_PROGRAM_EXIT:
