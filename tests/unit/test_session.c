@@ -1154,6 +1154,12 @@ static void a_paste_ends_with_the_note_of_its_transcript(void **state)
 	paste(s, "$ git pull\n# etcdctl del a\n> del a\n$ etcdctl put b 1\n", &said);
 	assert_string_equal(buf_str(&said), "pasted text: note: skipped lines 1-3 (`$ git pull`)");
 	assert_exec(s, "get a", "a\n4\n");
+	buf_clear(&said);
+	assert_false(
+	    session_paste(s, BYTES("$ etcd --quota-backend-bytes=9\n"), &(struct buf){0}, &said));
+	assert_string_equal(buf_str(&said),
+			    "pasted text: note: skipped line 1 (`$ etcd --quota-backend-bytes=9`)");
+	assert_exec(s, "get a", "a\n4\n");
 	session_free(s);
 	buf_free(&said);
 }

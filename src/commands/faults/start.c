@@ -137,6 +137,41 @@ static void start_added(struct shell *s, struct job *j, unsigned m)
 		     was_removed ? "removed member's" : "old cluster's", m);
 }
 
+/* Returns the newest directory that was restored with this --name, and can be started; NULL if none was. */
+static const struct data_dir *dir_restored_as(const struct world *w, struct bytes name)
+{
+	for (size_t i = w->dirs.n; i-- > 0;) {
+		const struct data_dir *d = &w->dirs.v[i];
+
+		if (!d->cluster && !d->unfinished && bytes_is(name, d->member_name))
+			return d;
+	}
+	return NULL;
+}
+
+/* Returns the member whose peer URL d has, or else the first one whose process has ended, or else S1. */
+static unsigned place_for(const struct world *w, const struct data_dir *d)
+{
+	for (unsigned m = 1; m <= w->nmembers; m++)
+		if (strcmp(d->peer_url, member_peer_url(m)) == 0)
+			return m;
+	for (unsigned m = 1; m <= w->nmembers; m++)
+		if (has_ended(w, m))
+			return m;
+	return 1;
+}
+
+static unsigned reject_restored_name(struct shell *s, struct job *j, const struct data_dir *d)
+{
+	unsigned m = place_for(s->w, d);
+
+	return command_refuse(
+	    s, j,
+	    "%s is the name of a restored member, and `start` expects the machine "
+	    "on which it runs: %stype `start S%u --data-dir=%s`",
+	    d->member_name, has_ended(s->w, m) ? "" : "stop the old members, and ", m, d->name);
+}
+
 /* A member of the cluster, or one for which a snapshot was restored.  0: the job has failed. */
 static unsigned read_member(struct shell *s, struct job *j, struct bytes name)
 {
@@ -147,7 +182,11 @@ static unsigned read_member(struct shell *s, struct job *j, struct bytes name)
 			continue;
 		return world_unused_dir(s->w, n) ? n : command_reject_non_member(s, j, n);
 	}
-	return m ? m : command_need_member(s, j, name);
+	if (m)
+		return m;
+	const struct data_dir *d = dir_restored_as(s->w, name);
+
+	return d ? reject_restored_name(s, j, d) : command_need_member(s, j, name);
 }
 
 static void start_run(struct shell *s, struct job *j, const struct parsed *p)

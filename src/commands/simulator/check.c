@@ -16,6 +16,20 @@ bool check_is_all_clear(struct bytes line)
 	return bytes_starts(line, BYTES(HOLDS_IN_EVERY_STEP)) || bytes_is(line, HOLDS_NOW);
 }
 
+/* The rules that apply at rest.  `check` is no stored input, so it must leave the checker as it is. */
+static bool holds_at_rest(const struct shell *s, struct violation *v)
+{
+	if (!s->checker || sim_pending(s->w))
+		return true;
+	struct checker *copy = check_copy(s->checker);
+	bool holds = check_end(copy, s->w);
+
+	if (!holds)
+		*v = *check_violation(copy);
+	check_free(copy);
+	return holds;
+}
+
 /* What was broken, or is now; NULL: nothing, or what follows from a fault of etcd's own. */
 static const struct violation *find_violation(const struct shell *s, struct violation *now)
 {
@@ -23,7 +37,9 @@ static const struct violation *find_violation(const struct shell *s, struct viol
 
 	if (s->violated || s->violation_printed)
 		return check_violation(s->checker);
-	if (s->checker)
+	if (!holds_at_rest(s, now))
+		v = now;
+	else if (s->checker)
 		v = check_known_damage(s->checker);
 	if (!v && !check_now(s->w, now))
 		v = now;

@@ -33,7 +33,7 @@ static bool keep_edits(struct serving *sv, const char *path, struct buf *err)
 	if (!ok)
 		buf_printf(err, "%s cannot be continued: %s", path, strerror(errno));
 	else if (!script_includes_authored(buf_bytes(&recorded), buf_bytes(&file)))
-		ok = backup_write_new(&copy, path, buf_bytes(&file), err);
+		ok = backup_write_new(&copy, BACKUP_SCRIPT, path, buf_bytes(&file), err);
 	if (ok && copy.n)
 		buf_printf(&sv->told, "The previous %s is kept in %s.\n", path, copy.p);
 	buf_free(&file);

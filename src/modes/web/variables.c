@@ -1,6 +1,7 @@
 /* The shell variables that a tab keeps across a reload (work.js).
  *
  * They are in base64, since a value may have any byte but NUL.  Each is a mark, NAME=VALUE and a NUL.
+ * An inherited variable follows the value that it hides.
  */
 #include "base/go/quote.h"
 #include "base/split.h"
@@ -12,15 +13,22 @@
 static const char of_prompt[] = "pPiI", of_script[] = "sSsS";
 enum { MARK_EXPORTED = 1, MARK_INHERITED = 2 };
 
+static void put_variable(struct buf *out, const struct variables *all,
+			 const struct shell_variable *v, const char *marks)
+{
+	struct bytes name = names_at(&all->names, v->name);
+	char mark = marks[v->exported * MARK_EXPORTED + v->is_inherited * MARK_INHERITED];
+
+	if (v->value)
+		buf_printf(out, "%c%.*s=%s%c", mark, (int)name.n, name.p, v->value, 0);
+}
+
 static void put_variables(struct buf *out, const struct variables *all, const char *marks)
 {
 	for (size_t i = 0; i < all->by_name.n; i++) {
-		const struct shell_variable *v = &all->by_name.v[i];
-		struct bytes name = names_at(&all->names, (uint32_t)i);
-		char mark = marks[v->exported * MARK_EXPORTED + v->is_inherited * MARK_INHERITED];
-
-		if (v->value)
-			buf_printf(out, "%c%.*s=%s%c", mark, (int)name.n, name.p, v->value, 0);
+		if (all->by_name.v[i].is_inherited)
+			put_variable(out, all, &all->hidden.v[i], marks);
+		put_variable(out, all, &all->by_name.v[i], marks);
 	}
 }
 
@@ -31,11 +39,13 @@ static void take_variables(struct variables *all, struct bytes text, const char 
 
 		if (!mark)
 			continue;
-		struct bytes assignment = {v.p + 1, v.n - 1};
+		struct bytes value = {v.p + 1, v.n - 1}, name = bytes_take(&value, '=');
+		bool is_exported = (mark - marks) & MARK_EXPORTED;
 
-		variables_assign(all, assignment, (mark - marks) & MARK_EXPORTED);
 		if ((mark - marks) & MARK_INHERITED)
-			variables_mark_inherited(all, bytes_take(&assignment, '='));
+			variables_inherit(all, name, value, is_exported);
+		else
+			variables_set(all, name, value, is_exported);
 	}
 	variables_commit(all);
 }

@@ -248,7 +248,10 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 	line_reader_look_ahead(&p.reader, p.rest);
 	while (ok && p.rest.n)
 		ok = take_item(s, &p, &why);
-	if (ok) {
+	if (ok && !p.out->n) { /* no line will be typed that could end with the note */
+		paste_end_command(&s->paste, &s->reader, err);
+		ok = !err->n;
+	} else if (ok) {
 		buf_put_bytes(out, buf_bytes(p.out));
 		session_expect_programs(s, buf_bytes(out));
 	} else {

@@ -11,6 +11,9 @@
 #include "session/interactive/session_state.h"
 #include "session/player/exercises.h"
 #include "session/interactive/source.h"
+#include "session/player/live.h"
+#include "shell/interpreter/rules.h"
+#include "sim/invariants/check.h"
 
 /* --- the journal follows */
 
@@ -184,6 +187,21 @@ int session_exit_status(const struct session *s, int status)
 	return s->reader.status.exit ? s->reader.status.exit : status;
 }
 
+/* As `run` does after a script's last line.  Returns false, and names the invariant, if one is violated. */
+static bool holds_at_end(struct session *s)
+{
+	struct shell *sh = player_mutable_shell(s->player);
+	struct buf text = {0};
+	struct violation v;
+
+	if (shell_violation(sh) || shell_check_end(sh, &v)) /* an earlier one has been reported */
+		return true;
+	rules_put(&text, &v);
+	message_put((struct bytes){text.p, text.n - 1});
+	buf_free(&text);
+	return false;
+}
+
 int session_finish(struct session *s, bool is_piped, int status)
 {
 	struct script_status lines = s->reader.status;
@@ -193,6 +211,8 @@ int session_finish(struct session *s, bool is_piped, int status)
 		lines.exit = s->script_exit;
 	if (lines.exit || !status)
 		status = script_status_of(&lines);
+	if (is_piped && !holds_at_end(s))
+		s->has_violation = true;
 	if (!status && is_piped && s->has_violation)
 		status = EXIT_FAILURE;
 	if (!is_piped || s->restored)

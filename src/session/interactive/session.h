@@ -118,7 +118,8 @@ bool session_asks_secret(const struct session *s);
  * or if it reads a secret.  Valid until the next line is given. */
 struct bytes session_unfinished_lines(const struct session *s);
 /* Text that is pasted at once, before its lines are handed over: without prompts' answers, and with
- * what its commands read.  False: err says what cannot be understood, and nothing of it may run. */
+ * what its commands read.  False: nothing of it may run, and err says what cannot be understood, or
+ * that all its lines were skipped. */
 bool session_paste(struct session *s, struct bytes text, struct buf *out, struct buf *err);
 /* Returns whether the latest paste has ended at a shell's `exit`.  The caller must then drop its
  * remaining lines. */

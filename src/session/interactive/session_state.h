@@ -184,7 +184,7 @@ bool session_return_for_edit(struct session *s, struct bytes line);
 void session_journal_variables(struct session *s);
 /* Copies the variables to the prompt, and journals them. */
 void session_set_variables(struct session *s, const struct variables *from);
-/* Unsets the prompt's ETCDCTL_ variables that a script has given it.  Call it after a successful `new`. */
+/* Takes back the ETCDCTL_ variables that a script has given the prompt.  Call it after a successful `new`. */
 void session_end_script_variables(struct session *s);
 /* Does the same for a script that has been loaded, and keeps a copy of the variables with which it ends. */
 void session_keep_script_variables(struct session *s, const struct variables *final);

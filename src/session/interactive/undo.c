@@ -47,6 +47,8 @@ enum session_result undo_finish(struct session *s, const struct command_line *l,
 		session_write_place(s);
 	else
 		session_drop_later_commands(s);
+	s->recording.next_backup = BACKUP_UNDONE;
 	session_sync(s, err);
+	s->recording.next_backup = BACKUP_SCRIPT;
 	return SESSION_OK;
 }

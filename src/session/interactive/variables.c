@@ -22,7 +22,7 @@ void session_set_variables(struct session *s, const struct variables *from)
 /* A restore repeats this with the command, because the journal says which variables are inherited. */
 void session_end_script_variables(struct session *s)
 {
-	s->has_new_variables |= variables_unset_inherited(&s->reader.pasted.variables);
+	s->has_new_variables |= variables_drop_inherited(&s->reader.pasted.variables);
 }
 
 void session_keep_script_variables(struct session *s, const struct variables *final)

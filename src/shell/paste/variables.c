@@ -5,9 +5,12 @@
 void variables_free(struct variables *all)
 {
 	variables_commit(all);
-	for (size_t i = 0; i < all->by_name.n; i++)
+	for (size_t i = 0; i < all->by_name.n; i++) {
 		free(all->by_name.v[i].value);
+		free(all->hidden.v[i].value);
+	}
 	vec_free(&all->by_name);
+	vec_free(&all->hidden);
 	vec_free(&all->replaced);
 	vec_free(&all->committed);
 	vec_free(&all->of_etcdctl);
@@ -48,6 +51,7 @@ static struct shell_variable find_or_add(struct variables *all, struct bytes nam
 
 	if (number == all->by_name.n) {
 		vec_push(&all->by_name, (struct shell_variable){.name = number});
+		vec_push(&all->hidden, (struct shell_variable){.name = number});
 		if (variables_flag(name) || bytes_is(name, "ETCDCTL_API"))
 			vec_push(&all->of_etcdctl, number);
 	}
@@ -100,25 +104,33 @@ void variables_unset(struct variables *all, struct bytes name)
 		vec_push(&all->replaced, exchange(all, unset));
 }
 
-void variables_mark_inherited(struct variables *all, struct bytes name)
+void variables_inherit(struct variables *all, struct bytes name, struct bytes value, bool exported)
 {
-	uint32_t number;
+	struct shell_variable own = find_or_add(all, name);
 
-	if (names_find(&all->names, name, &number) && all->by_name.v[number].value)
-		all->by_name.v[number].is_inherited = true;
+	if (!own.is_inherited) {
+		free(all->hidden.v[own.name].value);
+		own.value = own.value ? xstrdup(own.value) : NULL;
+		all->hidden.v[own.name] = own;
+	}
+	variables_set(all, name, value, exported);
+	all->by_name.v[own.name].is_inherited = true;
 }
 
-bool variables_unset_inherited(struct variables *all)
+bool variables_drop_inherited(struct variables *all)
 {
-	size_t before = all->n;
+	bool has_dropped = false;
 
 	for (size_t i = 0; i < all->of_etcdctl.n; i++) {
-		struct shell_variable unset = {.name = all->of_etcdctl.v[i]};
+		struct shell_variable *own = &all->hidden.v[all->of_etcdctl.v[i]];
 
-		if (all->by_name.v[unset.name].is_inherited)
-			free(exchange(all, unset).value);
+		if (!all->by_name.v[own->name].is_inherited)
+			continue;
+		free(exchange(all, *own).value);
+		*own = (struct shell_variable){.name = own->name};
+		has_dropped = true;
 	}
-	return all->n < before;
+	return has_dropped;
 }
 
 void variables_copy(struct variables *to, const struct variables *from)
@@ -127,10 +139,8 @@ void variables_copy(struct variables *to, const struct variables *from)
 		const struct shell_variable *v = &from->by_name.v[i];
 		struct bytes name = names_at(&from->names, v->name);
 
-		if (!v->value)
-			continue;
-		variables_set(to, name, bytes_of(v->value), v->exported);
-		variables_mark_inherited(to, name);
+		if (v->value)
+			variables_inherit(to, name, bytes_of(v->value), v->exported);
 	}
 	variables_commit(to);
 }

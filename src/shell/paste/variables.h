@@ -17,6 +17,7 @@ struct variables {
 	size_t n; /* how many are set */
 	struct names names;
 	VEC(struct shell_variable) by_name;
+	VEC(struct shell_variable) hidden;   /* by name: what an inherited value has replaced */
 	VEC(struct shell_variable) replaced; /* the undo log, oldest first */
 	VEC(uint32_t) committed;	     /* the names that the last commit changed */
 	VEC(uint32_t) of_etcdctl;	     /* the names that etcdctl reads */
@@ -34,11 +35,12 @@ void variables_set(struct variables *all, struct bytes name, struct bytes value,
 /* Calls variables_set for a word NAME=VALUE. */
 void variables_assign(struct variables *all, struct bytes word, bool exported);
 void variables_unset(struct variables *all, struct bytes name);
-/* Marks a variable that is set as inherited, until its next assignment. */
-void variables_mark_inherited(struct variables *all, struct bytes name);
-/* Unsets the inherited variables that etcdctl reads, and returns true if there were any.
- * It cannot be undone, so call it only after variables_commit. */
-bool variables_unset_inherited(struct variables *all);
+/* Like variables_set, but the variable counts as inherited until its next assignment, and its own
+ * value is kept in `hidden`. */
+void variables_inherit(struct variables *all, struct bytes name, struct bytes value, bool exported);
+/* Gives the inherited variables that etcdctl reads their own values again, which may be none.  Returns
+ * true if there were any.  It cannot be undone, so call it only after variables_commit. */
+bool variables_drop_inherited(struct variables *all);
 
 /* Returns a point to which variables_undo can return, until variables_commit is called. */
 size_t variables_savepoint(const struct variables *all);

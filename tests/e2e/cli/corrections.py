@@ -176,8 +176,16 @@ class UndoAndSave(Case):
 
     def test_several_undos_make_one_copy_of_a_recording(self):
         self.pipe('record r.scope', *self.PUTS, 'undo', 'undo', 'back', 'put b 1')
-        self.assertEqual({path.name: commands(path.read_text()) for path in self.home.glob('r*.scope')},
-                         {'r.scope': ['put b 1'], 'r-1.scope': [*self.PUTS]})
+        self.assertEqual({path.name: commands(path.read_text()) for path in self.home.glob('r*.scope*')},
+                         {'r.scope': ['put b 1'], 'r-1.scope.bak': [*self.PUTS]})
+
+    def test_only_the_copy_that_undo_makes_is_no_script_of_its_directory(self):
+        self.pipe('record r.scope', *self.PUTS, 'back', 'put b 1', 'put mistake 1', 'undo')
+        self.printed_at_terminal('demo r.scope', 'goto end', 'record r.scope', 'put mistake 2', 'undo')
+        self.assertEqual({path.name: commands(path.read_text())[-1] for path in self.home.glob('r*.scope*')},
+                         {'r.scope': 'put b 1', 'r-1.scope': 'put a 3', 'r-1.scope.bak': 'put mistake 1', 'r-2.scope.bak': 'put mistake 2'})
+        self.pipe('demo r-1.scope.bak', 'save again.scope')
+        self.assertEqual(commands(self.read('again.scope'))[-1], 'put mistake 1')
 
     def test_an_abandoned_empty_branch_gets_no_file(self):
         self.pipe('put a 1', 'undo', 'goto end', 'save --all all.scope')
@@ -341,8 +349,8 @@ class UndoInsideScript(Case):
 
     def test_a_recording_is_copied_before_it_loses_the_command(self):
         printed = self.printed_at_terminal(*self.UNDONE[:2], 'record r.scope', 'put x 1', 'undo', 'put z 1')
-        self.assertIn('r-1.scope', printed)
-        self.assertEqual(commands(self.read('r-1.scope')), [*self.BEGINNING, 'put x 1', 'put b 1'])
+        self.assertIn('r-1.scope.bak', printed)
+        self.assertEqual(commands(self.read('r-1.scope.bak')), [*self.BEGINNING, 'put x 1', 'put b 1'])
 
     def test_the_verdict_stays_with_the_undone_program(self):
         solution = pathlib.Path('demos/exercises/solutions/04-counter.scope').read_text()

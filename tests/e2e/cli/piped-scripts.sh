@@ -43,4 +43,24 @@ is 'a number in a demo without a set-up' "$status" 0
 piped repl 'put a 1' '#? q' new 'lock L &' 'lock L &' 'interrupt r1'
 is 'a number in a new cluster' "$status" 0
 
+# A large store postpones the invariants that apply at rest.  `check` and the end of a pipe apply them at once.
+lost_event()
+{
+	printf '%s\n' "$@"
+	seq -f 'put k%g v' 400
+	printf '%s\n' 'set snapshot-count 2' 'set snapshot-catchup-entries 0' 'watch a --endpoints=S3' 'partition S3'
+	seq -f 'put a %g' 4
+	printf '%s\n' heal 'wait 500ms'
+}
+broken='Watches Are Reliable is broken'
+lost_event 'bug watch-after-snapshot' >lost.scope
+for mode in 'run -' repl --plain; do
+	piped "$mode" "$(cat lost.scope)" version
+	is "$mode after a lost event" "$status $(sed -n '/etcdctl version/,$p' out | grep -c "$broken")" '1 1'
+done
+piped repl "$(cat lost.scope)" check check 'put b 1' new
+is 'check after a lost event' "$(grep -c "^$broken" out) $(grep -c 'all rules hold' out) $(tail -n 1 out)" '2 0 OK'
+piped repl "$(lost_event)" check
+is 'check without the bug' "$status $(grep -c 'all rules hold' out)" '0 1'
+
 finish

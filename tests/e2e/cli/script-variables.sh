@@ -67,6 +67,12 @@ for given in 'demo ends.scope; goto end' 'source ends.scope'; do
 	for next in 'export ETCDCTL_ENDPOINTS=S3' 'export ETCDCTL_ENDPOINTS' 'new; export ETCDCTL_ENDPOINTS=S3'; do
 		is "$given, and $next" "$(endpoints_after "$given" "$next" new 'demo 1' new)" S3
 	done
+	for next in new 'demo 1' 'source ends.scope; new' 'source ends.scope; source ends.scope; new'; do
+		is "an export, $given, and $next" "$(endpoints_after 'export ETCDCTL_ENDPOINTS=S2' "$given" 'get a' "$next")" S2
+	done
+	is "an export, and $given" "$(endpoints_after 'export ETCDCTL_ENDPOINTS=S2' "$given")" S3
+	is "an export, $given, and unset" \
+		"$(endpoints_after 'export ETCDCTL_ENDPOINTS=S2' "$given" 'unset ETCDCTL_ENDPOINTS' 'source ends.scope' new)" none
 	is "$given, and a variable for one command" "$(endpoints_after "$given" 'ETCDCTL_ENDPOINTS=S2 get a' new)" none
 	piped repl "$given" new 'put $KEY x' 'get / --prefix'
 	has out /flag
@@ -119,5 +125,7 @@ for given in 'demo ends.scope; goto end' 'source ends.scope'; do
 	restores none version "$given" new
 	restores none version "$given" 'demo 1'
 	restores S3 new "$given" 'export ETCDCTL_ENDPOINTS=S3'
+	restores S2 new 'export ETCDCTL_ENDPOINTS=S2' "$given" 'put b 1'
+	restores S2 version 'export ETCDCTL_ENDPOINTS=S2' "$given" 'put b 1' new
 done
 finish

@@ -31,4 +31,8 @@ done
 printf '%s\n' 'demo ./lesson.scope' 'goto end' 'show screen' | "$ETCDSCOPE" repl >typed
 has typed 'step 1 of 1'
 
+# A view does not point to itself, as its pane does.
+printf '%s\n' 'demo 31' 'goto end' "$(seq -f 'put /%g/k v' 60)" 'show latency' 'show screen' | "$ETCDSCOPE" repl >out 2>&1
+is 'the omitted writers' "$(grep -o '[0-9] more.*' out | cut -c 3- | sed 's/ *$//')" 'more
+more: show latency'
 finish

@@ -107,21 +107,27 @@ void tell_events(struct narrator *n)
 			   d->first_revision, k->number, k->number);
 }
 
+/* Whether a lost write may have had the same revision as the told one. */
+static bool may_repeat_revisions(const struct world *w)
+{
+	return w->nclusters || w->cfg.bugs;
+}
+
 /* Whether the told write is from an earlier command, and k's events began with it or before it. */
 static bool got_earlier_write(const struct narrator *n, const struct watch_client *k,
 			      const struct row *row)
 {
 	int64_t revision = n->told.revision;
 
-	if (n->w->nclusters || n->w->cfg.bugs)
-		return false; /* a lost write may have had the same revision */
-	if (k->listed_rev >= revision || k->lost_delete.revision >= revision)
+	if (may_repeat_revisions(n->w))
+		return false;
+	if (k->lost_delete.revision >= revision)
 		return false; /* its stream may have skipped that revision */
 	return revision <= n->account->command.start_revision && k->first_seen <= revision &&
 	       watch_wants(k, row_key(row), row_is_tombstone(row));
 }
 
-/* Whether k, which now starts after the told revision, may have got its event. */
+/* Whether k, which now starts after the told revision, may have got its event, or has listed its result. */
 static bool got_write(const struct narrator *n, const struct watch_client *k, const struct row *row)
 {
 	const struct deliveries *d = &n->account->command.deliveries;
@@ -129,7 +135,7 @@ static bool got_write(const struct narrator *n, const struct watch_client *k, co
 
 	for (size_t i = 0; i < d->nwatchers; i++)
 		got_events |= d->watchers[i] == k->number;
-	return got_events;
+	return got_events || (k->listed_rev >= n->told.revision && !may_repeat_revisions(n->w));
 }
 
 /* Whether the told write is in k's range, and k starts after it without having got its event. */

@@ -94,13 +94,14 @@ static void set_variable(struct session *s, const struct record *r)
 	struct variables *all = &s->reader.pasted.variables;
 
 	session_inherit_variables(s);
-	variables_unset(all, r->name);
-	if (!r->unset) {
+	if (r->is_inherited)
+		variables_inherit(all, r->name, bytes_of(buf_str(&r->text)), r->exported);
+	else
+		variables_unset(all, r->name);
+	if (!r->unset && !r->is_inherited) {
 		variables_commit(all); /* so that the journal gets only the assignment */
 		variables_set(all, r->name, bytes_of(buf_str(&r->text)), r->exported);
 	}
-	if (r->is_inherited)
-		variables_mark_inherited(all, r->name);
 	variables_commit(all);
 	session_journal_variables(s);
 }

@@ -24,7 +24,8 @@ static bool has_same_script(const char *path, struct bytes text)
 
 /* Sets `copy` to the first numbered name that is free, and returns true.  Returns false if a name
  * before it already has the script `same`, which may be NULL. */
-static bool choose_path(struct buf *copy, const char *path, const struct bytes *same)
+static bool choose_path(struct buf *copy, enum backup_kind kind, const char *path,
+			const struct bytes *same)
 {
 	const char *dot = strrchr(path, '.');
 	size_t stem = dot && strcmp(dot, ".scope") == 0 ? (size_t)(dot - path) : strlen(path);
@@ -32,7 +33,8 @@ static bool choose_path(struct buf *copy, const char *path, const struct bytes *
 
 	for (unsigned number = 1;; number++) {
 		buf_clear(copy);
-		buf_printf(copy, "%.*s-%u.scope", (int)stem, path, number);
+		buf_printf(copy, "%.*s-%u.scope%s", (int)stem, path, number,
+			   kind == BACKUP_UNDONE ? ".bak" : "");
 		if (lstat(copy->p, &st) != 0)
 			return true;
 		if (same && has_same_script(copy->p, *same))
@@ -61,9 +63,10 @@ static bool write_copy(const char *copy, const char *path, struct bytes text, st
 	return ok;
 }
 
-bool backup_write_new(struct buf *copy, const char *path, struct bytes text, struct buf *err)
+bool backup_write_new(struct buf *copy, enum backup_kind kind, const char *path, struct bytes text,
+		      struct buf *err)
 {
-	choose_path(copy, path, NULL);
+	choose_path(copy, kind, path, NULL);
 	return write_copy(copy->p, path, text, err);
 }
 
@@ -78,12 +81,15 @@ static bool is_replaceable(const struct backup *b)
 	return b->path.n && files_unchanged(b->path.p, b->stamp);
 }
 
-enum backup_result backup_write(struct backup *b, const char *path, struct bytes text,
-				struct buf *err)
+enum backup_result backup_write(struct backup *b, enum backup_kind kind, const char *path,
+				struct bytes text, struct buf *err)
 {
 	if (!backup_is_possible(path))
 		return BACKUP_SKIPPED;
-	if (!is_replaceable(b) && !choose_path(&b->path, path, &text)) {
+	if (b->kind != kind)
+		backup_release(b);
+	b->kind = kind;
+	if (!is_replaceable(b) && !choose_path(&b->path, kind, path, &text)) {
 		backup_release(b);
 		return BACKUP_SKIPPED;
 	}

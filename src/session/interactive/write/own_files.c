@@ -79,7 +79,7 @@ bool session_may_write(const struct session *s, const char *path, bool is_hand_i
 static bool copy_authored(struct session *s, const char *path, struct bytes file, struct buf *err)
 {
 	struct buf copy = {0};
-	bool ok = backup_write_new(&copy, path, file, err);
+	bool ok = backup_write_new(&copy, s->recording.next_backup, path, file, err);
 
 	if (ok) {
 		find(s, path)->is_authored = false;

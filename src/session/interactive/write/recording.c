@@ -86,7 +86,7 @@ static enum backup_result back_up(struct session *s, struct bytes text, const ch
 				  struct buf *err)
 {
 	struct session_recording *r = &s->recording;
-	enum backup_result result = backup_write(&r->backup, r->path.p, text, err);
+	enum backup_result result = backup_write(&r->backup, r->next_backup, r->path.p, text, err);
 
 	if (result == BACKUP_WRITTEN)
 		buf_printf(session_warning(s), "%s %s; the recording so far is in %s", r->path.p,

@@ -30,6 +30,7 @@ struct session_recording {
 	/* The user has been warned that the file contains a password. */
 	bool has_password;
 	struct backup backup;
+	enum backup_kind next_backup; /* BACKUP_UNDONE while the file follows an `undo` */
 };
 
 /* Frees the paths in r.  It does not write the file or reset the other fields. */

@@ -131,6 +131,12 @@ static void count_writers(writer_list *list, const struct member *m)
 	}
 }
 
+/* On the screen, a title is above the rectangle.  `show latency` draws from the first row. */
+static bool is_pane(struct rect r)
+{
+	return r.y > 0;
+}
+
 static void draw_writers(const struct scene *s, struct canvas *c, struct rect r)
 {
 	enum { CLIENT = 7, PREFIX = 19 };
@@ -142,8 +148,8 @@ static void draw_writers(const struct scene *s, struct canvas *c, struct rect r)
 	for (int i = 0; (size_t)i < list.n && i + 1 < r.h; i++) {
 		int y = r.y + 1 + i;
 		if (i + 2 == r.h && (size_t)i + 1 < list.n) {
-			canvas_printf(c, r.x + CLIENT, y, STYLE_HINT,
-				      MARK_OMITTED " %zu more: show latency", list.n - (size_t)i);
+			canvas_printf(c, r.x + CLIENT, y, STYLE_HINT, MARK_OMITTED " %zu more%s",
+				      list.n - (size_t)i, is_pane(r) ? ": show latency" : "");
 			break;
 		}
 		canvas_printf(c, r.x, y, STYLE_NORMAL, "%6u", list.v[i].writes);
@@ -163,7 +169,7 @@ void draw_latency(const struct scene *s, struct canvas *c, struct rect r)
 	int y = r.y;
 
 	snprintf(window, sizeof window, "writes: last %d entries", ENTRIES_COUNTED);
-	if (r.y)
+	if (is_pane(r))
 		draw_title(s, c, &heading, r.x, r.w, "simulated", window);
 	struct rect before = canvas_clip(c, r);
 	canvas_printf(c, 1, y++, STYLE_HINT, "%17s%7s", "last ms", "mean");
