@@ -105,9 +105,10 @@ static const struct topic_text topics[TOPIC_COUNT] = {
     [TOPIC_COPY] =
 	{.name = "copy-keys",
 	 .situation = "Nobody can log in as root, but the files still have the keys.",
-	 .risk = "A copy of the keys has no users, roles, leases, keys with a lease, history or "
-		 "later writes. It omits the Kubernetes objects that controllers generate, such as "
-		 "Pods.",
+	 .risk =
+	     "A copy of the keys has no users, roles, leases, keys with a lease, history or "
+	     "later writes. It omits Kubernetes objects; with -o yaml they return as manifests, "
+	     "without their UIDs, owners and status.",
 	 .limits = "A restore does not help, because a snapshot has the same users and passwords.",
 	 .commands = {"etcdscope open DATA_DIR user list", CHECK_COMPARE},
 	 .docs = "`etcdscope open DATA_DIR undelete '' --prefix --rev=end --out=FILE` writes a "

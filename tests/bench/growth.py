@@ -84,7 +84,7 @@ CASES = {
         lambda n: "set etcd 3.5\n" + each(n, "put /k{} v") + f"del /k --prefix\ncompaction {n + 2}\n" + each(n, "put /k v"), "OK"),
     "leased keys at the prompt": (lambda n: "lease grant 600\n" + each(n, "put /k{} v --lease=1"), "OK"),
     "an informer's keys at the prompt": (lambda n: "informer /k\n" + each(n, "put /k{} v"), "PUT"),
-    "undelete of StatefulSets": (deleted_sets, 'put -- "/registry/statefulsets/'),
+    "undelete of StatefulSets": (deleted_sets, "kind: StatefulSet"),
     "keys": (lambda n: each(n, "put /key{:07} " + "v" * 64), "OK"),
 }
 
@@ -100,7 +100,7 @@ def cost(program, name, n):
         if name.startswith("undelete"):
             subprocess.run([program, "run", "--check=off", "-"], input=make(n) + f"snapshot save {state}/now.db --to-host\n",
                            text=True, stdout=subprocess.DEVNULL, check=True)
-            mode = ["open", f"{state}/now.db", "undelete", "-n", "d", "--since=1"]
+            mode = ["open", f"{state}/now.db", "undelete", "-n", "d", "--since=1", "-o", "yaml"]
         script.write("set check step\nset history on\n" + make(n))
         script.seek(0)
         child = subprocess.Popen([program, *mode], stdin=script, stdout=out, env={**os.environ, "XDG_STATE_HOME": state})

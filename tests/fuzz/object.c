@@ -24,7 +24,6 @@ static void try_value(struct bytes value)
 		cJSON *manifest = tree_copy(object, "");
 		revive_manifest(manifest);
 		cJSON_Delete(manifest);
-		revive_value(&out, value);
 	}
 	if (object && !note.n && object_head(value).form == OBJECT_PROTOBUF) {
 		cJSON *again = object_normalized(object);

@@ -195,9 +195,10 @@ static void put_advice(struct buf *out, const struct diff_script *script)
 			   named);
 	if (script->absent)
 		buf_printf(out,
-			   "to create the absent ones, run the script of `etcdscope open %s "
+			   "to create the absent ones, run `etcdscope open %s "
 			   "undelete -n NAMESPACE --rev=%" PRId64
-			   "%s`; a key can replace -n NAMESPACE\n",
+			   "%s -o yaml --out=NEW_FILE && kubectl create -f NEW_FILE`; a key can "
+			   "replace -n NAMESPACE\n",
 			   files, script->to.revision, two_files ? " --missing-in=CURRENT" : "");
 	if (script->changed)
 		buf_printf(

@@ -196,7 +196,8 @@ void verify_usable(const struct store_image *image, struct buf *warnings)
 	if (image->auth.enabled && !has_administrator(&image->auth))
 		buf_puts(warnings,
 			 "WARNING: authentication is on, but no user has the root role: after a "
-			 "restore you are locked out. Instead, copy the keys to a new cluster with "
+			 "restore you are locked out. Instead, copy the plain keys to a new "
+			 "cluster with "
 			 "`etcdscope open SNAPSHOT undelete '' --prefix --rev=end`\n");
 	if (image->alarms.n)
 		buf_printf(

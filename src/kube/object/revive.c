@@ -1,16 +1,5 @@
 #include "kube/object/revive.h"
 
-#include "etcd/api/pb.h"
-#include "kube/object/object.h"
-
-enum { ENVELOPE_OBJECT = 2, OBJECT_METADATA = 1, OBJECT_SPEC = 2 };
-enum { VOLUME_RECLAIM_POLICY = 5, SET_CLAIM_POLICY = 10, WHEN_DELETED = 1, WHEN_SCALED = 2 };
-enum { DELETION_TIMESTAMP = 9, DELETION_GRACE_PERIOD = 10, OWNER_REFERENCES = 13, FINALIZERS = 14 };
-
-static const unsigned metadata_path[] = {ENVELOPE_OBJECT, OBJECT_METADATA, 0};
-static const unsigned spec_path[] = {ENVELOPE_OBJECT, OBJECT_SPEC, 0};
-static const unsigned claim_policy_path[] = {ENVELOPE_OBJECT, OBJECT_SPEC, SET_CLAIM_POLICY, 0};
-
 static bool is_added_by_deletion(struct bytes finalizer)
 {
 	return bytes_is(finalizer, "foregroundDeletion") || bytes_is(finalizer, "orphan") ||
@@ -28,101 +17,9 @@ static void undo_deletion(cJSON *object)
 		if (!is_added_by_deletion(bytes_of(tree_text(finalizer, ""))))
 			tree_append(object, "metadata.finalizers", tree_copy(finalizer, ""));
 	cJSON_Delete(finalizers);
-	if (tree_is(object, "kind", "CustomResourceDefinition"))
-		cJSON_Delete(cJSON_DetachItemViaPointer(
-		    tree_get(object, "status.conditions"),
-		    tree_find(object, "status.conditions", "type", "Terminating")));
-	if (tree_is(object, "kind", "Namespace") && tree_is(object, "apiVersion", "v1")) {
-		tree_remove(object, "status.conditions");
-		tree_set_text(object, "status.phase", "Active");
-		if (!tree_find(object, "spec.finalizers", "", "kubernetes"))
-			tree_append(object, "spec.finalizers", cJSON_CreateString("kubernetes"));
-	}
-}
-
-/* Returns true if the field is not to be copied.  It may append a replacement to `out`. */
-typedef bool field_editor(struct buf *out, struct pb_field f);
-
-static bool drop_deletion_field(struct buf *out, struct pb_field f)
-{
-	(void)out;
-	return f.number == DELETION_TIMESTAMP || f.number == DELETION_GRACE_PERIOD ||
-	       (f.number == FINALIZERS && is_added_by_deletion(f.bytes));
-}
-
-static bool drop_owner_field(struct buf *out, struct pb_field f)
-{
-	(void)out;
-	return f.number == OWNER_REFERENCES;
-}
-
-/* path leads to the message to edit, and ends with 0. */
-static void copy_message(struct buf *out, struct bytes message, const unsigned *path,
-			 field_editor *edit_field)
-{
-	struct pb_field f = {0};
-
-	for (const char *start = message.p; pb_next(&message, &f) == PB_FIELD; start = message.p) {
-		struct buf inner = {0};
-		if (*path && f.number == *path) {
-			copy_message(&inner, f.bytes, path + 1, edit_field);
-			pb_put_bytes(out, *path, buf_bytes(&inner));
-		} else if (*path || !edit_field(out, f)) {
-			buf_add(out, start, (size_t)(message.p - start));
-		}
-		buf_free(&inner);
-	}
-}
-
-static bool replace_by_retain(struct buf *out, struct pb_field f, unsigned number)
-{
-	if (f.number == number)
-		pb_put_bytes(out, number, BYTES("Retain"));
-	return f.number == number;
-}
-
-static bool replace_reclaim_policy(struct buf *out, struct pb_field f)
-{
-	return replace_by_retain(out, f, VOLUME_RECLAIM_POLICY);
-}
-
-static bool replace_claim_policies(struct buf *out, struct pb_field f)
-{
-	return replace_by_retain(out, f, WHEN_DELETED) || replace_by_retain(out, f, WHEN_SCALED);
-}
-
-/* Protobuf is edited as bytes, so that fields which we do not know survive. */
-static void edit_value(struct buf *out, struct bytes value, const unsigned *path,
-		       field_editor *edit_field, void (*edit)(cJSON *object))
-{
-	struct object_head head = object_head(value);
-
-	if (head.form == OBJECT_PROTOBUF && !bytes_is(head.kind, "Namespace")) {
-		buf_put_bytes(out, OBJECT_MAGIC);
-		copy_message(out,
-			     (struct bytes){value.p + OBJECT_MAGIC.n, value.n - OBJECT_MAGIC.n},
-			     path, edit_field);
-		return;
-	}
-	cJSON *object = object_decode(value, 0, NULL);
-	edit(object);
-	(head.form == OBJECT_JSON ? object_put_compact_json : object_encode)(out, object);
-	cJSON_Delete(object);
-}
-
-void revive_value(struct buf *out, struct bytes value)
-{
-	edit_value(out, value, metadata_path, drop_deletion_field, undo_deletion);
-}
-
-static void remove_owners(cJSON *object)
-{
-	tree_remove(object, "metadata.ownerReferences");
-}
-
-void revive_without_owners(struct buf *out, struct bytes value)
-{
-	edit_value(out, value, metadata_path, drop_owner_field, remove_owners);
+	if (tree_is(object, "kind", "Namespace") && tree_is(object, "apiVersion", "v1") &&
+	    !tree_find(object, "spec.finalizers", "", "kubernetes"))
+		tree_append(object, "spec.finalizers", cJSON_CreateString("kubernetes"));
 }
 
 void revive_retain(cJSON *object)
@@ -134,16 +31,6 @@ void revive_retain(cJSON *object)
 		tree_set_text(object, RECLAIM_POLICY, "Retain");
 	}
 }
-
-void revive_retained(struct buf *out, struct bytes value)
-{
-	if (bytes_is(object_head(value).kind, "StatefulSet"))
-		edit_value(out, value, claim_policy_path, replace_claim_policies, revive_retain);
-	else
-		edit_value(out, value, spec_path, replace_reclaim_policy, revive_retain);
-}
-
-/* ---- manifests ---- */
 
 static void move(cJSON *tree, const char *from, const char *to)
 {

@@ -89,7 +89,7 @@ has "$work/err" 'auger decode must directly follow a get'
 # A time after the last renewal of a Lease object, which is at 16:56:57 in k.db
 cp $db "$work/other.db"
 late=2026-12-24T17:56Z
-for line in "deleted --since=$late" "history --since=$late" "undelete /registry/deployment --rev=$late" "goto $late" "diff start $late" \
+for line in "deleted --since=$late" "history --since=$late" "undelete /registry/deployment -o yaml --rev=$late" "goto $late" "diff start $late" \
 	"diff $late other.db" "deleted --since=$late -w json"; do
 	echo "$line" | "$ETCDSCOPE" open "$work/k.db" "$work/other.db" >"$work/out" 2>"$work/err"
 	is "status of $line" $? 0
@@ -128,7 +128,7 @@ has "$work/out" 'needs a name that ends in .db'
 
 # Each answer is one line of JSON
 if command -v python3 >/dev/null; then
-	printf '%s\n' status verify 'get "" --prefix' 'watch --rev=17 --prev-kv' history deleted 'diff 17' 'undelete / --prefix --rev=end' \
+	printf '%s\n' status verify 'get "" --prefix' 'watch --rev=17 --prev-kv' history deleted 'diff 17' 'undelete / --prefix --rev=end -o yaml' \
 		'show numbers' 'goto 19' back compare log 'entry 12' step 'use 2' wal replay status 'endpoint hashkv' compare |
 		"$ETCDSCOPE" -w json open tests/fixtures/kubernetes.db tests/fixtures/*.wal >"$work/out" 2>"$work/err"
 	is 'lines of JSON' "$(python3 -c 'import json, sys; print(len([json.loads(l) for l in sys.stdin]))' <"$work/out")" 20

@@ -10,7 +10,7 @@ ask() # arguments of open
 
 restored_keys() # arguments of open
 {
-	ask "$@" | sed -n 's|^# "/registry/\([^"]*\)".*|\1|p' | tr '\n' ' '
+	ask "$@" -o yaml | sed -n 's|^# "/registry/\([^"]*\)".*|\1|p' | tr '\n' ' '
 }
 
 is_damaged() # path, reason
@@ -144,12 +144,12 @@ try open "$work/auth-changed" verify
 has "$work/out" 'member/snap/db is missing'
 is 'a denied write' "$(ask "$work/denied" undelete '' --prefix | grep ^put)" 'put -- "k" "good"
 put -- "own" "allowed"'
-try open $files/monday.db undelete /registry/namespaces/shop
+try open $files/monday.db undelete /registry/namespaces/shop -o yaml
 has "$work/out" 'the value of revision 2'
-is 'the namespace comes last' "$(restored_keys "$work/compacted" undelete -n shop)" 'ingress/shop/i namespaces/shop '
+is 'the namespace comes first' "$(restored_keys "$work/compacted" undelete -n shop)" 'namespaces/shop ingress/shop/i '
 has "$work/out" 'from WAL entry 19'
-is 'bytes from the WAL' "$(ask "$work/compacted" undelete --kind=ing --since=1 | grep ^put)" \
-	"$(ask $files/monday.db undelete /registry/ingress/shop/i | grep ^put)"
+is 'a value from the WAL' "$(ask "$work/compacted" undelete --kind=ing --since=1 -o yaml | grep -v '^#')" \
+	"$(ask $files/monday.db undelete /registry/ingress/shop/i -o yaml | grep -v '^#')"
 has "$work/err" '/registry/namespaces/shop: restored objects need it'
 is 'entries of a key' "$(ask "$work/compacted" log --for=/registry/ingress/shop/i | awk 'NR > 1 { printf "%s ", $1 }')" '19 24 '
 is 'two backups' "$(ask $files/monday.db $files/tuesday.db diff $files/monday.db $files/tuesday.db | cut -d'#' -f1)" 'added    put /new 2
@@ -171,32 +171,6 @@ is 'what the later one lacks' "$(restored_keys $files/monday.db $files/tuesday.d
 try open $files/monday.db undelete --kind=crd --rev=end -o yaml
 is 'the served version' "$(grep '^apiVersion' "$work/out" | sort -u)" 'apiVersion: apiextensions.k8s.io/v1'
 is 'assigned fields' "$(grep -c '^status:\|^  uid:\|^  validation:' "$work/out")" 0
-
-put_widget() # name, more metadata
-{
-	printf "put /registry/a.b/widgets/%s '{\"apiVersion\":\"a.b/v1\",\"kind\":\"Widget\",\"metadata\":{\"uid\":\"%s\"%s}}'\n" "$1" "$1" "$2"
-}
-{
-	put_widget a ',"ownerReferences":[{"uid":"b"}]'
-	put_widget b ',"ownerReferences":[{"uid":"c"}]'
-	put_widget c ',"deletionTimestamp":"2026-01-01T00:00:00Z"'
-	put_widget d ',"ownerReferences":[{"uid":"gone"}]'
-	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/owners.db"
-} | "$ETCDSCOPE" run - >/dev/null
-is 'owners first' "$(restored_keys "$work/owners.db" undelete --kind=widget --since=1 | sed 's|a.b/widgets/||g')" 'c b a '
-has "$work/err" 'widgets/c: only a terminating version is left'
-has "$work/err" 'widgets/d: left out: its owner is gone'
-is 'deletionTimestamps' "$(grep -c '^put.*deletionTimestamp' "$work/out")" 0
-is 'transactions' "$(grep -c '^restore\(_more\)* "' "$work/out")" 2
-try open $files/monday.db undelete -n shop -o yaml
-is 'the first manifest' "$(grep -m 1 '^kind:' "$work/out")" 'kind: Namespace'
-{
-	printf "put /registry/statefulsets/n/s '{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"metadata\":{\"uid\":\"s\"}}'\n"
-	put_widget c ',"ownerReferences":[{"uid":"s"}]' | sed 's|a.b/widgets|persistentvolumeclaims/n|'
-	printf 'del /registry/ --prefix\nsnapshot save %s --to-host\n' "$work/claim.db"
-} | "$ETCDSCOPE" run - >/dev/null
-try open "$work/claim.db" undelete --kind=sts --since=1
-has "$work/err" 'statefulsets/n/s: left out: its claims are not selected'
 
 # kubectl and selections
 try open $files/monday.db kubectl get widget/early ing/i -n shop -o name

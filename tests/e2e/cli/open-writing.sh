@@ -39,7 +39,7 @@ printf 'goto 3\ngoto end\nsnapshot save %s\n' "$work/goto.db" | "$ETCDSCOPE" ope
 has "$work/out" 'Snapshot saved'
 
 # where nothing is written
-for line in 'snapshot save ' 'undelete -n shop --out=' 'status > '; do
+for line in 'snapshot save ' 'undelete -n shop -o yaml --out=' 'status > '; do
 	printf 'use nope\n%s%s\n' "$line" "$work/never" | "$ETCDSCOPE" open $files/monday.db >"$work/out" 2>&1
 	has "$work/out" 'an earlier command was rejected'
 	[ ! -e "$work/never" ] || complain "$line wrote after a rejected command"
@@ -54,7 +54,9 @@ has "$work/err" 'invalid file name'
 is '--out=-' "$(restored "$work/member" undelete k --out=-)" 'k '
 
 # hints
-try open $files/monday.db undelete -n shop --out="$work/a b.sh"
+try open $files/monday.db undelete -n shop -o yaml --out="$work/a b.yaml"
+has "$work/err" "kubectl create -f '$work/a b.yaml'"
+try open "$work/member" undelete k --out="$work/a b.sh"
 has "$work/err" "sh '$work/a b.sh' --endpoints"
 has "$work/a b.sh" '--user=NAME:PASSWORD'
 try open $files/monday.db undelete /registry/ --rev=end
@@ -72,7 +74,8 @@ for flag in --prefix --exclude=pods; do
 	is "undelete $flag" "$(restored "$work/events.db" "$work/one.db" undelete --missing-in=one.db $flag)" '/app/events/1 '
 	has "$work/err" 'would never expire: 2'
 done
-is 'no exclusion' "$(restored "$work/events.db" "$work/one.db" undelete --missing-in=one.db --exclude= | wc -w)" 3
+is 'no exclusion' "$(restored "$work/events.db" "$work/one.db" undelete --missing-in=one.db --exclude=)" '/app/events/1 '
+has "$work/err" 'names but does not write: 2'
 
 # A script that makes a leased key permanent says so, and one that keeps the lease does not.
 printf 'lease grant 60\nput lock a --lease=1\nput lock b --lease=1\ndel lock\n' | make_snapshot lock.db
@@ -81,21 +84,6 @@ has "$work/err" 'will now never expire: 1'
 try open "$work/lock.db" diff 3 2 lock --script
 has "$work/out" ignore-lease
 is 'notes on a key that keeps its lease' "$(cat "$work/err")" ''
-
-# undelete leaves out an object whose owner it does not write, and warns of one that it cannot read.
-make_snapshot objects.db <<'END'
-put /r/owner '{"apiVersion":"a/v1","kind":"Thing","metadata":{"uid":"1"}}'
-put /r/child '{"apiVersion":"a/v1","kind":"Thing","metadata":{"uid":"2","ownerReferences":[{"name":"owner","uid":"1"}]}}'
-del /r/ --prefix
-put encrypted k8s:enc:aescbc:v1:key1:x
-END
-try open "$work/objects.db" undelete /r/ --prefix --since=4
-is 'warnings if the owner is written' "$(cat "$work/err")" ''
-try open "$work/objects.db" undelete /r/child
-is 'status without the owner' $status 2
-has "$work/err" '/r/child: left out: its owner is gone'
-try open "$work/objects.db" undelete encrypted
-has "$work/err" 'encrypted values that were not checked'
 
 # compacted values
 printf 'set etcd 3.5\nput lost text\nput kept text\ndel lost\ncompact 4\ndel kept\n' | make_snapshot compacted.db

@@ -86,7 +86,7 @@ static void test_keys_are_a_tree(void **state)
 	key_shows(&b, K_ENTER, "+ /registry/");
 	key_shows(&b, 'H', "put /registry/");
 	key_shows(&b, '\033', "+ /registry/");
-	key_shows(&b, 'U', "--since=20");
+	key_shows(&b, 'U', "`undelete --prefix -o yaml /registry/`");
 	end(&b);
 }
 

@@ -47,7 +47,7 @@ class Texts(Case):
         member.ctl("del", "/", "--prefix")
         left_out = r"keys with a lease.*: 1 \(/lock\).*\n"
         named = "WARNING: Kubernetes objects that differ.*: 1\n"
-        absent = named + ".*undelete -n NAMESPACE --rev=3.*\n"
+        absent = named + ".*undelete -n NAMESPACE --rev=3 -o yaml.*kubectl create.*\n"
         for line, warnings, ending in (("diff 4 3 --script", absent + left_out, "# " + left_out),
                                        ("diff 4 3 /object --script", absent, "exit 1\n"),
                                        ("diff 4 3 /lock --script", ".*will now never expire: 1\n", "exit 1\n"),

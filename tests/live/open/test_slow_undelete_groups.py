@@ -1,28 +1,15 @@
-"""The script of `undelete` is right about each key of a transaction: one whose put was removed, and one that a stale member still has."""
+"""The script of `undelete` is right about each key of a transaction after the user has edited its puts."""
 
-import json
 import re
 import subprocess
 import unittest
 
 from scripts import SHELLS, ScriptCase, summary
-from harness import ETCDSCOPE, end_process, endpoints
+from harness import ETCDSCOPE, endpoints
 
 PLAIN = {"/app/a": "1", "/app/b": "2", "/app/c": "3"}
 EDITS = {"deleted": lambda line: "", "emptied": lambda line: "\n", "spaces": lambda line: " \t\n",
          "commented": lambda line: "#" + line, "indented comment": lambda line: "  # " + line}
-
-
-def kubernetes_object(kind, name, owner=None):
-    """Returns the key and the value.  The object's UID is its name."""
-    metadata = {"name": name, "namespace": "d", "uid": name}
-    if owner:
-        metadata["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": "Deployment", "name": owner, "uid": owner}]
-    return "/registry/%ss/d/%s" % (kind.lower(), name), json.dumps({"apiVersion": "apps/v1", "kind": kind, "metadata": metadata})
-
-
-UNRELATED = dict(kubernetes_object("Deployment", name) for name in "abc")
-FAMILY = dict([kubernetes_object("Deployment", "web"), *(kubernetes_object("ReplicaSet", name, "web") for name in ("web-1", "web-2"))])
 
 
 def put_all(member, values):
@@ -53,8 +40,8 @@ class Groups(ScriptCase):
         (self.home / "edited.sh").write_text(script)
         return self.restore("edited.sh", endpoints([member]), shell=shell)
 
-    def check_removed_puts(self, values):
-        member = self.member()
+    def test_a_removed_put(self):
+        member, values = self.member(), PLAIN
         script = self.script_for(member, values)
         for removed in *([key] for key in values), list(values):
             rest = {key: value for key, value in values.items() if key not in removed}
@@ -65,50 +52,22 @@ class Groups(ScriptCase):
                         self.assertEqual((take_all(member), status, out), (rest, 0, summary(len(rest), len(rest))), err)
                         self.assertNotIn("Stopped early", err)
 
-    def test_a_removed_plain_key(self):
-        self.check_removed_puts(PLAIN)
-
-    def test_a_removed_object_with_its_own_transaction(self):
-        self.check_removed_puts(UNRELATED)
-
-    def test_a_removed_object_of_a_shared_transaction(self):
-        self.check_removed_puts(FAMILY)
-
     def test_an_indented_put_is_run(self):
-        for values in PLAIN, FAMILY:
-            member = self.member()
-            script = self.script_for(member, values)
-            for shell in SHELLS:
-                status, out, err = self.run_edited(member, script, values, lambda line: " " + line, shell)
-                self.assertEqual((take_all(member), status, out), (values, 0, summary(3, 3)), err)
+        member = self.member()
+        script = self.script_for(member, PLAIN)
+        for shell in SHELLS:
+            status, out, err = self.run_edited(member, script, PLAIN, lambda line: " " + line, shell)
+            self.assertEqual((take_all(member), status, out), (PLAIN, 0, summary(3, 3)), err)
 
     def test_an_interrupted_edited_script_has_stopped_early(self):
-        member = self.member()
-        script, (first, second, _) = self.script_for(member, UNRELATED), UNRELATED
+        member, values = self.member(), {key: "v" * 600000 for key in PLAIN}  # each gets its own transaction
+        script, (first, second, _) = self.script_for(member, values), values
         self.wrap("etcdctl", "echo >>starts; [ $(wc -l <starts) != 3 ] || kill -s INT 0")
         for shell in SHELLS:
             (self.home / "starts").write_text("")
             status, out, err = self.run_edited(member, script, [first], EDITS["commented"], shell)
             self.assertEqual((status, out, list(take_all(member))), (130, summary(3, 1), [second]))
             self.assertIn("Stopped early", err)
-
-    def test_a_stale_member_does_not_make_it_skip_a_deleted_object(self):
-        member, (stale, peer) = self.member(), self.cluster(2)
-        (self.home / "undelete.sh").write_text(self.script_for(member, FAMILY))
-        put_all(stale, FAMILY)
-        end_process(peer.process)
-        owner = next(iter(FAMILY))
-        # The fourth etcdctl checks the first dependent, after the connection test, the transaction and the check of the owner.
-        self.wrap("etcdctl", "echo >>starts; [ $(wc -l <starts) != 4 ] || set -- %s txn" % endpoints([stale]))
-        skipped = 'skipped, because it exists: "%s"\n' % owner
-        for shell in SHELLS:
-            (self.home / "starts").write_text("")
-            put_all(member, {owner: FAMILY[owner]})
-            status, out, err = self.restore("undelete.sh", endpoints([member]), shell=shell)
-            self.assertEqual((status, out), (1, skipped + summary(3, 0, 1)), err)
-            self.assertIn("Stopped early", err)
-            self.assertEqual(self.restore("undelete.sh", endpoints([member]), shell=shell)[:2], (0, skipped + summary(3, 2, 1)))
-            self.assertEqual(take_all(member), FAMILY)
 
 
 class Groups35(Groups):

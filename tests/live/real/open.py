@@ -68,7 +68,7 @@ def reading():
 
 
 def undeleting():
-    """Kubernetes' objects and awkward bytes come back, and what exists again is left alone."""
+    """Awkward bytes come back.  Kubernetes' objects, and what exists again, are left alone."""
     m = Etcd("undeleting").start().ready()
     names = [path[:-4] for path in glob.glob(tests + "/fixtures/kubernetes/*.b64")]
     for name in names:
@@ -80,12 +80,14 @@ def undeleting():
     m.ctl("snapshot", "save", "undeleting.db")
     m.put(b"-k", b"newer")
     ours("undeleting.db", 'undelete "" --prefix --since=1 --out=undelete.sh')
-    same("the script's output", run("sh", "undelete.sh", "--endpoints", m.url).decode(),
-         'skipped, because it exists: "-k"\nkeys: %d, restored: %d, skipped: 1\n' % (len(before), len(before) - 1))
-    same("after undelete", m.values(), {**before, b64(b"-k"): b64(b"newer")})
+    output = run("sh", "undelete.sh", "--endpoints", m.url, check=False).decode()
+    same("the script's output", (output.count("Kubernetes object"), output.splitlines()[0], output.splitlines()[-1]),
+         (len(names), 'skipped, because it exists: "-k"', "keys: 4, restored: 3, skipped: 1"))
+    plain = {key: value for key, value in before.items() if not base64.b64decode(key).startswith(b"/registry/")}
+    same("after undelete", m.values(), {**plain, b64(b"-k"): b64(b"newer")})
     m.ctl("snapshot", "save", "undeleted.db")
-    run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleted.db", "diff end %d --script" % revision), check=False)
-    same("after diff --script", m.values(), {key: value for key, value in before.items() if base64.b64decode(key).startswith(b"/registry/")})
+    run("sh", "-s", "--", "--endpoints", m.url, text=ours("undeleted.db", "diff end %d --script" % revision))
+    same("after diff --script", m.values(), {})
 
 
 def writing():

@@ -271,29 +271,6 @@ def undeleting_kubernetes_traffic():
         same(key, undeleted(m, key), (b"right", b""))
 
 
-def undeleting_families():
-    """An owner and its dependents get one revision, as far as etcd's limits allow, also if one of them exists."""
-    m = Etcd("families").start().ready()
-
-    def put_widget(name, owner=None, size=0):
-        metadata = {"uid": name, "ownerReferences": [{"uid": owner}] if owner else []}
-        m.put(b"/registry/a.b/widgets/" + name.encode(),
-              json.dumps({"apiVersion": "a.b/v1", "kind": "Widget", "metadata": metadata, "spec": "x" * size}).encode())
-
-    for owner, dependents, size in ("few", 3, 0), ("many", 140, 0), ("large", 4, 450000):
-        put_widget(owner)
-        for n in range(dependents):
-            put_widget("%s-%d" % (owner, n), owner, size)
-    m.ctl("del", "/registry/", "--prefix")
-    script = ours(m.name, "undelete /registry/ --prefix --since=1")
-    put_widget("few-1")
-    same("the output", run("sh", "-s", "--", "--endpoints", m.url, text=script),
-         b'skipped, because it exists: "/registry/a.b/widgets/few-1"\nkeys: 150, restored: 149, skipped: 1\n')
-    for owner, revisions in ("few", 2), ("many", 2), ("large", 2):
-        kvs = json.loads(m.ctl("get", "/registry/a.b/widgets/" + owner, "--prefix", "--keys-only", "-w", "json"))["kvs"]
-        same("revisions of " + owner, len({kv["mod_revision"] for kv in kvs}), revisions)
-
-
 def rolling_forward():
     """A backup and the later WAL give the member's keys and revisions; a backup from before a restore is rejected."""
     m = Etcd("forward").start().ready()
@@ -337,4 +314,4 @@ def restoring_alarm():
 
 CASES = (rescuing_failed_requests, rescuing_lost_buckets, rescuing_across_gap, rescuing_from_wal_alone,
          undeleting_rejected_writes, undeleting_after_restore, undeleting_uncertain_requests,
-         undeleting_unapplied_requests, undeleting_kubernetes_traffic, undeleting_families, rolling_forward, restoring_alarm)
+         undeleting_unapplied_requests, undeleting_kubernetes_traffic, rolling_forward, restoring_alarm)

@@ -12,14 +12,12 @@ import sys
 import time
 import types
 
-from kubelet import Kubelet
-from open_harness import cleanup, history_flags, ours, restored, run, same, tests, workspace
+from open_harness import cleanup, history_flags, ours, restored, same, tests, workspace
 
 sys.path.insert(0, tests + "/live/serve")
 from kubernetes import PROGRAMS, kubectl, skip, start_control_plane, wait_for, write
 
 OBJECTS = "deployment/web service/web pvc/data secret/password widget/one job/once"
-APPLICATION_KINDS = "sa,secret,cm,rolebinding,pvc,svc,pdb,deploy,rs,sts,ds,job,cj,widget"
 SETTLE_SECONDS = 60
 
 
@@ -47,9 +45,9 @@ def populate(ns):
     assert kubectl("delete configmap obsolete -n " + ns)
 
 
-def state(ns, with_uid):
+def state(ns):
     items = json.loads(kubectl("get -o json -n %s namespace/%s %s" % (ns, ns, OBJECTS)))["items"]
-    return [(o["kind"], o["metadata"].get("deletionTimestamp"), with_uid and o["metadata"]["uid"], o.get("data"),
+    return [(o["kind"], o["metadata"].get("deletionTimestamp"), o.get("data"),
              o["kind"] != "Job" and o.get("spec")) for o in items]  # a Job's spec has its UID
 
 
@@ -99,98 +97,25 @@ def save_while_terminating(m):
     wait_for(lambda: not kubectl("get namespace late"))
 
 
-def manifest(name):
-    with open("%s/fixtures/applications/%s.yaml" % (tests, name)) as file:
-        return file.read()
-
-
-def listed(ns, kinds):
-    return json.loads(kubectl("get -o json -n %s %s" % (ns, kinds)))["items"]
-
-
-def running(ns):
-    return sum(p["status"]["phase"] == "Running" and "deletionTimestamp" not in p["metadata"] for p in listed(ns, "pods"))
-
-
-def application_state(ns):
-    """Controllers may replace a Pod, but no other object."""
-    objects = listed(ns, APPLICATION_KINDS) + [v for v in listed(ns, "pv") if v["spec"].get("claimRef", {}).get("namespace") == ns]
-    return {(o["kind"], o["metadata"]["name"], o["metadata"]["uid"], o["metadata"].get("deletionTimestamp"), str(o.get("imagePullSecrets")),
-             o.get("spec", {}).get("volumeName"), o.get("status", {}).get("phase"), o.get("status", {}).get("failed"))
-            for o in objects} | {("running Pods", running(ns))}
-
-
-def deploy_shop(ns):
-    wait_for(lambda: kubectl("apply --validate=false -f -", input=manifest("shop").replace("shop", ns).replace("manual", ns)))
-
-
-def deploy_applications():
-    """Returns the arguments of `kubectl delete` for each namespace."""
-    for ns in "shop", "set-only", "operated", "operated-namespace":
-        deploy_shop(ns)
-    for ns in "operated", "operated-namespace":
-        create("shop.example/v1", "Widget", {"name": "database", "namespace": ns})
-        owner = {"apiVersion": "shop.example/v1", "kind": "Widget", "name": "database", "uid": listed(ns, "widgets")[0]["metadata"]["uid"]}
-        patch = json.dumps({"metadata": {"ownerReferences": [owner]}}, separators=(",", ":"))
-        assert kubectl("patch sts pg -n %s --type=merge -p %s" % (ns, patch))
-    wait_for(lambda: kubectl("apply --validate=false -f -", input=manifest("wiki")))
-    deletions = {"shop": "namespace shop", "set-only": "sts pg", "operated": "widget database",
-                 "operated-namespace": "namespace operated-namespace", "wiki": "-l app=wiki pv," + APPLICATION_KINDS}
-    for ns in deletions:
-        wait_for(lambda: running(ns) == (3 if ns == "wiki" else 2) and listed(ns, "pvc")[0]["status"]["phase"] == "Bound")
-    wait_for(lambda: all(listed(ns, "pvc")[0]["metadata"].get("ownerReferences") for ns in deletions if ns != "wiki"))
-    return deletions
-
-
-def undelete_applications(m):
-    """Returns their states from before the deletion."""
-    deletions = deploy_applications()
-    before = {ns: application_state(ns) for ns in deletions}
-    since = m.put(b"tick", b"")["header"]["revision"]
-    for ns, arguments in deletions.items():
-        assert kubectl("delete --wait=false -n %s %s" % (ns, arguments))
-    wait_for(lambda: not any(listed(ns, "pvc,sts,deploy") for ns in deletions) and not kubectl("get pv pv-wiki") and
-             not kubectl("get namespace shop operated-namespace --ignore-not-found") and not listed("wiki", "pods"))
-    compact(m)
-    selections = ["-n " + ns + ("" if "namespace " in deletions[ns] else " --since=" + since) for ns in deletions] + ["--kind=pv --since=" + since]
-    for selection in selections:
-        output = run("sh", "-s", "--", "--endpoints", m.url, text=undelete(m.name, selection))
-        print("undelete %s: %s" % (selection, output.decode()), end="", flush=True)
-    return before
-
-
-def check_applications(before):
-    lost = {ns: state - application_state(ns) for ns, state in before.items()}
-    assert not any(lost.values()), lost
-    print("a minute after undelete %d applications are unchanged" % len(before), flush=True)
-
-
 def main():
     m = restored("member", tests + "/fixtures/plain.db")
     start_control_plane(cleanup, types.SimpleNamespace(urls=[m.url]), *history_flags())
     define("Widget")
     define("Gadget")
-    populate("scripted")
-    populate("applied")
-    wait_for(lambda: kubectl("get pods -A -o name").count("web-") == 4)
-    before = state("scripted", True), state("applied", False)
-    assert kubectl("delete --wait=false namespace/scripted namespace/applied crd/gadgets.shop.example")
-    wait_for(lambda: not kubectl("get namespace scripted applied --ignore-not-found"))
+    populate("shop")
+    wait_for(lambda: kubectl("get pods -A -o name").count("web-") == 2)
+    before = state("shop")
+    assert kubectl("delete --wait=false namespace/shop crd/gadgets.shop.example")
+    wait_for(lambda: not kubectl("get namespace shop"))
     check_wal_against_database(m)
     save_while_terminating(m)
-    cleanup.enter_context(Kubelet())
-    applications = undelete_applications(m)
-
-    for script in undelete(m.name, "-n scripted"), undelete("terminating.db " + m.name, "-n late --rev=end --missing-in=" + m.name):
-        run("sh", "-s", "--", "--endpoints", m.url, text=script)
-    for selection in "-n applied", "--kind=crd --since=1":
-        run("kubectl", "--kubeconfig=config", "--cache-dir=cache", "apply", "-f", "-", text=undelete(m.name, selection + " -o yaml"))
+    for paths, selection in (m.name, "-n shop"), (m.name, "--kind=crd --since=1"), ("terminating.db " + m.name, "-n late --rev=end --missing-in=" + m.name):
+        assert kubectl("create -f -", input=undelete(paths, selection + " -o yaml").decode()), selection
     time.sleep(SETTLE_SECONDS)
-    same("the namespaces", (state("scripted", True), state("applied", False)), before)
-    same("pods", kubectl("get pods -A -o name").count("web-"), 4)
-    assert not kubectl("get configmap obsolete -n scripted")
+    same("the namespace", state("shop"), before)
+    same("pods", kubectl("get pods -A -o name").count("web-"), 2)
+    assert not kubectl("get configmap obsolete -n shop")
     assert kubectl("get -n late configmap/held crd/gadgets.shop.example") and kubectl("create configmap new -n late")
-    check_applications(applications)
     print("a minute after undelete all objects are there", flush=True)
     check_decoding()
 

@@ -62,7 +62,7 @@ def start_control_plane(stack, server, *apiserver_flags):
     wait_for(lambda: kubectl("get --raw=/readyz"))
     # Leases as usual, with a deadline that outlasts the faults below.
     common = "--kubeconfig=config", "--secure-port=0", "--leader-elect-lease-duration=180s", "--leader-elect-renew-deadline=120s"
-    start(stack, "kube-controller-manager", *common, "--flex-volume-plugin-dir=plugins")
+    start(stack, "kube-controller-manager", *common, "--flex-volume-plugin-dir=plugins", "--service-account-private-key-file=sa.key")
     start(stack, "kube-scheduler", *common)
 
 

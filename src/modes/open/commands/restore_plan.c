@@ -3,13 +3,13 @@
  * gets the last version from before its own termination and that of its namespace. */
 #include "modes/open/commands/restore_plan.h"
 
-#include <string.h>
+#include <inttypes.h>
 
-#include "base/names.h"
 #include "base/text.h"
+#include "commands/history/change.h"
 #include "kube/object/key_path.h"
 #include "kube/object/object.h"
-#include "kube/object/revive.h"
+#include "modes/open/commands/file_store.h"
 
 cJSON *restore_read_object(const struct store *s, const struct change *c)
 {
@@ -62,8 +62,7 @@ bool restore_is_claim(struct bytes key)
 	return bytes_is(key_path_of(key).resource, "persistentvolumeclaims");
 }
 
-/* Appends the key of the namespace of an object. */
-static void put_namespace_key(struct buf *out, struct bytes key)
+void restore_put_namespace_key(struct buf *out, struct bytes key)
 {
 	struct key_path path = key_path_of(key);
 
@@ -79,7 +78,7 @@ static const struct change *find_termination(const struct store *s, struct chang
 
 	if (!key_path_of(last.key).ns.n)
 		return NULL;
-	put_namespace_key(&key, last.key);
+	restore_put_namespace_key(&key, last.key);
 	const struct change *ns = s->ops->newest(s, buf_bytes(&key), last.rev.main);
 	buf_free(&key);
 	if (ns && s->ops->head(s, ns).deleted)
@@ -93,28 +92,28 @@ static void end_before(const struct store *s, struct restore_item *item, const s
 		item->intact_at = s->ops->head(s, c).rev.main - 1;
 }
 
-static void choose_version(struct restore_plan *plan, struct restore_item *item)
+/* Returns the item for the put or deletion of an object, with its first three fields. */
+static struct restore_item choose_version(const struct restore_plan *plan, const struct change *c)
 {
 	const struct store *s = plan->store;
-	const struct change *start = item->value ? find_termination(s, item->last) : NULL;
+	struct restore_item item = {.last = s->ops->head(s, c),
+				    .intact_at = plan->revision ? plan->revision : INT64_MAX};
 
-	end_before(s, item, start);
-	while (start && restore_precedes(s, start, item->value) && s->ops->before(s, item->value))
-		item->value = s->ops->before(s, item->value);
-	if (restore_is_terminating(s, item->value)) {
-		const struct change *first = first_terminating(s, item->value),
+	item.value = item.last.deleted ? s->ops->before(s, c) : c;
+	const struct change *start = item.value ? find_termination(s, item.last) : NULL;
+	end_before(s, &item, item.last.deleted ? c : NULL);
+	end_before(s, &item, start);
+	while (start && restore_precedes(s, start, item.value) && s->ops->before(s, item.value))
+		item.value = s->ops->before(s, item.value);
+	if (restore_is_terminating(s, item.value)) {
+		const struct change *first = first_terminating(s, item.value),
 				    *live = s->ops->before(s, first);
-		end_before(s, item, first);
-		item->terminating = !live;
-		item->value = live ? live : first;
-	} else if (start && restore_precedes(s, start, item->value)) {
-		restore_plan_warn(
-		    plan, item->last.key,
-		    "no version from before the termination of its namespace is left");
+		end_before(s, &item, first);
+		item.value = live ? live : first;
 	}
+	return item;
 }
 
-/* object may be NULL. */
 static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 {
 	struct key_path path = key_path_of(key);
@@ -125,11 +124,8 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 		return STAGE_DEFINITION;
 	if (restore_is_claim(key))
 		return STAGE_CLAIM;
-	if (bytes_is(path.resource, "serviceaccounts"))
-		return STAGE_ACCOUNT;
-	if (bytes_is(path.resource, "persistentvolumes") ||
-	    tree_is(object, "type", "kubernetes.io/service-account-token"))
-		return STAGE_REFERRER;
+	if (tree_is(object, "type", "kubernetes.io/service-account-token"))
+		return STAGE_TOKEN;
 	return path.group.n ||
 		       key_path_is_kind(
 			   &path,
@@ -137,23 +133,6 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 				 "validatingwebhookconfigurations"))
 		   ? STAGE_WORKLOAD
 		   : STAGE_DATA;
-}
-
-/* Returns the names of the policies under which a restored object could delete live data, or NULL.
- * A volume whose claim is gone is erased, although another volume may use its disk by now.  A
- * StatefulSet adopts live claims, and deletes them when it is deleted or has fewer replicas. */
-static const char *find_deleting_policies(struct bytes key, const cJSON *object)
-{
-	struct bytes resource = key_path_of(key).resource;
-	bool when_scaled = tree_is(object, CLAIM_POLICY "whenScaled", "Delete");
-
-	if (bytes_is(resource, "persistentvolumes") && !tree_is(object, RECLAIM_POLICY, "Retain"))
-		return "persistentVolumeReclaimPolicy";
-	if (!bytes_is(resource, "statefulsets"))
-		return NULL;
-	if (tree_is(object, CLAIM_POLICY "whenDeleted", "Delete"))
-		return when_scaled ? "whenDeleted and whenScaled" : "whenDeleted";
-	return when_scaled ? "whenScaled" : NULL;
 }
 
 /* The claim of an ephemeral volume is named POD-VOLUME, and its Pod accepts it only as its owner. */
@@ -165,111 +144,97 @@ static bool is_ephemeral(struct bytes key, const cJSON *claim)
 	return owner && name.n > pod.n && bytes_starts(name, pod) && name.p[pod.n] == '-';
 }
 
+static bool has_condition(const cJSON *object, const char *type)
+{
+	return tree_is(tree_find(object, "status.conditions", "type", type), "status", "True");
+}
+
 static void describe_object(struct restore_item *item, const cJSON *object)
 {
 	struct bytes key = item->last.key;
 
+	item->stage = stage_of(key, object);
 	item->identity = cJSON_CreateObject();
-	tree_set(item->identity, "apiVersion", tree_copy(object, "apiVersion"));
 	tree_set(item->identity, "uid", tree_copy(object, "metadata.uid"));
-	tree_set(item->identity, "ownerReferences", tree_copy(object, "metadata.ownerReferences"));
-	item->retained = find_deleting_policies(key, object);
-	item->detached = restore_is_claim(key) && tree_first(item->identity, "ownerReferences") &&
-			 !is_ephemeral(key, object);
+	/* A claim holds data, so it returns whatever becomes of its owners. */
+	if (!restore_is_claim(key) || is_ephemeral(key, object))
+		tree_set(item->identity, "ownerReferences",
+			 tree_copy(object, "metadata.ownerReferences"));
+	if (bytes_is(key_path_of(key).resource, "jobs") &&
+	    (has_condition(object, "Complete") || has_condition(object, "Failed")))
+		item->left_out = "this Job has finished, and would run again";
 }
 
-static bool is_custom_resource(const struct key_path *path)
-{
-	return path->group.n && !key_path_is_kind(path, BYTES("crd,apiservices"));
-}
-
-/* Returns true for the kinds that can do harm unless their value is checked.  A workload whose owner is
- * gone is deleted with the Pods that it has adopted, and a custom resource may have a removed version.
- * A deleted Namespace or CRD was last stored as terminating, and would delete its objects again. */
-static bool must_be_read(struct bytes key)
-{
-	struct key_path path = key_path_of(key);
-
-	return is_custom_resource(&path) ||
-	       key_path_is_kind(&path, BYTES("po,job,endpointslices,rs,controllerrevisions,pvc,pv,"
-					     "sts,deploy,ds,rc,ns,crd"));
-}
-
-static bool is_decoded_in_full(const struct store *s, const struct change *put)
+static void read_item(const struct store *s, struct restore_item *item)
 {
 	struct buf note = {0};
 	struct key_value kv;
 
-	if (store_read(s, put, &kv))
-		cJSON_Delete(object_decode(kv.value, 0, &note));
-	bool is_full = !note.n;
+	if (!item->value || !store_read(s, item->value, &kv)) {
+		item->value = NULL;
+		return;
+	}
+	cJSON *object = object_decode(kv.value, 0, &note);
+	if (object_head(kv.value).form == OBJECT_ENCRYPTED)
+		item->left_out =
+		    "it is encrypted; give its key in --encryption-provider-config, or "
+		    "restore a snapshot";
+	else if (!object)
+		item->left_out = "it cannot be decoded; try an earlier --rev";
+	else if (note.n)
+		item->left_out =
+		    "a manifest would lose its unknown fields; `get KEY --rev=N -o yaml` "
+		    "shows them";
+	if (object)
+		describe_object(item, object);
+	cJSON_Delete(object);
 	buf_free(&note);
-	return is_full;
 }
 
-/* Returns why the stored bytes of an object must not be restored, and cannot be edited; or NULL. */
-static const char *find_obstacle(const struct restore_plan *plan, const struct restore_item *item)
+static void warn_of_late_version(struct restore_plan *plan, const struct restore_item *item)
 {
-	if (!item->identity && must_be_read(item->last.key)) {
-		if (!item->encrypted)
-			return "it cannot be decoded, so it cannot be checked; try an earlier "
-			       "--rev";
-		if (restore_is_claim(item->last.key))
-			return "it is encrypted, so it cannot be checked; give "
-			       "--encryption-provider-config, or bind a new claim to its volume";
-		if (bytes_is(key_path_of(item->last.key).resource, "statefulsets"))
-			return "it is encrypted, so it cannot be checked; give "
-			       "--encryption-provider-config, or restore its claims first, and "
-			       "only then create it with kubectl";
-		return "it is encrypted, so it cannot be checked; give "
-		       "--encryption-provider-config, or create it again with kubectl";
-	}
-	if (plan->format == RESTORE_SCRIPT && item->encrypted &&
-	    (item->retained || item->detached || item->terminating))
-		return "it needs an edit, but is encrypted; `undelete -o yaml` restores it";
-	/* Manifests omit any such object, but the owner of a claim must learn of it in time. */
-	if (plan->format == RESTORE_MANIFESTS && restore_is_claim(item->last.key) &&
-	    !is_decoded_in_full(plan->store, item->value))
-		return "a manifest would lose its unknown fields; undelete without -o may restore "
-		       "it";
-	return NULL;
+	const struct store *s = plan->store;
+	const struct change *start = find_termination(s, item->last);
+
+	if (start && item->value && restore_precedes(s, start, item->value))
+		restore_plan_warn(
+		    plan, item->last.key,
+		    "no version from before the termination of its namespace is left");
 }
 
 void restore_plan_add(struct restore_plan *plan, const struct change *c)
 {
 	const struct store *s = plan->store;
 	struct restore_item item = {.last = s->ops->head(s, c)};
-	struct key_value kv;
+	bool wants_objects = plan->format == RESTORE_MANIFESTS;
 
 	item.value = item.last.deleted ? s->ops->before(s, c) : c;
-	item.intact_at = plan->revision ? plan->revision : INT64_MAX;
-	end_before(s, &item, item.last.deleted ? c : NULL);
-	choose_version(plan, &item);
-	item.encrypted = item.value && s->ops->fetch(s, item.value, &kv) &&
-			 object_head(kv.value).form == OBJECT_ENCRYPTED;
-	cJSON *object = restore_read_object(s, item.value);
-	if (object)
-		describe_object(&item, object);
-	item.stage = restore_is_plain(&item) ? STAGE_DATA : stage_of(item.last.key, object);
-	if (store_is_object(s, item.value))
-		item.left_out = find_obstacle(plan, &item);
-	cJSON_Delete(object);
+	if (item.value && store_is_object(s, item.value) != wants_objects) {
+		vec_push(&plan->other_keys, item.last.key);
+		return;
+	}
+	if (wants_objects) {
+		item = choose_version(plan, c);
+		read_item(s, &item);
+		warn_of_late_version(plan, &item);
+	}
 	vec_push(&plan->items, item);
 }
 
-void restore_plan_warn_of_unread(struct restore_plan *plan)
+static int by_stage_and_key(const void *a, const void *b)
 {
-	size_t unread = 0;
+	const struct restore_item *x = a, *y = b;
 
-	for (size_t i = 0; i < plan->items.n; i++)
-		unread += plan->items.v[i].encrypted && !plan->items.v[i].identity;
-	if (unread)
-		buf_printf(
-		    &plan->warnings,
-		    "WARNING: encrypted values that were not checked for a deletionTimestamp or an "
-		    "owner: %zu; to check them, give --encryption-provider-config=FILE\n",
-		    unread);
+	return x->stage != y->stage ? x->stage - y->stage : bytes_cmp(x->last.key, y->last.key);
 }
+
+void restore_plan_order(struct restore_plan *plan)
+{
+	if (plan->items.n)
+		qsort(plan->items.v, plan->items.n, sizeof *plan->items.v, by_stage_and_key);
+}
+
+/* ---- warnings ---- */
 
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text)
 {
@@ -278,116 +243,121 @@ void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *
 	buf_printf(&plan->warnings, ": %s\n", text);
 }
 
-/* ---- namespaces and CRDs ---- */
-
-/* Appends the key of the CRD of a custom resource.  Returns false for other objects. */
-static bool put_definition_key(struct buf *out, struct key_path p)
+/* Appends how to get an earlier copy of an object.  --rev cannot reach into the WAL's history. */
+static void put_way_to_copy(struct buf *out, const struct store *s, const struct restore_item *copy)
 {
-	if (!is_custom_resource(&p))
-		return false;
-	buf_printf(out, "%.*s" CRD_RESOURCE "/%.*s.%.*s", (int)p.root.n, p.root.p, (int)p.plural.n,
-		   p.plural.p, (int)p.group.n, p.group.p);
-	return true;
+	int64_t revision = copy->intact_at < s->revision ? copy->intact_at : s->revision;
+
+	revision = revision > s->compacted ? revision : s->compacted;
+	if (revision < s->ops->head(s, copy->value).rev.main ||
+	    (copy->last.deleted && revision >= copy->last.rev.main))
+		buf_puts(out, "`history KEY --patch` shows the earlier copy");
+	else
+		buf_printf(out, "--rev=%" PRId64 " selects the earlier copy", revision);
 }
 
-/* The keys of namespaces and CRDs. */
-struct containers {
-	const struct store *target;
-	struct names covered; /* those that are restored, or were checked */
-	struct names terminating;
-};
-
-static void require(struct restore_plan *plan, struct restore_item *item, struct containers *c,
-		    struct buf *key)
+void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct restore_item *item)
 {
-	size_t known = c->covered.ends.n;
-	struct bytes name = buf_bytes(key);
-	uint32_t ignored;
+	const struct store *s = plan->store;
+	const struct change *first = item->value;
+	struct buf text = {0};
 
-	if (names_add(&c->covered, name, bytes_hash(name)) == known) {
-		if (!store_has_key(c->target, name))
-			restore_plan_warn(plan, name,
-					  "restored objects need it, and it is missing: undelete "
-					  "or create it first");
-		else if (restore_is_terminating(c->target,
-						c->target->ops->newest(c->target, name, INT64_MAX)))
-			names_add(&c->terminating, name, bytes_hash(name));
-	}
-	/* A manifest is harmless, because the API server rejects it during the termination. */
-	if (plan->format == RESTORE_SCRIPT && names_find(&c->terminating, name, &ignored))
-		item->left_out = "its namespace or CRD is still terminating, and would delete it "
-				 "again; keep this file, and when that is gone, undelete from a "
-				 "new snapshot, or name one in --missing-in and give --rev";
-	buf_clear(key);
+	while (s->ops->before(s, first))
+		first = s->ops->before(s, first);
+	const struct change *deletion =
+	    s->ops->newest(s, item->last.key, s->ops->head(s, first).rev.main - 1);
+	if (!deletion || !s->ops->head(s, deletion).deleted || !s->ops->before(s, deletion))
+		return;
+	struct restore_item copy = choose_version(plan, deletion);
+	buf_puts(&text, "this copy was created after a deletion, and may be empty; ");
+	put_way_to_copy(&text, s, &copy);
+	restore_plan_warn(plan, item->last.key, text.p);
+	buf_free(&text);
+	restore_plan_warn_of_new_claim(plan, deletion);
 }
 
-void restore_plan_check(struct restore_plan *plan, const struct store *target)
+void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct change *c)
 {
-	struct containers containers = {.target = target};
-	struct buf key = {0};
+	const struct store *s = plan->store, *target = plan->target;
+	struct bytes key = s->ops->head(s, c).key;
+	struct buf text = {0};
 
-	for (size_t i = 0; i < plan->items.n; i++) {
-		struct bytes name = plan->items.v[i].last.key;
-		if (plan->items.v[i].value && !store_has_key(target, name))
-			names_add(&containers.covered, name, bytes_hash(name));
+	if (!restore_is_claim(key) || !store_has_key(target, key))
+		return;
+	struct restore_item copy = choose_version(plan, c);
+	cJSON *old = restore_read_object(s, copy.value),
+	      *live = restore_read_object(target, target->ops->newest(target, key, INT64_MAX));
+	const char *volume = tree_text(old, "spec.volumeName");
+	if (live && *volume && !tree_is(live, "spec.volumeName", volume)) {
+		buf_puts(&text, "this claim was created again, without its old volume ");
+		text_safe(&text, bytes_of(volume), false);
+		buf_puts(&text, "; ");
+		put_way_to_copy(&text, s, &copy);
+		buf_puts(&text, ", which kubectl cannot create while the new one exists");
+		restore_plan_warn(plan, key, text.p);
 	}
-	for (size_t i = 0; i < plan->items.n; i++) {
-		struct restore_item *item = &plan->items.v[i];
-		struct key_path p = key_path_of(item->last.key);
-		if (restore_is_plain(item))
-			continue;
-		/* A Namespace waits too, because it must not return before its objects. */
-		if (p.ns.n)
-			put_namespace_key(&key, item->last.key);
-		else if (item->stage == STAGE_NAMESPACE)
-			buf_put_bytes(&key, item->last.key);
-		if (key.n)
-			require(plan, item, &containers, &key);
-		if (put_definition_key(&key, p))
-			require(plan, item, &containers, &key);
-	}
-	names_free(&containers.covered);
-	names_free(&containers.terminating);
-	buf_free(&key);
+	cJSON_Delete(old);
+	cJSON_Delete(live);
+	buf_free(&text);
 }
 
-/* Returns the spec.versions of a CRD for the caller to free; NULL: it is absent or unreadable. */
-static cJSON *read_versions(const struct store *s, struct bytes key)
+static void warn_of_assumed(struct restore_plan *plan, const struct change *value)
 {
-	if (!store_has_key(s, key))
-		return NULL;
-	cJSON *definition = restore_read_object(s, s->ops->newest(s, key, INT64_MAX));
-	cJSON *versions = tree_copy(definition, "spec.versions");
-	cJSON_Delete(definition);
-	return versions;
+	const struct store *s = plan->store;
+	const struct change *earlier = s->ops->before(s, value);
+	struct buf text = {0};
+
+	buf_puts(&text, "its value is from a request in the WAL that may have failed; ");
+	if (earlier) {
+		struct change_head head = s->ops->head(s, earlier);
+		buf_puts(&text, "in that case it was ");
+		change_put_short_value(&text, s, earlier);
+		change_put_origin(&text, ", from ", &head);
+		buf_puts(&text, "; `history --patch` shows both");
+	} else {
+		buf_puts(&text, "only an older backup may have an earlier value");
+	}
+	restore_plan_warn(plan, s->ops->head(s, value).key, text.p);
+	buf_free(&text);
 }
 
-void restore_plan_check_versions(struct restore_plan *plan, const struct store *target)
+static void warn_of_rival(struct restore_plan *plan, const struct restore_item *item)
 {
-	struct names definitions = {0};
-	VEC(cJSON *) versions = {0}; /* of each of `definitions` */
-	struct buf key = {0};
+	uint64_t entry = file_store_rival_entry(plan->store, item->last.key, item->value);
+	struct buf text = {0};
 
-	for (size_t i = 0; i < plan->items.n; i++) {
-		struct restore_item *item = &plan->items.v[i];
-		const char *slash = strchr(tree_text(item->identity, "apiVersion"), '/');
-		buf_clear(&key);
-		if (!slash || !put_definition_key(&key, key_path_of(item->last.key)))
-			continue;
-		uint32_t number =
-		    names_add(&definitions, buf_bytes(&key), bytes_hash(buf_bytes(&key)));
-		if (number == versions.n)
-			vec_push(&versions, read_versions(target, buf_bytes(&key)));
-		if (versions.v[number] && !tree_find(versions.v[number], "", "name", slash + 1))
-			item->left_out =
-			    "its CRD no longer has its version, so Kubernetes could not "
-			    "list the kind; -o yaml prints it for you to convert";
+	if (!entry)
+		return;
+	buf_printf(&text,
+		   "%s put in WAL entry %" PRIu64
+		   " probably failed, but if it succeeded it holds the key's last value; "
+		   "`entry %" PRIu64 "` shows it",
+		   item->value ? "a later" : "left out: the", entry, entry);
+	restore_plan_warn(plan, item->last.key, text.p);
+	buf_free(&text);
+}
+
+void restore_plan_put_comment(struct buf *out, struct restore_plan *plan,
+			      const struct restore_item *item)
+{
+	warn_of_rival(plan, item);
+	buf_puts(out, "# ");
+	text_quote(out, item->last.key);
+	if (item->last.deleted) {
+		buf_puts(out, ", deleted at revision ");
+		change_put_revision(out, &item->last);
 	}
-	for (size_t i = 0; i < versions.n; i++)
-		cJSON_Delete(versions.v[i]);
-	vec_free(&versions);
-	names_free(&definitions);
-	buf_free(&key);
+	if (!item->value) {
+		buf_puts(out, ": its value is compacted\n");
+		return;
+	}
+	struct change_head value = plan->store->ops->head(plan->store, item->value);
+	buf_puts(out, ": the value of revision ");
+	change_put_revision(out, &value);
+	change_put_origin(out, ", from ", &value);
+	buf_putc(out, '\n');
+	if (value.assumed)
+		warn_of_assumed(plan, item->value);
 }
 
 void restore_plan_free(struct restore_plan *plan)
@@ -395,5 +365,6 @@ void restore_plan_free(struct restore_plan *plan)
 	for (size_t i = 0; i < plan->items.n; i++)
 		cJSON_Delete(plan->items.v[i].identity);
 	vec_free(&plan->items);
+	vec_free(&plan->other_keys);
 	buf_free(&plan->warnings);
 }

@@ -8,6 +8,7 @@
 #include "kube/object/key_path.h"
 #include "modes/open/commands/query.h"
 #include "modes/open/commands/restore_write.h"
+#include "shell/interpreter/spelling.h"
 
 static bool as_yaml(const struct undelete *u)
 {
@@ -126,10 +127,32 @@ static void tell_command(struct buf *message, const struct undelete *u)
 		buf_puts(message, "` rolls the object back; if it is deleted, omit --rev\n");
 		return;
 	}
-	buf_puts(message, as_yaml(u) ? "`kubectl apply -f " : "`sh ");
+	buf_puts(message, as_yaml(u) ? "`kubectl create -f " : "`sh ");
 	path_put_for_shell(message, u->path);
 	buf_printf(message, "%s` puts %zu %s%s back\n", as_yaml(u) ? "" : " --endpoints=...",
 		   u->written, as_yaml(u) ? "object" : "key", u->written == 1 ? "" : "s");
+}
+
+/* Appends a line with the command that prints manifests for the same selection. */
+static void advise_manifests(struct buf *out, const struct query *q)
+{
+	static const char *const selecting[] = {"namespace", "kind", "exclude",	  "contains",
+						"since",     "rev",  "missing-in"};
+
+	buf_puts(out, query_flag(q, "prefix").number ? "`undelete --prefix" : "`undelete");
+	for (size_t i = 0; i < sizeof selecting / sizeof *selecting; i++) {
+		struct flag_value flag = query_flag(q, selecting[i]);
+		if (!flag.set)
+			continue;
+		buf_printf(out, " --%s=", selecting[i]);
+		spelling_put_word(out, flag.text);
+	}
+	buf_puts(out, " -o yaml");
+	if (q->p.args.n) {
+		buf_puts(out, bytes_starts(q->p.args.v[0], BYTES("-")) ? " -- " : " ");
+		spelling_put_word(out, q->p.args.v[0]);
+	}
+	buf_puts(out, "` prints their manifests for `kubectl create`\n");
 }
 
 static void deliver(struct query *q, const struct undelete *u, const struct buf *text)
@@ -223,7 +246,9 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 
 	if (u->lost)
 		return "a compaction has removed the last value: open an older backup";
-	if (u->plan.items.n && !u->rev && u->selection.range.end.n)
+	if (u->plan.other_keys.n && !u->plan.items.n)
+		return "the selection has no Kubernetes object: omit -o yaml";
+	if (u->plan.items.n && !u->rev && u->selection.range.end.n && !u->exists_again)
 		return "all selected keys are left out; if others were deleted after the file was "
 		       "saved, --rev=end restores their saved values";
 	if (u->plan.items.n)
@@ -243,10 +268,12 @@ static const char *why_nothing(const struct query *q, const struct undelete *u)
 
 static void report_nothing_found(struct query *q, const struct undelete *u)
 {
+	bool is_empty = !u->plan.items.n && !u->plan.other_keys.n;
+
 	query_refuse(q, "%s", why_nothing(q, u));
-	if (!u->selection.range.end.n && !u->plan.items.n)
+	if (is_empty && !u->selection.range.end.n)
 		buf_puts(q->message, PREFIX_HINT);
-	if (!u->plan.items.n && !u->rev && u->store.compacted > 0 && u->since <= u->store.compacted)
+	if (is_empty && !u->rev && u->store.compacted > 0 && u->since <= u->store.compacted)
 		buf_printf(q->message,
 			   "\ndeletions up to revision %" PRId64
 			   " are compacted: try %san older backup",
@@ -301,6 +328,14 @@ static void write_plan(struct query *q, struct undelete *u)
 {
 	struct buf text = {0};
 
+	if (!as_yaml(u) && u->plan.other_keys.n) {
+		buf_printf(
+		    &u->plan.warnings,
+		    "WARNING: Kubernetes objects, which the script names but does not write: "
+		    "%zu; in `etcdscope open`, ",
+		    u->plan.other_keys.n);
+		advise_manifests(&u->plan.warnings, q);
+	}
 	restore_plan_order(&u->plan);
 	u->written = (as_yaml(u) ? restore_put_manifests : restore_put_script)(&text, &u->plan);
 	leased_keys_put_comments(&u->leased, &text);
@@ -330,10 +365,14 @@ static void run_undelete(struct query *q)
 	if (!u.rev)
 		file_store_warn_of_untraced(&u.store, u.selection.range, u.since, &u.plan.warnings);
 	query_warn_of_undecodable(q, &u.plan.warnings); /* the script repeats these warnings */
-	if (undelete_is_guess(&u))
+	if (!as_yaml(&u) && u.plan.other_keys.n && count_lost(&u.plan) == u.plan.items.n) {
+		query_refuse(q, "no script writes Kubernetes objects: ");
+		advise_manifests(q->message, q);
+	} else if (undelete_is_guess(&u)) {
 		ask_for_since(q, &u);
-	else
+	} else {
 		write_plan(q, &u);
+	}
 	leased_keys_free(&u.leased);
 	restore_plan_free(&u.plan);
 }
@@ -354,7 +393,7 @@ static const struct flag_row flags[] = {
     {.name = "output",
      .shorthand = 'o',
      .type = FLAG_STRING,
-     .help = "with -o yaml, print manifests for kubectl instead of a script"},
+     .help = "with -o yaml, print manifests of the Kubernetes objects instead of a script"},
     {.name = "out", .type = FLAG_STRING, .help = "write to this new file"},
 };
 
@@ -362,7 +401,7 @@ const struct reader undelete_readers[] = {
     {.own = {.name = "undelete",
 	     .usage = "undelete [key] [options]",
 	     .summary = "Prints a script or manifests that restore deleted keys",
-	     .example = "undelete -n shop --out=undelete.sh",
+	     .example = "undelete -n shop -o yaml --out=shop.yaml",
 	     FLAGS(flags)},
      .most = 1,
      .needs = NEEDS_INDEX,

@@ -52,6 +52,12 @@ static void warn_of_assumed_deletion(struct undelete *u, struct bytes key)
 	buf_free(&text);
 }
 
+static void warn_of_new_claim(struct undelete *u, const struct change *c)
+{
+	if (!u->plan.replaces && selection_has_value(&u->selection, &u->store, c))
+		restore_plan_warn_of_new_claim(&u->plan, c);
+}
+
 static void select_existing(struct undelete *u)
 {
 	const struct store *s = &u->store;
@@ -61,8 +67,10 @@ static void select_existing(struct undelete *u)
 	for (size_t i = 0; i < live.n; i++) {
 		struct bytes key = s->ops->head(s, live.v[i]).key;
 		size_t selected = u->plan.items.n;
-		if (selection_has(&u->selection, key) &&
-		    (u->target.data == s->data || !store_has_key(&u->target, key)))
+		if (!selection_has(&u->selection, key))
+			continue;
+		warn_of_new_claim(u, live.v[i]);
+		if (u->target.data == s->data || !store_has_key(&u->target, key))
 			add_if_matching(u, live.v[i]);
 		if (u->plan.items.n > selected)
 			warn_of_assumed_deletion(u, key);
@@ -131,15 +139,16 @@ static void select_deleted(struct undelete *u)
 		const struct change *c = deletions.v[i];
 		bool is_earlier = u->accident && restore_precedes(s, c, u->accident) &&
 				  (u->is_namespace || !store_is_object(s, s->ops->before(s, c)));
-		if (!file_store_may_be_last(s, c, u->now))
-			u->exists_again =
-			    u->exists_again ||
-			    (!is_earlier && store_has_key(s, s->ops->head(s, c).key) &&
-			     is_restorable(u, c));
-		else if (is_earlier)
+		bool is_last = file_store_may_be_last(s, c, u->now);
+		if (is_last && is_earlier) {
 			u->earlier += is_restorable(u, c);
-		else
+		} else if (is_last) {
 			add_if_matching(u, c);
+		} else if (!is_earlier && store_has_key(s, s->ops->head(s, c).key) &&
+			   is_restorable(u, c)) {
+			u->exists_again = true;
+			warn_of_new_claim(u, c);
+		}
 	}
 	vec_free(&deletions);
 }
@@ -151,6 +160,7 @@ void undelete_select(struct undelete *u)
 	const struct change *named = range.end.n ? NULL : s->ops->newest(s, range.key, u->now);
 
 	u->plan.store = s;
+	u->plan.target = &u->target;
 	u->plan.revision = u->rev;
 	if (u->rev)
 		select_existing(u);
@@ -158,10 +168,7 @@ void undelete_select(struct undelete *u)
 		add_if_matching(u, named);
 	else
 		select_deleted(u);
-	if (u->plan.format == RESTORE_SCRIPT)
-		restore_plan_check_versions(&u->plan, &u->target);
-	restore_plan_check(&u->plan, &u->target);
-	restore_plan_follow_owners(&u->plan, &u->target);
+	restore_plan_follow_owners(&u->plan);
 }
 
 bool undelete_is_guess(const struct undelete *u)
