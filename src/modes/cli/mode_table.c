@@ -235,7 +235,7 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	     "  etcdscope open backup.db verify        check that the backup can be restored\n"
 	     "  etcdscope open mon.db tue.db diff      list the keys that differ\n"
 	     "  etcdscope open backup.db kubectl get pods -A\n"
-	     "  etcdscope open /var/lib/etcd undelete -n shop --out=undelete.sh\n",
+	     "  etcdscope open /var/lib/etcd undelete -n shop -o yaml\n",
 	 .footer = "Exit status: 0 success, 1 an error of etcd, a wrong SHA-256 or a failed\n"
 		   "`verify`, 2 unreadable path or rejected command.\n",
 	 .options_end = OPTIONS_END_AT_COMMAND,
