@@ -18,7 +18,7 @@
 
 static bool has_work(const struct session *s)
 {
-	return player_typed(s->player) || s->has_annotations;
+	return player_has_typed(s->player) || s->has_annotations;
 }
 
 /* See OUTBOX_LEFT. */

@@ -45,7 +45,7 @@ bool session_choose_version(struct session *s, unsigned version, struct buf *err
 {
 	const char *name = etcd_release(version)->name;
 
-	if (s->host || s->loads || player_typed(s->player) || player_world(s->player)->now_ms)
+	if (s->host || s->loads || player_has_typed(s->player) || player_world(s->player)->now_ms)
 		return false;
 	s->chosen_version = version;
 	journal_setting(s->journal, JOURNAL_START_VERSION, name, err);

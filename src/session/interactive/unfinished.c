@@ -147,7 +147,7 @@ void session_keep_unfinished(struct session *s)
 	} else if (player_has_solved(s->player) || (!a->nlines && a->edits)) {
 		if (may_replace(s, path.p, buf_bytes(&kept)))
 			unlink(path.p);
-	} else if (a->nlines && player_typed(s->player)) {
+	} else if (a->nlines && player_has_typed(s->player)) {
 		write_changes(s, directory.p, path.p, buf_bytes(&kept));
 	}
 	buf_free(&directory);

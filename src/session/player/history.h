@@ -43,6 +43,8 @@ struct input {
 	struct player_mark mark;   /* before it */
 	struct member_roles roles; /* likewise */
 	uint32_t nparts;
+	/* Of a command that is done.  No counter of the marks falls between commands of one epoch. */
+	uint32_t epoch;
 	struct text_size recorded_size; /* see player_recorded_size */
 };
 

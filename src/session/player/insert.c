@@ -253,6 +253,7 @@ enum shell_result player_insert(struct player *p, const struct command_line *l, 
 	p->rewrites +=
 	    in->free_play || (p->at.input && input_quits(p->b->inputs.v[p->at.input - 1]));
 	if (in->typed) {
+		p->has_had_typed = true;
 		in->stop_at = p->stop_typed;
 		p->stop_typed = UINT64_MAX;
 	}

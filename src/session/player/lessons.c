@@ -24,7 +24,7 @@ static enum shell_result insert_stored(struct player *p, const struct command_li
 		return result;
 	struct input *in = input_new(ITEM_COMMAND, l->text, inputs + 1);
 
-	in->typed = true;
+	in->typed = p->has_had_typed = true;
 	p->left_inside = false;
 	branch_insert(p->b, inputs, in, !p->b->script);
 	player_run_to(p, player_end(p));
@@ -116,6 +116,7 @@ void player_resume_free_play(struct player *p)
 
 	b->script = false;
 	b->starts.n = 0;
+	p->has_had_typed = true;
 	for (size_t i = 0; i < b->inputs.n; i++) {
 		struct input *in = b->inputs.v[i];
 

@@ -411,6 +411,18 @@ size_t player_typed(const struct player *p)
 	return n;
 }
 
+bool player_has_typed(const struct player *p)
+{
+	for (size_t i = p->has_had_typed ? p->branches.n : 0; i-- > 0;) {
+		const struct branch *b = p->branches.v[i];
+
+		for (size_t k = b->inputs.n; k > b->from_input; k--)
+			if (b->inputs.v[k - 1]->typed)
+				return true;
+	}
+	return false;
+}
+
 /* "; left main in step 2, after `put a 1`" */
 static void describe_origin(const struct player *p, const struct branch *b, struct buf *out)
 {

@@ -15,7 +15,7 @@ struct origin_query {
 #define NO_INPUT SIZE_MAX
 
 /* Returns the input below `end` that raised the counter to the value; NO_INPUT if none or several
- * did.  `end` is at most player_inputs_begun.  The time grows with the distance from `end`. */
+ * did.  `end` is at most player_inputs_begun.  It is a binary search in each epoch (history.h). */
 size_t player_find_origin(const struct player *p, struct origin_query query, size_t end);
 /* Returns the number of the step that has input i; 0 for the set-up. */
 size_t player_step_of_input(const struct player *p, size_t i);

@@ -199,6 +199,8 @@ size_t player_commands(const struct player *p);
 size_t player_branch_typed(const struct player *p, size_t i);
 /* The same of all branches. */
 size_t player_typed(const struct player *p);
+/* Returns whether player_typed is above 0, usually in constant time. */
+bool player_has_typed(const struct player *p);
 /* Returns true if player_annotate has added a line to branch i since it left its parent. */
 bool player_branch_is_annotated(const struct player *p, size_t i);
 /* The typed commands of the present branch, including those that it shares with its parent. */

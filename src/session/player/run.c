@@ -182,13 +182,30 @@ static void keep_output(struct input *in, struct output out)
 	in->nparts = (uint32_t)out.nparts;
 }
 
+/* Returns the epoch of command i, given those of the commands before it. */
+static uint32_t epoch_of(const struct branch *b, size_t i)
+{
+	const struct input *in = b->inputs.v[i];
+
+	while (i-- > 0) {
+		const struct input *previous = b->inputs.v[i];
+
+		if (previous->kind == ITEM_COMMAND)
+			return previous->epoch +
+			       (in->new_world || in->mark.rev < previous->mark.rev);
+	}
+	return 0;
+}
+
 static void finish_input(struct player *p)
 {
 	struct input *in = p->b->inputs.v[p->at.input];
 
 	if (!in->done) {
-		if (in->kind == ITEM_COMMAND)
+		if (in->kind == ITEM_COMMAND) {
+			in->epoch = epoch_of(p->b, p->at.input);
 			player_note_result(p, in);
+		}
 		in->done = true;
 		in->events = p->at.event;
 		in->next_number = p->stage.sh->w->next_number;

@@ -110,6 +110,7 @@ struct player {
 	struct player_failures failures;
 	struct player_whatif whatif;
 	bool begins_script_line;
+	bool has_had_typed;	/* false: no input is typed, so none need be inspected */
 	struct player *replica; /* owned; NULL until a script pictures itself (replica.h) */
 	size_t replica_inputs;	/* that it has repeated; 0 after a jump */
 };

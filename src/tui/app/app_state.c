@@ -163,7 +163,7 @@ void app_show_theme(struct app *a)
 
 bool app_is_unused(const struct app *a)
 {
-	return player_steps(a->p) == 0 && player_typed(a->p) == 0 && !player_exercise(a->p) &&
+	return player_steps(a->p) == 0 && !player_has_typed(a->p) && !player_exercise(a->p) &&
 	       !player_has_left_exercise(a->p);
 }
 

@@ -57,7 +57,7 @@ static bool names_version(const struct scene *s, int columns)
 	if (s->w->cfg.etcd_version != ETCD_OLDEST && columns >= (player_steps(s->p) ? 120 : 80))
 		return true;
 	return s->v->live && !s->v->clients && s->l.columns >= COLUMNS_STANDARD &&
-	       player_typed(s->p);
+	       player_has_typed(s->p);
 }
 
 /* Settings appear only while they differ from their defaults. */

@@ -321,7 +321,7 @@ bool session_begin_recording(struct session *s, const char *path, struct buf *er
 bool session_copy_recording(struct session *s, struct buf *err)
 {
 	const char *path = session_recording(s);
-	bool has_typed = player_typed(s->player) || s->has_annotations;
+	bool has_typed = player_has_typed(s->player) || s->has_annotations;
 	struct buf text = {0};
 
 	if (!path || s->restoring || !s->keeps_work || !has_typed || session_is_authored(s, path))
