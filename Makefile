@@ -53,7 +53,8 @@ is_clang := $(shell $(CC) --version 2>/dev/null | grep -c clang)
 # -Wnull-dereference is left out: with -O2 it warns of look-ups that cannot fail, depending on what was inlined.
 warnings = -Wall -Wextra -Wshadow -Wconversion -Wsign-conversion -Wformat=2 -Wstrict-prototypes \
 	-Wmissing-prototypes -Wcast-qual -Wwrite-strings -Wundef -Wvla -Wpointer-arith
-warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op
+warnings_gcc = -Wduplicated-cond -Wduplicated-branches -Wlogical-op -Wuse-after-free=3 \
+	-Wflex-array-member-not-at-end -Wstrict-flex-arrays -fstrict-flex-arrays=3
 
 # The first start should be quick, so its build is not optimised and has only the warnings of -Wall.
 # -fno-builtin would save a little time, but it disables the checks of printf's arguments.
@@ -176,7 +177,7 @@ help:
 #: make                    build build/etcdscope (V=1 shows the commands)
 #: make run [DEMO=N]       install missing libraries, build quickly and start
 #: make INSTALL_DEPS=no    with run or check: install and download nothing
-#: make fast               build the profile-guided build/fast/etcdscope
+#: make fast               build the profile-guided, hardened build/fast/etcdscope
 #: make install uninstall  take DESTDIR= PREFIX= bindir= mandir= datadir= FAST=
 #: make install-strip      install without debug information
 #: make package [WEB=no]   package `make fast` for Debian; WEB=no omits the page

@@ -23,7 +23,7 @@ jobs:
       CC: gcc
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$PWD"
       - run: make run
       - run: make check
@@ -36,7 +36,7 @@ jobs:
     timeout-minutes: 45
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make clang-22
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$PWD"
       - run: make run
       - run: make check
@@ -47,8 +47,8 @@ jobs:
       CC: gcc-16
     timeout-minutes: 45
     steps:
-      - run: brew install gcc
-      - uses: actions/checkout@v6
+      - run: brew install gcc@16
+      - uses: actions/checkout@v7
       - run: make run
       - run: make check
 
@@ -62,10 +62,10 @@ jobs:
     timeout-minutes: 60
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make clang-22 libclang-rt-22-dev llvm-22
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the package's change log
       - run: git config --global --add safe.directory "$PWD"

@@ -1,4 +1,4 @@
-# `make fast`: the program optimised as a whole (-flto) and for what it does most (a profile).
+# `make fast`: the program optimised as a whole (-flto) and for what it does most (a profile), and hardened.
 #
 # One folder is built twice: first with counters, which a short run of the benchmark and the demos fills, then with
 # what they counted.  Code that the run does not reach is optimised as usual.  clang needs llvm-profdata for that.
@@ -14,15 +14,22 @@ fast_flags = -flto -fprofile-use=$(profile) -Wno-profile-instr-unprofiled -Wno-b
 endif
 # gcc clears a small struct with `rep stos`, which takes long to start; a put has some forty of them.
 fast_flags += $(shell $(CC) -mstringop-strategy=libcall -E -x c /dev/null >/dev/null 2>&1 && echo -mstringop-strategy=libcall)
-make_fast = $(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(fast_flags))
-fast_is_current = $(shell [ -e $(fast)/.built ] && [ -z "$$(find src demos $(B)/.flags -newer $(fast)/.built)" ] && echo yes)
+
+# This build is shipped, and it parses foreign files and listens on sockets.  clang lacks -fhardened, and GCC has it only on Linux.
+clang_hardening = -D_FORTIFY_SOURCE=3 -ftrivial-auto-var-init=zero -fstack-protector-strong -fstack-clash-protection \
+	$(if $(filter x86_64,$(shell uname -m)),-fcf-protection) -fPIE -pie -Wl,-z,relro,-z,now -Wno-unused-command-line-argument
+HARDENING ?= $(if $(filter Linux,$(shell uname -s)),$(if $(filter 0,$(is_clang)),-fhardened,$(clang_hardening)))
+$(call remember,hardening,$(call quoted,$(HARDENING)))
+
+make_fast = $(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(HARDENING) $(fast_flags))
+fast_is_current = $(shell [ -e $(fast)/.built ] && [ -z "$$(find src demos $(B)/.flags $(B)/.hardening -newer $(fast)/.built)" ] && echo yes)
 # Without tests/ the demos alone train it.
 trainer = $(if $(bench),$(fast)/etcdscope-bench)
 
-$(fast)/.trained: $(src) $(main) $(headers) $(bench) $(demos) $(B)/.flags
+$(fast)/.trained: $(src) $(main) $(headers) $(bench) $(demos) $(B)/.flags $(B)/.hardening
 	$(Q)$(if $(filter 0,$(is_clang)),,command -v $(PROFDATA) >/dev/null || \
 		{ echo 'make fast needs llvm-profdata with clang (Debian: llvm); FAST=no installs the plain build' >&2; exit 1; })
-	+$(Q)$(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) -fprofile-generate=$(profile)) $(fast)/etcdscope $(trainer)
+	+$(Q)$(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(HARDENING) -fprofile-generate=$(profile)) $(fast)/etcdscope $(trainer)
 	$(call say,TRAIN,$(fast))
 	$(Q)rm -rf '$(profile)'
 	$(Q)$(if $(trainer),$(trainer) train >/dev/null)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Prints src/base/width_table.h from the Unicode tables of this Python; clang-format lays it out.
 
-usage: src/tools/generate/width-table.py | clang-format --assume-filename=width_table.h >src/base/width_table.h
+usage: src/tools/generate/width-table.py | clang-format-22 --assume-filename=width_table.h >src/base/width_table.h
 """
 import unicodedata
 

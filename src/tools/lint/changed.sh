@@ -2,14 +2,14 @@
 # Prints the C files that clang-tidy must analyse, given that all files of COMMIT have passed: changed.sh COMMIT OBJECT-DIRECTORY FILE...
 #
 # These are the new and changed files, and for each new or changed header at least one file that includes it.  The compiler's .d files
-# name the headers; a C file that has none is printed.  All files are printed if the settings in .clang-tidy have changed, or if git
+# name the headers; a C file that has none is printed.  All files are printed if the settings in a .clang-tidy have changed, or if git
 # does not know COMMIT.
 set -u
 commit=$1 objects=$2
 shift 2
 
 if ! changed=$({ git diff --name-only --relative "$commit" -- && git ls-files --others --exclude-standard; } 2>/dev/null) ||
-	[ "$(git show "$commit:./.clang-tidy" | grep -v '^#')" != "$(grep -v '^#' .clang-tidy)" ]; then
+	! git diff --quiet -I '^#' "$commit" -- '*.clang-tidy'; then
 	printf '%s\n' "$@"
 	exit
 fi

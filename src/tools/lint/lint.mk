@@ -12,7 +12,7 @@ unlinked_c := $(wildcard src/modes/*/absent.c) $(if $(filter Linux,$(shell uname
 linted_c = $(all_c) $(fuzzers) $(filter-out $(all_c),$(unlinked_c))
 all_sources = $(linted_c) $(headers) $(wildcard tests/*/*.h tests/*/*/*.h)
 format:
-	$(Q)clang-format -i $(all_sources)
+	$(Q)clang-format-22 -i $(all_sources)
 
 layers: $(call obj,$(main) $(src))
 	@sh src/tools/lint/layers.sh $^
@@ -22,17 +22,17 @@ check-headers:
 		$(compile) -Werror -fsyntax-only -x c - || { echo "$$h does not compile alone"; exit 1; }; done
 
 # clang's warnings and clang-tidy, on every file there is, tests too.  A file that is clean is remembered in $(B)/tidy until it, a header
-# of it or .clang-tidy changes.  The analyser gives up on a function after so many states, a tenth of what it would do by itself: so it needs
+# of it or a .clang-tidy changes.  The analyser gives up on a function after so many states, a tenth of what it would do by itself: so it needs
 # a second a file, not ten.  `make lint TIDY_STATES=225000` lets it look as long as it likes.
 TIDY_STATES ?= 20000
 $(call remember,tidy,$(TIDY_STATES))
 # `make lint TIDY_SINCE=COMMIT` analyses only the code that has changed since then: see changed.sh.
 changed_c = $(shell src/tools/lint/changed.sh $(TIDY_SINCE) $(B)/obj $(linted_c) || echo $(linted_c))
 tidy = $(patsubst %.c,$(B)/tidy/%.clean,$(if $(TIDY_SINCE),$(changed_c),$(linted_c)))
-$(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy $(B)/.tidy
+$(B)/tidy/%.clean: $(B)/obj/%.o .clang-tidy tests/.clang-tidy $(B)/.tidy
 	$(call say,TIDY,$*.c)
 	$(Q)mkdir -p $(@D)
-	$(Q)clang-tidy-22 --quiet --config-file=.clang-tidy $*.c -- $(es_cppflags) $(test_cppflags) -std=c23 $(warnings) \
+	$(Q)clang-tidy-22 --quiet $*.c -- $(es_cppflags) $(test_cppflags) -std=c23 $(warnings) \
 		$(addprefix -Xclang ,-analyzer-config max-nodes=$(TIDY_STATES)) >$@.out 2>&1 || { cat $@.out; exit 1; }
 	$(Q)touch $@
 
@@ -46,9 +46,8 @@ $(B)/macos/checked: $(call obj,$(for_macos))
 circles: $(call obj,$(src))
 	@sh src/tools/lint/circles.sh $^
 
-# Each release of clang-format breaks some lines otherwise.
-check_format = if clang-format --version | grep -q ' 14\.'; then clang-format --dry-run -Werror $(1) </dev/null; \
-	else echo 'the format is not checked: that needs clang-format 14'; fi
+# src/.clang-format-ignore lists the files that are exempt.
+check_format = clang-format-22 --dry-run -Werror $(1) </dev/null
 formatted:
 	$(Q)$(call check_format,$(all_sources))
 

@@ -12,6 +12,8 @@ needed=$(readelf -d "$program" | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | grep -
 [ -z "$needed" ] || { echo "$program needs $needed" >&2 && exit 1; }
 glibc=$(readelf -V "$program" | sed -n 's/.*Name: GLIBC_\(2\.[0-9]*\).*/\1/p' | sort -V | tail -n 1)
 [ "${glibc#2.}" -le 34 ] || { echo "$program needs glibc $glibc, and src/tools/README.md promises 2.34" >&2 && exit 1; }
+readelf -d "$program" | grep -q NOW && [ "$(readelf -W --dyn-syms "$program" | grep -cE '__(stack_chk_fail|memcpy_chk)')" = 2 ] ||
+	{ echo "$program is not hardened" >&2 && exit 1; }
 
 owner() { dpkg -S "$(realpath "$1")" | cut -d : -f 1; }
 

@@ -121,6 +121,16 @@ is 'status of the installation' $status 0
 has "$work/out" "installing with apt-get: gcc libc6-dev $required"
 is 'updates' "$(grep -c update "$work/calls")" 1
 
+# As on Debian 13, libllhttp-dev exists, but apt knows that only after its first update.
+stand_in apt-cache '[ ! -e "$work/updated" ] || echo "Package: $2"'
+stand_in pkg-config '[ "$1" = --exists ] && grep -q libllhttp-dev "$work/installed"'
+: >"$work/installed"
+rm "$work/updated"
+(cd "$work" && ln -s "$ROOT/src" . && deps run && rm src)
+[ -e /usr/share/llhttp/llhttp.c ] || has "$work/installed" libllhttp-dev
+lacks "$work/out" unpacking
+rm "$machine/apt-cache" "$machine/pkg-config"
+
 # Another program holds a lock of apt until the script has slept for long enough.
 mv "$machine/apt-get" "$machine/idle-apt-get"
 stand_in sleep 'echo $(($(cat "$work/slept") + $1)) >"$work/slept"'

@@ -3,6 +3,7 @@
 command -v clang-tidy-22 >/dev/null || { echo 'clang-tidy-22 is not installed' && exit 77; }
 run_make() { ${MAKE:-make} B="$work/build" SERVE=no "$@" >"$work/out" 2>&1; }
 
+cp .clang-tidy "$work"
 printf 'int main(void)\n{\n\treturn 0;\n}\n' >"$work/clean.c"
 printf 'int main(void)\n{\n\tint idle;\n\treturn 0;\n}\n' >"$work/warns.c"
 run_make lint-files to_analyse="$work/clean.c" || complain "a clean file fails: $(cat "$work/out")"
