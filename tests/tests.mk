@@ -52,7 +52,7 @@ test_start = $(call obj,tests/suite/main.c tests/unit/register.c)
 objects_in = $(call obj,$(sort $(wildcard tests/$(1)/*.c)))
 $(B)/tests/unit/suites: $(call objects_in,unit)
 $(B)/tests/unit/demos/suites: $(call objects_in,unit/demos)
-$(B)/tests/e2e/ui/suites: $(call objects_in,e2e/ui)
+$(B)/tests/e2e/ui/suites: $(call objects_in,e2e/ui) $(call obj,tests/unit/random_commands.c)
 $(B)/tests/e2e/ui/suites: suite_ldlibs = $(vterm_ldlibs) -lutil
 $(B)/tests/%/suites: $(test_start) $(archive)
 	$(call link,$(test_ldlibs) $(suite_ldlibs))

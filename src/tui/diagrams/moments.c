@@ -146,6 +146,19 @@ static void cover_first_half(struct moment_reader *a)
 		a->m->list.v[before - 1].covered = true;
 }
 
+/* Raft takes the commit index from a MsgApp at once, but the entries reach the trace with the next Ready. */
+static void mark_commit_before_append(struct moment_reader *a)
+{
+	size_t before = a->first_half[a->r->member];
+
+	if (!before)
+		return;
+	struct moment *m = &a->m->list.v[before - 1];
+
+	m->precedes_append = trace_get(a->trace, m->record)->kind == TRACE_COMMIT && !m->commits &&
+			     m->last_entry >= a->r->entries.first;
+}
+
 static uint64_t log_index(const struct trace_record *r)
 {
 	if (r->kind == TRACE_APPEND)
@@ -271,6 +284,8 @@ static void read_record(struct moment_reader *a)
 		moments_read_arrival(a);
 		return;
 	case TRACE_APPEND:
+		mark_commit_before_append(a);
+		[[fallthrough]];
 	case TRACE_COMMIT:
 		read_log(a);
 		a->first_half[a->r->member] = a->m->list.n;

@@ -50,7 +50,10 @@ struct moment {
 	bool rejects;	/* a negative response, or an error */
 	bool elects;	/* a granted vote */
 	bool request;	/* a client's request */
+	bool reply;	/* the response to one */
 	bool commits;	/* the leader's commit */
+	bool is_ack;	/* a response to a MsgApp or a heartbeat */
+	bool precedes_append;	/* a follower's commit of an entry that it appends next */
 	uint8_t from, to;	/* lanes: 0 the clients, 1..9 members; a word has one lane */
 	bool lost;		/* a message that never arrives */
 	bool hits_wall;		/* it is lost because its link is cut */

@@ -100,7 +100,10 @@ void moments_read_reply(struct moment_reader *a)
 		snprintf(text, sizeof text, "deleted %lld", (long long)p->del.deleted);
 	else
 		snprintf(text, sizeof text, "%s", reply_name(p));
-	add_client(a, true, text)->rejects = p && p->error;
+	struct moment *m = add_client(a, true, text);
+
+	m->reply = true;
+	m->rejects = p && p->error;
 }
 
 void moments_read_event(struct moment_reader *a)

@@ -150,6 +150,7 @@ void moments_read_send(struct moment_reader *a)
 		else
 			put_message_text(m, &r->msg);
 		m->minor = is_minor(a, &r->msg, is_probe);
+		m->is_ack = r->msg.type == MSG_APP_RESP || r->msg.type == MSG_HEARTBEAT_RESP;
 		m->rejects = r->msg.reject;
 		m->elects = r->msg.type == MSG_VOTE_RESP && !r->msg.reject;
 		m->routine = is_routine(&r->msg);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/die.h"
 #include "tui/diagrams/highlight.h"
 #include "tui/diagrams/sequence_rank.h"
 
@@ -16,21 +17,27 @@ enum {
 };
 
 enum detail {
-	DETAIL_ALL,	   /* of the current step; earlier ones never have their minor moments */
-	DETAIL_NO_MINOR,   /* no commit notices, no acks beyond the quorum, no follower's apply */
-	DETAIL_NO_ROUTINE, /* nor pre-votes, heartbeats beside an election, or most disk writes */
+	DETAIL_ALL,	    /* of the current step; earlier ones never have their minor moments */
+	DETAIL_NO_LATE_ACK, /* no acks beyond the quorum */
+	DETAIL_NO_MINOR,    /* nor commit notices, nor a follower's apply */
+	DETAIL_NO_ROUTINE,  /* nor pre-votes, heartbeats beside an election, or most disk writes */
 };
 
 struct placer {
 	struct sequence *q;
 	enum detail detail;
 	bool has_headings, has_election;
-	enum moment_rank *ranks;     /* by moment */
-	uint64_t step_record;	     /* of the current step */
-	const struct moment *last;   /* placed */
-	int floor;		     /* no later moment goes above this row */
-	int lane_row[LANES_MAX];     /* where the last thing happened on each line */
-	size_t open_word[LANES_MAX]; /* 1 + the item that the next word may continue; 0: none */
+	enum moment_rank *ranks;	/* by moment */
+	uint64_t step_record;		/* of the current step */
+	const struct moment *last;	/* placed or waiting */
+	int floor;			/* no later moment goes above this row */
+	int lane_row[LANES_MAX];	/* where the last thing happened on each line */
+	int below_word[LANES_MAX];	/* the row after each line's last word */
+	size_t open_word[LANES_MAX];	/* 1 + the item that the next word may continue; 0: none */
+	size_t now;			/* the first moment that has not been read */
+	size_t next_on_line[LANES_MAX]; /* caches next_on_line() */
+	VEC(size_t) waiting;		/* Raft messages that have no row yet, the oldest first */
+	int *row_of;			/* by moment; 0 until it is placed */
 };
 
 static const struct moment *moment_of(const struct sequence *q, const struct sequence_item *item)
@@ -51,15 +58,24 @@ static bool is_left_out(const struct placer *p, size_t i)
 	enum { JOINED_PITCH = sizeof " append 2, fsync " };
 	const struct moment *m = &p->q->m.list.v[i];
 
+	if (i < p->q->first || m->from > p->q->members || m->to > p->q->members ||
+	    m->precedes_append)
+		return true;
 	if (p->ranks[i] >= RANK_FAILED_REQUEST)
 		return false;
 	if (m->covered && !m->commits &&
 	    (p->q->pitch < JOINED_PITCH || p->detail == DETAIL_NO_ROUTINE))
 		return true;
-	if (moment_is_in_flight(m) ||
-	    (p->detail == DETAIL_ALL && is_current(p->q, m, p->step_record)))
+	enum detail least = m->is_ack ? DETAIL_ALL : DETAIL_NO_LATE_ACK;
+
+	if (moment_is_in_flight(m) || (p->detail <= least && is_current(p->q, m, p->step_record)))
 		return false;
 	return m->minor || (p->detail == DETAIL_NO_ROUTINE && m->routine && p->has_election);
+}
+
+static bool is_raft_message(const struct moment *m)
+{
+	return m->kind == MOMENT_MESSAGE && m->from && m->to;
 }
 
 /* --- rows */
@@ -91,17 +107,19 @@ static void add_item(struct placer *p, struct sequence_item item, unsigned gaps)
 	row->gaps |= gaps;
 	row->rank = max_int(row->rank, (int)p->ranks[item.moment]);
 	row->has_loss = row->has_loss || m->lost;
-	p->lane_row[m->from] = item.row;
+	p->lane_row[m->from] = max_int(p->lane_row[m->from], item.row);
+	if (m->kind == MOMENT_WORD)
+		p->below_word[m->from] = item.row + 1;
+	p->row_of[item.moment] = item.row;
 	vec_push(&p->q->items, item);
 }
 
-/* A new time starts below all earlier rows.  So does a new step, unless it continues Raft's work. */
+/* A new time starts below all earlier rows.  So does a new step, unless it continues a request. */
 static void advance_floor(struct placer *p, const struct moment *m)
 {
 	const struct moment *last = p->last;
 	bool new_step = !last || last->step != m->step;
-	bool continues =
-	    !p->has_headings && (m->stores || (m->kind == MOMENT_MESSAGE && m->from && m->to));
+	bool continues = !p->has_headings && (m->stores || m->reply || is_raft_message(m));
 	bool begins_current = last && last->record < p->step_record && m->record >= p->step_record;
 
 	if (!last || last->ms != m->ms || m->kind == MOMENT_WALL ||
@@ -202,6 +220,14 @@ static bool is_same_broadcast(const struct moment *a, const struct moment *b)
 	       strcmp(a->text, b->text) == 0;
 }
 
+/* The highest row in which the message can end. */
+static int first_row_at_receiver(const struct placer *p, const struct moment *m)
+{
+	int row = max_int(p->floor, p->lane_row[m->to]);
+
+	return m->to && !m->lost ? max_int(row, p->below_word[m->to]) : row;
+}
+
 /* Adds the message to the row of the broadcast that was placed last, if it belongs to that. */
 static bool join_broadcast(struct placer *p, size_t i)
 {
@@ -224,7 +250,9 @@ static bool join_broadcast(struct placer *p, size_t i)
 		if (other->has_label && (moment_of(q, other)->to > m->from) == (m->to > m->from))
 			labelled = other;
 	}
-	if (!own || item.row < p->floor || !is_free(p, item.row, gaps_of(m) & ~own))
+	int first_row = m->lost ? p->floor : first_row_at_receiver(p, m);
+
+	if (!own || item.row < first_row || !is_free(p, item.row, gaps_of(m) & ~own))
 		return false;
 	if (labelled) {
 		item.has_label = moment_of(q, labelled)->lost && !m->lost;
@@ -234,77 +262,154 @@ static bool join_broadcast(struct placer *p, size_t i)
 	return true;
 }
 
-/* The gaps that message i and the rest of its broadcast cross. */
-static unsigned gaps_of_broadcast(const struct sequence *q, size_t i)
+/* Returns the index after the last message of the broadcast that continues with message i. */
+static size_t end_of_broadcast(const struct sequence *q, size_t i)
 {
-	const struct moment *m = &q->m.list.v[i];
-	unsigned gaps = gaps_of(m);
+	size_t end = i + 1;
 
-	for (size_t k = i + 1; k < q->m.list.n; k++) {
+	for (size_t k = end; k < q->m.list.n; k++) {
 		const struct moment *next = &q->m.list.v[k];
-		bool belongs =
-		    next->kind == MOMENT_ARRIVAL ? next->lost : is_same_broadcast(next, m);
 
-		if (!belongs)
+		if (is_same_broadcast(next, &q->m.list.v[i]))
+			end = k + 1;
+		else if (next->kind != MOMENT_ARRIVAL || !next->lost)
 			break;
-		gaps |= gaps_of(next);
 	}
-	return gaps;
+	return end;
 }
 
+/* It takes a row that also suits the rest of its broadcast. */
 static void place_message(struct placer *p, size_t i)
 {
 	const struct moment *m = &p->q->m.list.v[i];
-	int row = max_int(p->floor, max_int(p->lane_row[m->from], p->lane_row[m->to]));
+	const struct moment *end = p->q->m.list.v + end_of_broadcast(p->q, i);
+	int row = m->request ? (int)p->q->rows.n : p->lane_row[m->from];
+	unsigned gaps = 0;
 
 	if (join_broadcast(p, i))
 		return;
-	if (m->request)
-		row = max_int(row, (int)p->q->rows.n);
-	while (!is_free(p, row, gaps_of_broadcast(p->q, i)))
+	for (const struct moment *copy = m; copy < end; copy++) {
+		gaps |= gaps_of(copy);
+		if (copy == m || (copy->kind == MOMENT_MESSAGE && !copy->lost))
+			row = max_int(row, first_row_at_receiver(p, copy));
+	}
+	while (!is_free(p, row, gaps))
 		row++;
 	add_item(p, (struct sequence_item){.moment = i, .row = row, .has_label = true}, gaps_of(m));
-	if (m->other == i) { /* it is to or from a client, and arrives at once */
-		p->lane_row[m->to] = row;
-		p->open_word[m->to] = 0;
+}
+
+/* --- the order on a member's line */
+
+/* Whether the moment is drawn on that member's line, other than as the tail of a Raft message. */
+static bool is_on_line(const struct placer *p, size_t i, unsigned member)
+{
+	const struct moment *m = &p->q->m.list.v[i];
+
+	if (m->kind == MOMENT_ARRIVAL)
+		return m->to == member && !m->lost && !is_left_out(p, m->other);
+	return (m->from == member || m->to == member) && !is_raft_message(m) && !is_left_out(p, i);
+}
+
+/* Returns the next such moment, or the number of moments if there is none. */
+static size_t next_on_line(struct placer *p, unsigned member)
+{
+	size_t *next = &p->next_on_line[member];
+
+	while (*next < p->q->m.list.n && (*next < p->now || !is_on_line(p, *next, member)))
+		(*next)++;
+	return *next;
+}
+
+/* Whether something happens on the receiver's line before the message ends, and in the same instant. */
+static bool must_wait(struct placer *p, size_t i)
+{
+	const struct moment *all = p->q->m.list.v;
+
+	if (all[i].kind != MOMENT_MESSAGE)
+		return false;
+	size_t next = next_on_line(p, all[i].to);
+
+	return next < p->q->m.list.n && next < all[i].other && all[next].ms == all[i].ms;
+}
+
+static bool broadcast_must_wait(struct placer *p, size_t i)
+{
+	size_t end = end_of_broadcast(p->q, i);
+
+	while (i < end && !must_wait(p, i))
+		i++;
+	return i < end;
+}
+
+/* Places the oldest waiting messages, until one must wait longer. */
+static void place_waiting(struct placer *p)
+{
+	while (p->waiting.n && !broadcast_must_wait(p, p->waiting.v[0])) {
+		place_message(p, p->waiting.v[0]);
+		vec_remove(&p->waiting, 0);
+	}
+}
+
+/* Places the waiting messages up to `last`, if necessary ahead of older ones or of their broadcast. */
+static void place_overdue(struct placer *p, size_t last)
+{
+	for (size_t k = 0; k < p->waiting.n && p->waiting.v[k] <= last;) {
+		if (must_wait(p, p->waiting.v[k])) {
+			k++;
+			continue;
+		}
+		place_message(p, p->waiting.v[k]);
+		vec_remove(&p->waiting, k);
 	}
 }
 
 /* What the receiver does next is not above the message. */
-static void note_arrival(struct placer *p, const struct moment *arrival)
+static void note_arrival(struct placer *p, size_t message)
 {
-	const struct sequence_item *items = p->q->items.v;
+	unsigned to = p->q->m.list.v[message].to;
 
-	for (size_t k = p->q->items.n; k > 0 && items[k - 1].moment >= arrival->other; k--)
-		if (items[k - 1].moment == arrival->other && !arrival->lost) {
-			p->lane_row[arrival->to] =
-			    max_int(p->lane_row[arrival->to], items[k - 1].row);
-			p->open_word[arrival->to] = 0;
-		}
+	p->lane_row[to] = max_int(p->lane_row[to], p->row_of[message]);
+	p->open_word[to] = 0;
 }
 
+static void read_moment(struct placer *p, size_t i)
+{
+	const struct moment *m = &p->q->m.list.v[i];
+
+	if (m->kind == MOMENT_ARRIVAL) {
+		if (is_on_line(p, i, m->to)) {
+			place_overdue(p, m->other);
+			note_arrival(p, m->other);
+		}
+		return;
+	}
+	if (is_left_out(p, i))
+		return;
+	advance_floor(p, m);
+	if (m->kind == MOMENT_WALL) {
+		add_item(p, (struct sequence_item){.moment = i, .row = p->floor}, ~0U);
+	} else if (m->kind == MOMENT_WORD) {
+		place_word(p, i);
+	} else if (is_raft_message(m)) {
+		vec_push(&p->waiting, i);
+	} else { /* to or from a client: it arrives at once */
+		place_message(p, i);
+		note_arrival(p, i);
+	}
+}
+
+/* No message waits beyond its instant, so none is left at a new time or at the end. */
 static void place_moments(struct placer p)
 {
-	struct sequence *q = p.q;
-
-	q->items.n = q->rows.n = 0;
-	for (size_t i = q->first; i < q->m.list.n; i++) {
-		const struct moment *m = &q->m.list.v[i];
-
-		if (m->kind == MOMENT_ARRIVAL) {
-			note_arrival(&p, m);
-			continue;
-		}
-		if (is_left_out(&p, i) || m->from > q->members || m->to > q->members)
-			continue;
-		advance_floor(&p, m);
-		if (m->kind == MOMENT_WALL)
-			add_item(&p, (struct sequence_item){.moment = i, .row = p.floor}, ~0U);
-		else if (m->kind == MOMENT_WORD)
-			place_word(&p, i);
-		else
-			place_message(&p, i);
+	p.q->items.n = p.q->rows.n = 0;
+	p.row_of = xcalloc(p.q->m.list.n + 1, sizeof *p.row_of);
+	for (p.now = p.q->first; p.now < p.q->m.list.n;) {
+		read_moment(&p, p.now);
+		p.now++;
+		place_waiting(&p);
 	}
+	vec_free(&p.waiting);
+	free(p.row_of);
 }
 
 /* --- the rows that are shown */

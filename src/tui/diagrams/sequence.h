@@ -5,8 +5,12 @@
  *         │                 ║──── MsgApp 2 ──►┼────────────────►│ append 2, fsync
  *         │        commit 2 ║◄──── ack 2 ─────┤ append 2, fsync │
  *
- * Moments (moments.h) are placed in the order in which they happened.  Each takes the first row that
- * is not above its cause and has room for it, so independent things share a row.
+ * Each moment (moments.h) takes the first row that is not above its cause and has room for it, so
+ * independent things share a row.
+ *
+ * On a member's line, arrivals, words and replies have the order of the trace, and an arrival is below
+ * every earlier word.  Arrows are horizontal, so this has two limits: a Raft message can start lower
+ * than it was sent, and a delayed one ends in a row of the time at which it was sent.
  */
 #ifndef TUI_DIAGRAMS_SEQUENCE_H
 #define TUI_DIAGRAMS_SEQUENCE_H

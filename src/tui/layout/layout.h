@@ -35,7 +35,7 @@ enum layout_part {
 
 enum { ANY_ROWS = 1000 };
 enum { SEQUENCE_ROWS_OF_A_PUT = 5 };	    /* with the members' names */
-enum { SEQUENCE_ROWS_OF_AN_ELECTION = 10 }; /* with the names, and the gap above the logs */
+enum { SEQUENCE_ROWS_OF_AN_ELECTION = 11 }; /* with the names, and the gap above the logs */
 
 struct row_claim {
 	int least, useful, most;

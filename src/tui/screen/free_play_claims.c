@@ -12,7 +12,7 @@ enum { ROWS_FRAMED = 30 };
 enum { SMALL_TIMELINE_ROWS = 3 }; /* with the members' names */
 
 /* A put takes five rows, one that is forwarded or watched six to eight, and an election more.  The timeline
- * gains the odd rows from 33 to 39, and two of every three from 45 on. */
+ * gains the odd rows from 33 to 41, and two of every three from 45 on. */
 static int timeline_rows(int rows)
 {
 	if (rows < ROWS_FRAMED)

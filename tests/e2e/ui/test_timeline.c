@@ -86,7 +86,7 @@ static void a_probe_is_not_labelled_as_a_commit(void **state)
 
 static void spare_rows_go_to_a_gap_and_to_an_election(void **state)
 {
-	static const int sizes[][2] = {{120, 39}, {80, 39}, {120, 40}, {140, 33}, {160, 30}};
+	static const int sizes[][2] = {{120, 41}, {80, 41}, {120, 42}, {140, 33}, {160, 30}};
 	struct rig r;
 
 	(void)state;
