@@ -51,6 +51,7 @@ static const char *narration_without_title(const struct player *p)
 struct story {
 	struct buf told, question, answer;
 	bool answered; /* the question was asked before; the answer belongs to what is told */
+	const char *earlier_question; /* the one that `told` answers, if `question` is the next; or NULL */
 };
 
 static void story_free(struct story *t)
@@ -111,7 +112,7 @@ static bool has_commentary(const struct scene *s, const char *question)
 static struct story story_at_rest(const struct scene *s)
 {
 	bool answered = s->v->quiz && !s->v->asks; /* of a step of a quiz that has run */
-	const char *told = narration_without_title(s->p),
+	const char *narration = narration_without_title(s->p), *told = narration,
 		   *question = answered ? player_question(s->p) : player_next_question(s->p),
 		   *answer = answered ? player_answer(s->p) : player_next_answer(s->p);
 	struct story t = {.answered = answered};
@@ -126,6 +127,8 @@ static struct story story_at_rest(const struct scene *s)
 		told = s->v->said;
 	if (s->v->asked[0])
 		question = s->v->asked, answer = "";
+	if (told == narration && told[0] && !s->v->quiz && player_question(s->p)[0])
+		t.earlier_question = player_question(s->p);
 	if (s->v->welcome && player_steps(s->p) == 0)
 		put_welcome(&t.told, s);
 	else if (told[0])
@@ -245,6 +248,23 @@ static void draw_parts(struct canvas *c, struct rect r, const struct story *t, c
 		   more);
 }
 
+/* Draws the question that the narration answers, if there is room for all.  Returns its rows. */
+static int draw_earlier_question(struct canvas *c, struct rect r, const struct story *t)
+{
+	struct buf text = {0};
+
+	if (t->earlier_question)
+		buf_printf(&text, "? %s", t->earlier_question);
+	int rows = rows_of(c, &text, r.w);
+
+	if (rows + all_rows(c, t, r.w) > r.h)
+		rows = 0;
+	if (rows)
+		draw_block(c, (struct rect){r.x, r.y, r.w, rows}, STYLE_HINT, 0, buf_str(&text), "");
+	buf_free(&text);
+	return rows;
+}
+
 /* In full and scrolled, when the pane is open and still too small. */
 static void draw_scrolled(struct canvas *c, struct rect r, const struct story *t, size_t top)
 {
@@ -309,6 +329,12 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	}
 	if (titled && all_rows(c, &t, inside.w) + 3 < r.h && s->l.two_columns)
 		inside.y++, inside.h--;
+	if (titled) { /* `show story` has no title, and must begin with the narration */
+		int rows = draw_earlier_question(c, inside, &t);
+
+		inside.y += rows;
+		inside.h -= rows;
+	}
 	if (s->v->moving && t.answer.n) { /* the caption has the last rows */
 		int rows = min_int(rows_of(c, &t.answer, inside.w), inside.h);
 

@@ -101,7 +101,7 @@ static void the_story_asks_first(void **state)
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
-	assert_contains(buf_str(&r.picture), "\n S1 need not wait: it knows that a quorum");
+	assert_contains(buf_str(&r.picture), "\n S1 need not wait: S1 and S2 have the entry");
 	assert_contains(buf_str(&r.picture), "\n ? ");
 	assert_contains(buf_str(&r.picture), player_next_question(r.p));
 	assert_lacks(buf_str(&r.picture), player_question(r.p));
