@@ -117,6 +117,13 @@ static bool is_just_renewed(const struct scene *s, const struct lease_life *life
 	       is_new(s, lease_life_find(life, LEASE_CHANGE_KEEP_ALIVE));
 }
 
+/* Appends the text with a space at each end, or else without, or nothing if even that does not fit. */
+static void put_wire_label(struct buf *out, int columns, const char *text)
+{
+	if (!title_add(out, columns - 2, " %s ", text))
+		title_add(out, columns - 1, "%s", text);
+}
+
 /* The wire in r carries the keep-alives, and names the member of their stream. */
 static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 		      const struct lease_life *life)
@@ -132,11 +139,16 @@ static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 	put_stream(&member, s, life->stream);
 	const char *name = buf_str(&member);
 
-	if (member.n && !title_add(&label, r.w - 2, " keep-alive %s ", name) &&
-	    !title_add(&label, r.w - 2, " %s ", is_moving ? "keep-alive" : name))
-		title_add(&label, r.w - 1, "%s", name);
-	if (!member.n && is_renewed && !title_add(&label, r.w - 2, " keep-alive "))
-		title_add(&label, r.w - 1, "keep-alive");
+	bool member_is_news =
+	    member.n && (!life->stream->connection.open || has_just_moved(s, life->stream));
+	bool names_request = member.n ? is_moving || !member_is_news : is_renewed;
+
+	if (member.n)
+		title_add(&label, r.w - 2, " keep-alive %s ", name);
+	if (!label.n && names_request)
+		put_wire_label(&label, r.w, "keep-alive");
+	if (!label.n && member.n)
+		put_wire_label(&label, r.w, name);
 	int spare = r.w - 1 - canvas_width(c, buf_bytes(&label));
 
 	if (!is_moving && seconds_unrenewed(life)) {

@@ -535,8 +535,7 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 {
 	struct record_span span = timeline_span(s);
 	struct placer p = {.q = q, .step_record = span.first};
-	bool shows_renewals =
-	    s->renews || (s->is_free_play && (s->is_quiet || scene_is_stepping(s)));
+	bool shows_renewals = s->renews || s->is_quiet || (s->is_free_play && scene_is_stepping(s));
 	size_t current;
 
 	moments_of_scene(&q->m, s, span.end ? MOMENTS_LOOK_BACK : 0, !shows_renewals);

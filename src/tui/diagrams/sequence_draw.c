@@ -303,6 +303,26 @@ static void put_label(struct buf *out, const struct drawing *d, const struct mom
 								  : (arrival->ms - m->ms) / 1000));
 }
 
+static enum style label_style(const struct moment *m, const struct arrow *a)
+{
+	return a->is_highlighted ? highlight_style(m) : a->style;
+}
+
+/* Puts the label of a message that has ended at a wall behind the wall.  Returns false if it does not
+ * fit before the receiver's line. */
+static bool draw_label_behind_wall(const struct drawing *d, const struct moment *m,
+				   const struct arrow *a)
+{
+	int wall = a->end + a->direction, width = (int)strlen(m->text);
+	int x = a->direction > 0 ? wall + 1 : wall - width;
+
+	if (!m->hits_wall || !a->has_ended || width >= abs(sequence_x(d->q, m->to) - wall))
+		return false;
+	canvas_puts(d->c, x, a->y, label_style(m, a), m->text);
+	add_spot(d, (struct rect){x, a->y, width, 1}, m);
+	return true;
+}
+
 /* The label follows the head to the middle of one gap: the sender's, or the receiver's if a lost
  * message ends in between.  One that is too long for a gap is centred on the whole arrow, except on a
  * Raft message in flight, where it would cover the other heads of its broadcast. */
@@ -316,17 +336,17 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 	int start = d->q->rows.v[item->row].has_loss && !m->lost ? length - room : 0;
 	struct buf text = {0};
 
+	if ((int)strlen(m->text) > room + 1 && draw_label_behind_wall(d, m, a))
+		return;
 	put_label(&text, d, m, a->has_ended, room);
 	int width = canvas_width(d->c, buf_bytes(&text)), pad = width + 2 <= room;
 
 	width += 2 * pad;
 	int head = is_in_one_gap && !start ? a->first_head : abs(a->tip - a->from);
 	int offset = max_int(min_int(start + (room - width) / 2, head - 1 - width), 0);
-	enum style st = a->is_highlighted ? highlight_style(m) : a->style;
-
 	int x = a->direction > 0 ? a->from + 1 + offset : a->from - offset - width;
 
-	canvas_printf(d->c, x, a->y, st, pad ? " %s " : "%s", buf_str(&text));
+	canvas_printf(d->c, x, a->y, label_style(m, a), pad ? " %s " : "%s", buf_str(&text));
 	add_spot(d, (struct rect){x, a->y, width, 1}, m);
 	buf_free(&text);
 }

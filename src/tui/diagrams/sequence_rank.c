@@ -1,5 +1,7 @@
 #include "tui/diagrams/sequence_rank.h"
 
+#include <string.h>
+
 #include "base/die.h"
 #include "tui/layout/scene.h"
 
@@ -64,6 +66,26 @@ static enum moment_rank least_rank_in_free_play(const struct moment *m,
 	if (record->kind == TRACE_REPLY || (sends(record, MSG_HEARTBEAT) && !m->lost))
 		return RANK_REPLY;
 	return RANK_MINOR;
+}
+
+/* A retry that is lost like the last message on its link tells less than the request does. */
+static void lower_repeated_losses(struct ranker *r)
+{
+	const struct moment *last[LANES_MAX][LANES_MAX] = {};
+
+	for (size_t i = r->first; i < r->end; i++) {
+		const struct moment *m = &r->moments[i];
+
+		if (m->kind != MOMENT_MESSAGE || r->ranks[i] < RANK_ENTRIES)
+			continue;
+		const struct moment *before = last[m->from][m->to];
+		bool repeats =
+		    m->lost && before && before->lost && strcmp(before->text, m->text) == 0;
+
+		if (repeats && r->ranks[i] == RANK_ENTRIES)
+			r->ranks[i] = RANK_LOST_AGAIN;
+		last[m->from][m->to] = m;
+	}
 }
 
 /* A lost message that a request may have waited for. */
@@ -144,6 +166,7 @@ enum moment_rank *moments_rank(const struct moments *moments, size_t first, cons
 
 		r.ranks[i] = is_kept ? RANK_NEWEST : rank_of_kind(&r.moments[i]);
 	}
+	lower_repeated_losses(&r);
 	if (!s->is_free_play)
 		return r.ranks;
 	for (size_t i = first; i < r.end; i++)

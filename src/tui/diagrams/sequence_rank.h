@@ -15,6 +15,7 @@
 enum moment_rank {
 	RANK_MINOR,
 	RANK_STORAGE,
+	RANK_LOST_AGAIN,
 	RANK_CLIENT, /* CLIENT and WATCH show it too */
 	RANK_OTHER,
 	RANK_REPLY,

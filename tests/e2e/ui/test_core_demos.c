@@ -8,6 +8,7 @@ static void the_screen_shows_what_the_narration_names(void **state)
 		size_t step;
 		const char *parts[4];
 	} steps[] = {
+	    {1, 0, {"clients", "║", "This protocol is Raft."}},
 	    {1, 8, {"header.revision 2"}},
 	    {2, 2, {"► (3,0)"}},
 	    {3, 6, {"{×2 5 6}"}},
@@ -16,7 +17,7 @@ static void the_screen_shows_what_the_narration_names(void **state)
 	    {4, 10, {"list again√", "from 10√", "synced, seen 9"}},
 	    {6, 7, {"> kill node-a", "node-a × stopped", "node-b no renewal"}},
 	    {7, 1, {"S1 log  revision 2", "S2 log  revision 1", "S3 log  revision 1"}},
-	    {7, 7, {"×ReadIn", "S3 pre-cand"}},
+	    {7, 7, {"─ get ─", "ReadIndex", "S3 pre-cand"}},
 	    {7, 8, {"─ probe 3 ─", "─ reject ─", "─ MsgApp 3 ─"}},
 	    {8, 8, {"─ SUCCESS ─", "header.revision 3"}},
 	    {8, 12, {"─ FAILURE ─", "header.revision 3"}},
@@ -34,6 +35,51 @@ static void the_screen_shows_what_the_narration_names(void **state)
 		}
 		rig_close(&r);
 	}
+}
+
+static void a_small_screen_shows_the_point_of_a_step(void **)
+{
+	static const struct {
+		int demo;
+		size_t step;
+		const char *part;
+	} steps[] = {{6, 6, " keep-alive ─► lease 1"}, {7, 7, "ReadIndex?▒×"}};
+
+	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+		struct rig r;
+
+		rig_open_demo_at(&r, steps[i].demo, steps[i].step);
+		assert_contains(rig_draw(&r, 80, 24), steps[i].part);
+		rig_close(&r);
+	}
+}
+
+static void an_answer_keeps_its_question_where_there_is_room(void **)
+{
+	struct buf story = {0};
+	struct rig r;
+
+	rig_open_demo_at(&r, 1, 6);
+	assert_contains(rig_draw(&r, 132, 43), "? Entry 2 is committed.");
+	assert_true(rig_shows_styled(&r, "? S2's ack arrives first.", STYLE_HINT));
+	assert_lacks(rig_draw(&r, 80, 24), "S2's ack arrives first");
+	assert_true(screen_picture(r.p, "story", 132, 43, &story));
+	assert_true(bytes_starts(buf_bytes(&story), BYTES(" S1 need not wait")));
+	buf_free(&story);
+	rig_close(&r);
+}
+
+/* Demo 8 says so in this step. */
+static void committed_entries_have_the_style_of_their_term(void **)
+{
+	struct rig r;
+
+	rig_open_demo_at(&r, 8, 6);
+	assert_contains(rig_draw(&r, 80, 24), "A committed entry's colour");
+	assert_true(rig_shows_styled(&r, "2 put  ]", STYLE_TERM1));
+	assert_true(rig_shows_styled(&r, "3 empty term 2]", STYLE_TERM2));
+	assert_true(rig_shows_styled(&r, "3 put term 1", STYLE_UNCOMMITTED));
+	rig_close(&r);
 }
 
 #define RENEWED_BY_A "as A lease grant 10; as A lease keep-alive 1 &; "
@@ -99,6 +145,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_screen_shows_what_the_narration_names),
+	    cmocka_unit_test(a_small_screen_shows_the_point_of_a_step),
+	    cmocka_unit_test(an_answer_keeps_its_question_where_there_is_room),
+	    cmocka_unit_test(committed_entries_have_the_style_of_their_term),
 	    cmocka_unit_test(a_lease_is_stopped_only_if_its_own_client_has_ended),
 	    cmocka_unit_test(a_step_that_was_cut_short_is_not_narrated),
 	    cmocka_unit_test(space_is_not_offered_after_the_last_step_is_undone),

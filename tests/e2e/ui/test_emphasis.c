@@ -154,7 +154,7 @@ static void a_step_highlights_its_replication_or_election(void **state)
 static void a_stepped_command_ends_on_its_outcome_or_last_event(void **state)
 {
 	static const char *const cases[][2] = {
-	    {"kill S3; put a 1; stepping on; restart S3; wait 100ms", "fsync2,apply "},
+	    {"kill S3; put a 1; stepping on; restart S3; wait 100ms", "apply2 "},
 	    {"stepping on; get a --endpoints=S2", "reply "},
 	    {"stepping on; put a 1", "OK "}};
 	struct rig r;

@@ -412,7 +412,7 @@ static void the_store_names_the_rows_that_it_omits(void **state)
 	expect(&r, "… (2,0) (3,0)  ");
 	player_step(r.p);
 	rig_draw(&r, 80, 24);
-	expect(&r, "… ×(2,0) (6,0)");
+	expect(&r, "… (6,0) ×(2,0)");
 	rig_close(&r);
 }
 

@@ -246,7 +246,7 @@ static void background_requests_do_not_hide_a_failure(void **state)
 	     "partition S3; put a 1 --endpoints=S3",
 	     {"×forward", "5 s │ client timeout"}},
 	    {"lock m --ttl=3 &; partition S3; get a --endpoints=S3",
-	     {"─ get ─", "×ReadIn", "5 s │ client timeout"}}};
+	     {"─ get ─", "ReadIndex?▒×", "5 s │ client timeout"}}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)

@@ -323,7 +323,22 @@ static void draw_row_as_line(const struct overview *o, int x, int y, const struc
 	buf_free(&fields);
 }
 
-/* Names the rows that the table has no room for, left of its heading: "… (2,0) (3,0)". */
+/* Appends those of the rows that are not in the table and that the step has, or has not, removed. */
+static void put_omitted_rows(struct buf *out, const struct overview *o,
+			     const struct store_rows *rows, bool removed)
+{
+	for (int i = 0; i < rows->n; i++) {
+		const struct row *row = rows->v[i];
+		const struct touched_row *mark = touch_find(&o->s->touch, row);
+
+		if (!is_in_table(o, row) && removed == (mark && mark->kind == TOUCH_REMOVED))
+			buf_printf(out, " %s(%" PRId64 ",%u)", removed ? MARK_LOST : "", row->main,
+				   row_sub(row));
+	}
+}
+
+/* Names the rows that the table has no room for, left of its heading: "… (6,0) ×(2,0)".  After a ×, a
+ * kept row would look removed. */
 static void draw_omitted_rows(const struct overview *o, int columns, int y)
 {
 	uint64_t all = mvcc_row_count(store_of(o->s)) + o->s->touch.removed;
@@ -335,14 +350,8 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 		return;
 	store_rows_select(&rows, o->s, o->rows.n + columns, BYTES(""));
 	buf_puts(&text, MARK_OMITTED);
-	for (int i = 0; i < rows.n; i++) {
-		const struct touched_row *mark = touch_find(&o->s->touch, rows.v[i]);
-
-		if (!is_in_table(o, rows.v[i]))
-			buf_printf(&text, " %s(%" PRId64 ",%u)",
-				   mark && mark->kind == TOUCH_REMOVED ? MARK_LOST : "",
-				   rows.v[i]->main, row_sub(rows.v[i]));
-	}
+	put_omitted_rows(&text, o, &rows, false);
+	put_omitted_rows(&text, o, &rows, true);
 	if ((uint64_t)rows.n < all || text_columns(buf_bytes(&text)) > columns) {
 		buf_clear(&text);
 		title_add(&text, columns, MARK_OMITTED " %" PRIu64 " more", all - shown);
