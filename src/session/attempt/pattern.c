@@ -83,25 +83,46 @@ static bool equal_in_any_case(struct bytes a, struct bytes b)
 	return a.n == b.n && (!a.n || strncasecmp(a.p, b.p, a.n) == 0);
 }
 
-static bool spells(struct bytes word, struct bytes answer)
+/* Returns 3 for "three", or -1 if the word names no number. */
+static int number_named(struct bytes word)
 {
 	static const char *const names[] = {"zero", "one",   "two",   "three", "four", "five",
 					    "six",  "seven", "eight", "nine",  "ten"};
-	struct decimal number;
 
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (equal_in_any_case(answer, bytes_of(names[i])) && decimal_read(word, &number))
-			return number.value == (double)i;
+		if (equal_in_any_case(word, bytes_of(names[i])))
+			return (int)i;
+	return -1;
+}
+
+static bool spells(struct bytes word, struct bytes answer)
+{
+	struct decimal number;
+
+	if (number_named(answer) >= 0 && decimal_read(word, &number))
+		return number.value == number_named(answer);
 	return equal_in_any_case(word, answer);
 }
 
 /* The student may have ended the answer as a sentence. */
-static bool is_answer(struct bytes word, struct bytes answer)
+static struct bytes without_full_stop(struct bytes answer)
 {
 	bool is_sentence = answer.n > 1 && strchr(".!", answer.p[answer.n - 1]);
 
-	return spells(word, answer) ||
-	       (is_sentence && spells(word, (struct bytes){answer.p, answer.n - 1}));
+	return (struct bytes){answer.p, answer.n - is_sentence};
+}
+
+static bool is_answer(struct bytes word, struct bytes answer)
+{
+	return spells(word, answer) || spells(word, without_full_stop(answer));
+}
+
+bool pattern_answer_is_number(struct bytes answer)
+{
+	struct bytes word = without_full_stop(answer);
+	struct decimal number;
+
+	return number_named(word) >= 0 || decimal_read(word, &number);
 }
 
 bool pattern_is_literal(struct bytes pattern)

@@ -17,6 +17,8 @@ bool pattern_matches(struct bytes pattern, struct bytes text, struct bytes answe
 /* Returns true if the pattern matches a form of the command's spelling, as it is written or with its
  * literal words in their normal forms. */
 bool pattern_matches_command(struct bytes pattern, const struct spelling *s, struct bytes answer);
+/* Returns true if $ANSWER reads the word as a number, as it does "3", "3." and "three". */
+bool pattern_answer_is_number(struct bytes answer);
 /* Returns true if the pattern has no wildcard and no >=N, and so reads as the text that it
  * matches. */
 bool pattern_is_literal(struct bytes pattern);

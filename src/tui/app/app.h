@@ -197,6 +197,8 @@ enum pane_number app_changed_pane(const struct app *a);
 void app_follow_exercise(struct app *a);
 /* Appends the line to run for a typed one: in a prediction, a word that is no command is the answer. */
 void app_put_meant_line(const struct app *a, const char *line, struct buf *out);
+/* Returns false, with a message in err, if the line submits a word where a prediction expects a number. */
+[[nodiscard]] bool app_accepts_answer(const struct app *a, const char *line, struct buf *err);
 
 /* app_course.c */
 /* At the end of a lesson of the course, names the next lesson, or starts it if it has just been named.

@@ -152,9 +152,12 @@ static void run_line(struct app *a, const char *line)
 	size_t steps = player_steps(a->p);
 	unsigned loads = session_loads(a->session);
 	bool in_block = session_asks(a->session)[0]; /* the line may be a password */
-	enum session_result r = line ? session_exec(a->session, bytes_of(line), &out, &err)
-				     : session_end_block(a->session, &out, &err);
+	enum session_result r = SESSION_ERROR;
 
+	if (!line)
+		r = session_end_block(a->session, &out, &err);
+	else if (app_accepts_answer(a, line, &err))
+		r = session_exec(a->session, bytes_of(line), &out, &err);
 	show_result(a, line && !in_block ? line : "", r, &out, &err);
 	app_show_report(a);
 	a->has_quit_in_line = a->loop.quit;

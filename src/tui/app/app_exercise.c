@@ -1,4 +1,7 @@
 /* The prompt in an exercise, where typing is input and not a series of keys. */
+#include <string.h>
+
+#include "base/decimal.h"
 #include "session/attempt/pattern.h"
 #include "session/attempt/rows.h"
 #include "shell/interpreter/table.h"
@@ -96,4 +99,39 @@ void app_put_meant_line(const struct app *a, const char *line, struct buf *out)
 		buf_printf(out, "submit %s", line);
 	else
 		buf_puts(out, line);
+}
+
+/* Whether the first clause of the question's `#=` line is a number, as in "3. Every put ...". */
+static bool expects_number(const struct attempt *attempt)
+{
+	struct bytes rest = bytes_of(attempt->exercise->tasks.v[attempt->commands].answer);
+	struct bytes first = pattern_next_word(&rest);
+	bool ends_clause = first.n && strchr(".,:", first.p[first.n - 1]);
+	struct decimal number;
+
+	first.n -= ends_clause;
+	return (ends_clause || !rest.n) && decimal_read(first, &number);
+}
+
+bool app_accepts_answer(const struct app *a, const char *line, struct buf *err)
+{
+	const struct attempt *attempt = player_attempt(a->p);
+	struct command_line l = {0};
+
+	/* The words of a line with a variable or a second command are not known yet. */
+	if (!attempt_awaits_answer(attempt) || session_asks(a->session)[0] ||
+	    !expects_number(attempt) || strpbrk(line, "$;"))
+		return true;
+	bool is_answer =
+	    command_line_peek(&l, bytes_of(line)) && l.row == &cmd_submit && l.nargs == 1;
+	bool accepts = !is_answer || pattern_answer_is_number(l.args[0]) ||
+		       is_listed_answer(attempt->exercise, l.args[0]);
+
+	if (!accepts) {
+		buf_puts(err, "invalid answer \"");
+		pattern_put_words(err, l.args[0]);
+		buf_puts(err, "\": expected a number, or `help` or `hint`");
+	}
+	command_line_free(&l);
+	return accepts;
 }

@@ -121,15 +121,35 @@ static void a_request_for_help_is_no_answer(void **state)
 	}
 }
 
-static void undo_is_no_answer_but_back_is(void **state)
+static void a_word_is_rejected_where_the_answer_is_a_number(void **)
 {
+	static const char *const words[] = {"hlep", "skip", "idk", "submit 'S3'"};
 	struct seen *s = start_with("demo", "e1");
 
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+		press(s, words[i]);
+		press(s, "\r");
+		assert_shows(s, "expected a number");
+		assert_shows(s, "GOALS question 1 of 5");
+		assert_false(shows(s, "Every put"));
+	}
+	press(s, "Three\r");
+	assert_shows(s, "GOALS question 2 of 5");
+	press(s, "four.\r");
+	assert_shows(s, "× Not four");
+	stop(s);
+}
+
+static void undo_is_no_answer_but_back_is(void **state)
+{
+	struct seen *s = start_with("demo", "e16");
+
 	(void)state;
+	press(s, "4\r");
 	press(s, " back\r");
-	assert_shows(s, "× Not back, but 3.");
+	assert_shows(s, "× Not back, but S3.");
 	press(s, " undo\r");
-	assert_shows(s, "GOALS question 1 of 5");
+	assert_shows(s, "GOALS question 2 of 4");
 	stop(s);
 }
 
@@ -294,6 +314,7 @@ int main(void)
 	    cmocka_unit_test(space_names_the_keys_after_a_failure),
 	    cmocka_unit_test(the_menu_opens_a_prediction),
 	    cmocka_unit_test(a_request_for_help_is_no_answer),
+	    cmocka_unit_test(a_word_is_rejected_where_the_answer_is_a_number),
 	    cmocka_unit_test(undo_is_no_answer_but_back_is),
 	    cmocka_unit_test(a_listed_answer_is_no_request_for_help),
 	    cmocka_unit_test(a_lease_of_zero_meets_no_goal),
