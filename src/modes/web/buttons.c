@@ -9,8 +9,20 @@
 #include "session/player/whatif.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/menu.h"
+#include "tui/screen/whatif_table.h"
 
 /* ---- when they are shown ---- */
+
+/* The table of whatif, with no overlay above it. */
+static bool shows_table(const struct app *a)
+{
+	return shown_whatif(a->p, &a->v) && a->v.overlay == OVERLAY_NONE;
+}
+
+static bool shows_table_of_step(const struct app *a)
+{
+	return shows_table(a) && player_whatif_is_step(a->p);
+}
 
 /* Closing the prompt erases its text, which must not be an answer.  Next fills in "submit ". */
 static bool can_leave_prompt(const struct app *a)
@@ -54,7 +66,9 @@ static bool has_answer(const struct app *a)
 {
 	const struct exercise *e = player_exercise(a->p);
 
-	return e ? e->hints.n > 0 : !web_scrolls() && player_next_answer(a->p)[0];
+	if (e)
+		return e->hints.n > 0;
+	return (!web_scrolls() || shows_table_of_step(a)) && player_next_answer(a->p)[0];
 }
 
 static bool can_show_answer(const struct app *a)
@@ -194,13 +208,17 @@ const char *web_button(void)
 
 /* ---- pressing them ---- */
 
-/* ESC closes one at a time: the prompt, an overlay, a menu, the zoom, the focus, whatif's table. */
+/* ESC closes one at a time: the prompt, an overlay, a menu, the zoom, the focus, whatif's table.  The
+ * table stays if something was above it. */
 static void close_all(struct app *a)
 {
 	enum { LAYERS = 6 };
 
-	for (int i = 0; i < LAYERS && can_close(a); i++)
+	for (int i = 0; i < LAYERS && can_close(a); i++) {
 		app_key(a, K_ESC);
+		if (shows_table(a) && !a->v.typing)
+			return;
+	}
 }
 
 /* Runs the text in place of the prompt's, as ENTER would. */
@@ -264,7 +282,8 @@ static void run_cluster_command(struct app *a, const char *name)
 	buf_free(&command);
 }
 
-/* In a table, Next continues as SPACE does if a step or a lesson of the course follows. */
+/* In a table, Next continues as SPACE does if a step or a lesson of the course follows.  Back leaves
+ * a lesson's table, except on a phone, which needs it for the hidden columns. */
 static bool scrolls(const struct button *b, const struct app *a)
 {
 	if (!b->scroll_key || a->v.typing)
@@ -274,8 +293,10 @@ static bool scrolls(const struct button *b, const struct app *a)
 	bool has_next =
 	    player_step_number(a->p) < player_steps(a->p) || session_is_at_lesson_end(a->session);
 	bool goes_on = b->scroll_key == K_RIGHT && has_next;
+	struct scene s = app_scene(a);
+	bool goes_back = b->scroll_key == K_LEFT && shows_table_of_step(a) && !scene_is_phone(&s);
 
-	return a->v.focus == PANE_STAGE && web_scrolls() && !goes_on;
+	return a->v.focus == PANE_STAGE && web_scrolls() && !goes_on && !goes_back;
 }
 
 void web_press(void)

@@ -385,8 +385,8 @@ static void draw_commands(struct canvas *c, const struct whatif *w, const struct
 	buf_free(&text);
 }
 
-/* In a demo, the step's own text replaces the conclusion.  The next question follows it, or in a
- * quiz the answer. */
+/* In a demo, the step's own text replaces the conclusion.  The next question follows it, with its
+ * answer on request, or in a quiz the step's own answer. */
 static void put_closing(struct buf *out, const struct scene *s, const struct whatif *w)
 {
 	bool is_step = player_whatif_is_step(s->p);
@@ -397,8 +397,11 @@ static void put_closing(struct buf *out, const struct scene *s, const struct wha
 		buf_printf(out, " %s", buf_str(&w->unchanged));
 	if (is_step && s->v->quiz && player_answer(s->p)[0])
 		buf_printf(out, "\n= %s", player_answer(s->p));
-	if (is_step && !s->v->quiz && player_next_question(s->p)[0])
-		buf_printf(out, "\n? %s", player_next_question(s->p));
+	if (!is_step || s->v->quiz || !player_next_question(s->p)[0])
+		return;
+	buf_printf(out, "\n? %s", player_next_question(s->p));
+	if ((s->v->reveal || s->v->notes) && player_next_answer(s->p)[0])
+		buf_printf(out, "\n= %s", player_next_answer(s->p));
 }
 
 static void draw_story(const struct scene *s, struct canvas *c, const struct whatif *w,

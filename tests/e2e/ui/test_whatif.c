@@ -57,6 +57,23 @@ static void f4_shows_the_last_command(void **state)
 	stop(s);
 }
 
+static void a_table_has_an_answer_and_outlasts_a_side_question(void **)
+{
+	struct seen *s = start_with(80, 24, "demo", "8");
+
+	press(s, ":goto 11\r");
+	press(s, "\033");
+	assert_false(shows(s, "= Yes. It gets FAILURE"));
+	press(s, "=");
+	assert_shows(s, "= Yes. It gets FAILURE");
+	press(s, ":why S1\r");
+	assert_shows(s, "S1 is a follower");
+	press(s, "\033");
+	assert_false(shows(s, "S1 is a follower"));
+	assert_shows(s, "WHAT IF");
+	stop(s);
+}
+
 static void a_cell_opens_as_a_branch(void **state)
 {
 	struct seen *s = start_with(100, 30, NULL, NULL);
@@ -315,6 +332,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_cell_opens_as_a_branch),
+	    cmocka_unit_test(a_table_has_an_answer_and_outlasts_a_side_question),
 	    cmocka_unit_test(the_table_returns_after_a_zoomed_run),
 	    cmocka_unit_test(f4_shows_the_last_command),
 	    cmocka_unit_test(a_value_keeps_its_case),
