@@ -131,7 +131,8 @@ struct job *shell_edit_job(struct shell *s, const struct job *j);
 
 /* Reads "S2", an id or a URL; https and names without a scheme count too. 0: no such member. */
 unsigned command_member(const struct world *w, struct bytes name);
-/* Replaces the host localhost in an address by 127.0.0.1.  The result may point into storage. */
+/* Replaces an empty host, 0.0.0.0 or localhost in an address by 127.0.0.1, and drops the final slash of a
+ * URL.  The result may point into storage. */
 struct bytes command_resolve_localhost(struct bytes address, char storage[static 64]);
 /* "S1 to S3", for an error message. */
 const char *command_member_range(const struct world *w);

@@ -1,5 +1,6 @@
 /* Reads a command's arguments: their number, members, lease IDs and watchers (command.h). */
 #include <stdio.h>
+#include <strings.h>
 
 #include "base/go/number.h"
 #include "shell/interpreter/background.h"
@@ -8,16 +9,28 @@
 #include "shell/interpreter/scratch.h"
 #include "sim/cluster/client/endpoint.h"
 
+static bool is_local_host(struct bytes host)
+{
+	return !host.n || bytes_is(host, "0.0.0.0") ||
+	       (host.n == strlen("localhost") && strncasecmp(host.p, "localhost", host.n) == 0);
+}
+
 struct bytes command_resolve_localhost(struct bytes address, char storage[static 64])
 {
-	const struct bytes host = BYTES("localhost:");
-	const char *at = address.n < 64 ? bytes_find(address, host) : NULL;
+	const char *slashes = address.n ? bytes_find(address, BYTES("://")) : NULL;
+	int scheme = slashes ? (int)(slashes - address.p) + 3 : 0;
+	struct bytes rest = {address.p + scheme, address.n - (size_t)scheme};
 
-	if (!at || (at > address.p && at[-1] != '/'))
-		return address;
-	memcpy(storage, address.p, address.n);
-	memcpy(storage + (at - address.p), "127.0.0.1:", host.n);
-	return (struct bytes){storage, address.n};
+	if (scheme && rest.n && rest.p[rest.n - 1] == '/')
+		rest.n--;
+	const char *port = rest.n ? memchr(rest.p, ':', rest.n) : NULL;
+
+	if (!port || !is_local_host((struct bytes){rest.p, (size_t)(port - rest.p)}))
+		return (struct bytes){address.p, (size_t)scheme + rest.n};
+	int n = snprintf(storage, 64, "%.*s127.0.0.1%.*s", scheme, address.p,
+			 (int)(rest.p + rest.n - port), port);
+
+	return n < 64 ? (struct bytes){storage, (size_t)n} : address;
 }
 
 const char *command_member_range(const struct world *w)
