@@ -21,6 +21,21 @@ static const struct known_error rows[] = {
 	    "or " SEE_NO_LEADER ".",
      .rank = RANK_ROOT_CAUSE,
      .demos = {9}},
+    {.title = "a joining member found no peer with a quorum",
+     .patterns =
+	 PATTERNS("{failed to get downgrade enabled status|failed to convert response}<text>"
+		  "failed linearized read<reason>invalid syntax"),
+     .cause =
+	 "From etcd 3.5 on, a new member asks each peer for a linearizable read before it joins. "
+	 "A peer that needs the new member for its quorum times out, after 7 s by default "
+	 "(etcd issue 18385). The cluster is unavailable meanwhile.",
+     .commands = {CHECK_STATUS},
+     .fix = "The member joins when all peers have timed out, so wait. If there is still no leader, "
+	    "start the members that are down. Next time use `member add --learner`, and then "
+	    "`member promote`.",
+     .rank = RANK_ROOT_CAUSE,
+     .severity = SEVERITY_WARNING,
+     .demos = {12}},
     {.title = "a peer is unreachable",
      .patterns = PATTERNS(
 	 "health check for peer <id> could not connect", "prober detected unhealthy status",
