@@ -2,6 +2,7 @@
  * (etcd: auth/range_perm_cache.go, store.go). */
 #include "talk.h"
 
+#include "etcd/api/version.h"
 #include "etcd/server/auth/auth.h"
 
 static struct request about(enum request_kind kind, const char *user, const char *role)
@@ -16,7 +17,7 @@ static void apply(struct auth *a, struct heap *h, struct request q)
 {
 	struct response r = {0};
 
-	assert_int_equal(auth_apply(a, h, &q, &r), ERR_NONE);
+	assert_int_equal(auth_apply(a, h, &q, ETCD_NEWEST, &r), ERR_NONE);
 }
 
 static void grant(struct auth *a, struct heap *h, enum permission_kind kind, const char *key,

@@ -2,6 +2,7 @@
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/faults/arguments.h"
+#include "sim/cluster/join.h"
 
 static void timeout_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -19,6 +20,8 @@ static void timeout_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (raft_role(world_member(s->w, m)->raft) == STATE_LEADER)
 		command_note(s, "S%u is a leader, so it starts no election; try `timeout follower`",
 			     m);
+	if (member_is_joining(world_member(s->w, m)))
+		command_note(s, "S%u is still joining, so it starts no election", m);
 	sim_timeout(s->w, m);
 	command_end(j);
 }

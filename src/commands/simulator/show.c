@@ -17,6 +17,7 @@
 #include "shell/output/locks.h"
 #include "shell/output/report.h"
 #include "commands/simulator/endpoints/describe.h"
+#include "sim/cluster/join.h"
 
 enum { SHOW_KEEP, SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };
 
@@ -99,7 +100,8 @@ static void quorum(const struct show_call *q)
 
 	for (size_t i = 0; i < conf->nvoters; i++) {
 		unsigned m = world_member_with_id(w, conf->voters[i]);
-		up += m && world_member(w, m)->condition == MEMBER_UP;
+		up += m && world_member(w, m)->condition == MEMBER_UP &&
+		      !member_is_joining(world_member(w, m));
 	}
 	buf_printf(q->out, "voters %u majority %u may fail %u up %u\n", voters, majority,
 		   voters - majority, up);

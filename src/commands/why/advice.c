@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
+#include "commands/why/join.h"
 #include "commands/why/why.h"
 #include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
@@ -141,7 +142,7 @@ static size_t count_starting(const struct world *w, uint16_t members)
 static bool came_too_early(const struct shell *s, const struct call *c)
 {
 	if (!c || !c->response || c->command != s->account.command.start.number ||
-	    has_relevant_fault(&s->account.faults))
+	    has_relevant_fault(&s->account.faults) || why_join_left_ms(s->w))
 		return false;
 	const struct voter_check *v = &c->response->voters;
 	size_t late = 0;
@@ -153,14 +154,35 @@ static bool came_too_early(const struct shell *s, const struct call *c)
 	return late && v->present + late >= v->needed;
 }
 
-void why_put_recovery(struct buf *out, const struct shell *s)
+int why_recovery_seconds(const struct world *w)
 {
 	enum { ELECTION_TIMEOUTS = 3 };
 
+	return seconds_up(why_join_left_ms(w) + ELECTION_TIMEOUTS * (int64_t)w->cfg.election_ms);
+}
+
+void why_put_recovery(struct buf *out, const struct shell *s)
+{
 	buf_puts(out, "After ");
 	if (active_faults_put_undo(out, &s->account.faults, s->w))
 		buf_puts(out, " and ");
-	buf_printf(out, "`wait %d`, ", seconds_up(ELECTION_TIMEOUTS * s->w->cfg.election_ms));
+	buf_printf(out, "`wait %d`, ", why_recovery_seconds(s->w));
+}
+
+void why_put_join_wait(struct buf *out, const struct shell *s)
+{
+	if (why_join_left_ms(s->w))
+		buf_printf(out,
+			   "`wait %d` lets the join end and the election timers run. Another "
+			   "`member add` needs `wait %d`. ",
+			   why_recovery_seconds(s->w), seconds_up(why_join_settles_ms(s->w)));
+}
+
+/* Whether a change of the membership has failed, and only a late join can be the reason. */
+static bool awaits_late_member(const struct shell *s, const struct call *c)
+{
+	return c && request_is_conf_change(c->req) && !c->progress.index &&
+	       !has_relevant_fault(&s->account.faults) && why_join_settles_ms(s->w) > 0;
 }
 
 bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned member)
@@ -210,9 +232,13 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 		buf_puts(out, "a new request can succeed. ");
 	} else if (came_too_early(s, c)) {
 		buf_puts(out, "After `wait 6`, repeat the command. ");
+	} else if (awaits_late_member(s, c)) {
+		buf_printf(out, "After `wait %d`, repeat the command. ",
+			   seconds_up(why_join_settles_ms(s->w)));
 	} else {
 		put_removal(out, s, c);
 		why_put_undo(out, s);
+		why_put_join_wait(out, s);
 	}
 }
 
@@ -293,7 +319,7 @@ static bool learner_will_catch_up(const struct question *q)
 {
 	if (q->error != ERR_LEARNER_NOT_READY || q->c->req->user.n ||
 	    q->c->command != q->account->command.start.number ||
-	    has_relevant_fault(&q->account->faults))
+	    has_relevant_fault(&q->account->faults) || why_join_left_ms(q->w))
 		return false;
 	unsigned learner = world_member_with_id(q->w, q->c->req->member.id);
 
@@ -338,6 +364,8 @@ static const char *demo_on_timeout(const struct question *q)
 		return "`demo 31` shows how disk latency delays commits.";
 	if (o->starting)
 		return NULL;
+	if (o->kind == OBSTACLE_NO_QUORUM && o->joining)
+		return "`demo 12` replaces a member safely.";
 	if (o->kind == OBSTACLE_NO_QUORUM && q->c->req->kind == REQ_RANGE)
 		return "`demo 7` compares linearizable and serializable reads.";
 	if (o->kind == OBSTACLE_NO_QUORUM && o->cut_off)

@@ -2,8 +2,10 @@
 
 #include <inttypes.h>
 
+#include "commands/why/join.h"
 #include "commands/why/why.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/join.h"
 
 /* ---- a member's state ---- */
 
@@ -85,9 +87,11 @@ static struct obstacle obstacle_of(const struct shell *s, const struct member *m
 static void put_member_line(struct buf *out, const struct shell *s, const struct member *m,
 			    struct obstacle obstacle)
 {
-	if (m->raft)
+	if (member_is_joining(m))
+		why_put_joining(out, s->w, m);
+	else if (m->raft)
 		put_role(out, s, m);
-	if (!why_put_own_exit(out, m))
+	if (!why_put_own_exit(out, m) && obstacle.kind != OBSTACLE_JOINING)
 		why_put_obstacle(out, s->w, obstacle, PRESENT);
 	if (m->condition == MEMBER_UP && m->stop_ms != INT64_MAX)
 		buf_printf(out, "S%u is shutting down. ", m->number);
@@ -225,6 +229,8 @@ static void put_event(struct buf *out, const struct leadership_event *e)
 	time_put_clock(out, e->ms);
 	buf_puts(out, ", ");
 	put_event_clause(out, e);
+	if (e->kind == LEADERSHIP_EXIT && e->obstacle.kind)
+		buf_puts(out, "That was not its first fault. ");
 	why_put_obstacle(out, NULL, e->obstacle, PAST);
 	if (e->deposed)
 		buf_printf(out, "S%u stepped down when it got the vote request of S%u. ",

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "commands/etcdctl/rows.h"
+#include "commands/why/join.h"
 #include "commands/why/story/sentences.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/table.h"
@@ -105,22 +106,29 @@ static bool put_call_cause(struct buf *out, const struct shell *s, const struct 
 	if (!why_is_outage(&q))
 		return false;
 	end_sentence(out);
+	why_put_overlapped_joins(out, s->w, q.c);
 	why_put_faults(out, &s->account, names_obstacle ? q.c->obstacle : (struct obstacle){0});
 	return true;
 }
 
 static void put_cancellation(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
-	if (k && k->state == WATCH_IS_CANCELED)
+	if (!k)
+		return;
+	if (k->state == WATCH_IS_CANCELED) {
 		why_watcher_is_silent(out, s, k);
-	else if (k && k->cancel_compact)
+	} else if (k->cancel_compact) {
 		buf_printf(out,
 			   "w%" PRIu32 " needed a revision below %" PRId64
 			   ", which had been compacted. "
 			   "An informer then lists again, and watches from the list's "
 			   "revision + 1.",
 			   k->number, k->cancel_compact);
-	if (k && k->cancel_reason == ERR_NO_LEADER)
+	} else if (k->informer && k->cancel_reason == ERR_NO_LEADER) {
+		buf_printf(out, "w%" PRIu32, k->number);
+		why_put_cancel_cause(out, s, k);
+	}
+	if (k->cancel_reason == ERR_NO_LEADER)
 		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 

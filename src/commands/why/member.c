@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "commands/why/why.h"
+#include "sim/cluster/join.h"
 
 /* "S1, S3": the voters, or the learners. */
 static void put_members(struct buf *out, const struct question *q, bool learners)
@@ -87,6 +88,8 @@ static const char *absence(const struct question *q, unsigned member)
 		return "had been connected for five seconds or less";
 	if (world_member(q->w, member)->condition == MEMBER_UNSTARTED)
 		return "was added and never started";
+	if (join_overlaps(world_member(q->w, member), q->c->start_ms, q->c->end_ms))
+		return "was still joining";
 	return q->error == ERR_UNHEALTHY ? "was not connected" : "had not published its name yet";
 }
 

@@ -29,7 +29,8 @@ static void put_missing_voters(struct buf *out, const struct world *w, struct ob
 		if (world_member(w, i)->condition == MEMBER_UNSTARTED)
 			unstarted |= (uint16_t)(o.down & 1U << i);
 	buf_puts(out, " (");
-	listed = put_members(out, listed, o.down ^ unstarted, "", "down");
+	listed = put_members(out, listed, o.down ^ unstarted ^ o.joining, "", "down");
+	listed = put_members(out, listed, o.joining, "", "still joining");
 	listed = put_members(out, listed, unstarted, "", "not started");
 	listed = put_members(out, listed, o.paused, "", "paused");
 	listed = put_members(out, listed, o.cut_off, "link to ", "cut");
@@ -76,6 +77,7 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 	    [OBSTACLE_NOT_STARTED] = {"has not been started", "had not been started"},
 	    [OBSTACLE_REMOVED] = {"has been removed", "had been removed"},
 	    [OBSTACLE_PAUSED] = {"is paused", "was paused"},
+	    [OBSTACLE_JOINING] = {"is still joining", "was still joining"},
 	    [OBSTACLE_DISK] = {"is waiting for an fsync", "was waiting for an fsync"},
 	    [OBSTACLE_NO_LEADER] = {"has no leader", "had no leader"},
 	    [OBSTACLE_CLUSTER_ID] = {"has no quorum: a peer of another cluster rejects its "

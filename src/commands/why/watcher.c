@@ -76,7 +76,9 @@ static bool was_compacted(const struct watch_client *k)
 
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
-	if (k->state != WATCH_IS_CANCELED)
+	if (k->state != WATCH_IS_CANCELED && k->cancel_reason == ERR_NO_LEADER)
+		buf_puts(out, " was on a member without a leader, so it lists again. ");
+	else if (k->state != WATCH_IS_CANCELED)
 		buf_puts(out, " needed a compacted revision, so it lists again. ");
 	else if (was_compacted(k))
 		put_compacted(out, &s->account, k);
@@ -131,6 +133,9 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 	char name[sizeof "w4294967295"];
 
 	snprintf(name, sizeof name, "w%" PRIu32, k->number);
+	if (k->list_call && k->cancel_reason == ERR_NO_LEADER &&
+	    (with_undo || active_faults_are_simple(&s->account.faults, s->w)))
+		why_put_undo(out, s);
 	if (k->gone || k->state != WATCH_IS_CANCELED)
 		return;
 	if (was_compacted(k))
@@ -219,6 +224,8 @@ bool why_put_lost_connection(struct buf *out, const struct shell *s, const struc
 		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
 	else if (phase != PHASE_CONNECTING || put_stalled(out, k, &name))
 		return phase == PHASE_CONNECTING;
+	else if (k->list_call && k->nlists)
+		buf_printf(out, "%s is waiting for its new list. ", name.subject);
 	else if (source != k)
 		buf_printf(out, "%s depends on the watch of %s, which %s. ", name.subject,
 			   address_name(k->endpoint), state);

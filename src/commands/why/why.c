@@ -13,6 +13,7 @@
 #include "commands/etcdctl/recipe.h"
 #include "commands/simulator/own_faults.h"
 #include "commands/why/election.h"
+#include "commands/why/join.h"
 #include "commands/why/last_error.h"
 #include "commands/why/story/narrative.h"
 #include "commands/why/vacancy.h"
@@ -140,6 +141,23 @@ static const struct watch_client *affected_watcher(const struct shell *s)
 	return k && !watch_is_relay(k) ? k : NULL;
 }
 
+/* The explanation of an outage has advice of its own. */
+static void put_joins(const struct shell *s, struct buf *out, bool has_advice)
+{
+	struct buf text = {};
+
+	if (!why_put_joins(&text, s->w))
+		return;
+	why_put_learner_hint(&text, s->w);
+	put_line(out, "", &text);
+	if (!has_advice) {
+		why_put_undo(&text, s);
+		why_put_join_wait(&text, s);
+	}
+	put_line(out, "Next: ", &text);
+	buf_free(&text);
+}
+
 /* The newest cause comes first: the last command's, what is held up now, an earlier error's. */
 static void explain_last(const struct shell *s, struct buf *out)
 {
@@ -170,6 +188,7 @@ static void explain_last(const struct shell *s, struct buf *out)
 	if (!is_of_last && !is_held)
 		why_put_vacancy(&text, s->w);
 	put_line(out, "", &text);
+	put_joins(s, out, is_of_last && e->is_outage);
 	if (e->is_error && !is_of_last)
 		put_explanation(s, out, true);
 	buf_free(&text);

@@ -71,6 +71,10 @@ void why_put_next_step(struct buf *out, const struct shell *s, const struct call
 /* Advises another endpoint if the member has been removed.  Returns false, and appends nothing, if it
  * has not, or if `member` is 0. */
 bool why_put_removed_endpoint(struct buf *out, const struct world *w, unsigned member);
+/* Returns the seconds in which any join ends, and a leader is elected. */
+int why_recovery_seconds(const struct world *w);
+/* Appends how long to wait for a member that is joining; nothing if none is. */
+void why_put_join_wait(struct buf *out, const struct shell *s);
 /* Begins a sentence with the commands that bring a leader back: "After `heal` and `wait 3`, ".
  * Requires active_faults_are_simple. */
 void why_put_recovery(struct buf *out, const struct shell *s);

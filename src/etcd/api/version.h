@@ -38,6 +38,8 @@ enum etcd_behavior {
 	ETCD_TXN_CHECKED_IN_ORDER      = IN(0,  0,  1), /* else all puts before the gets */
 	ETCD_ADD_NEEDS_ONLY_QUORUM     = IN(0,  0,  1), /* else member add needs all connected */
 	ETCD_LEARNER_REJECTS_AT_ONCE   = IN(0,  0,  1), /* FailedPrecondition, not Unavailable */
+	ETCD_CLIENT_RETRIES_LEARNER    = IN(0,  1,  1), /* any request, given several endpoints */
+	ETCD_JOIN_NEEDS_READ           = IN(0,  1,  1), /* from a peer: etcd issue 18385 */
 	ETCD_CORRUPT_ALARM_HAS_MEMBER  = IN(0,  0,  1), /* else ID 0: etcd issue 14849 */
 
 	/* Watches */
@@ -52,10 +54,11 @@ enum etcd_behavior {
 	ETCD_AUTH_EVERY_REQUEST        = IN(0,  0,  1), /* also leases, status and maintenance */
 	ETCD_AUTH_WHOLE_TXN            = IN(0,  0,  1), /* also leases, prev_kv and nested ones */
 	ETCD_PROMOTE_FORWARDS_LOGIN    = IN(0,  0,  1), /* from a follower to the leader */
+	ETCD_ROOT_ROLE_LISTS_ALL_KEYS  = IN(0,  0,  1), /* else what was granted to it */
 	ETCD_NOSPACE_SKIPS_AUTH        = IN(1,  1,  0), /* no checks while that alarm is new */
 
 	/* Transport and HTTP */
-	ETCD_PEER_STREAMS_KEEP_ALIVE   = IN(0,  1,  1), /* they outlast 5 s of silence */
+	ETCD_PEER_STREAMS_KEEP_ALIVE   = IN(0,  1,  1), /* they outlast 5 s of silence: etcd pull request 23079 */
 	ETCD_LOST_CONNECTION_IS_EOF    = IN(0,  1,  1), /* else "transport is closing" */
 	ETCD_HEALTH_HAS_REASON         = IN(0,  1,  1), /* and takes ?serializable=true */
 	ETCD_LIVEZ_READYZ              = IN(0,  1,  1),
@@ -84,7 +87,6 @@ enum etcd_behavior {
 	ETCDCTL_HASH_HAS_REVISION      = IN(0,  0,  1),
 	ETCDCTL_DEFRAG_HAS_DURATION    = IN(0,  0,  1),
 	ETCDCTL_ADD_NAMES_LEARNER      = IN(0,  0,  1),
-	ETCDCTL_ROOT_ROLE_OPEN_ENDED   = IN(0,  0,  1),
 	ETCDCTL_API_VARIABLE_UNKNOWN   = IN(0,  0,  1), /* ETCDCTL_API causes a warning */
 	ETCDCTL_SAVE_NAMES_ARGUMENT    = IN(0,  0,  1), /* in its usage error */
 	ETCDUTL_EXISTS                 = IN(0,  1,  1), /* else the name stands for etcdctl */

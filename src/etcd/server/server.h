@@ -288,8 +288,11 @@ struct member {
 	struct alarm_list alarms;
 	struct auth auth;
 	uint64_t snap_index; /* of the newest snapshot, taken or received; 0: none */
+	bool must_join; /* it has started, but has yet to create its WAL (sim/cluster/join.h) */
 
 	/* in memory */
+	/* When its late join ends at the latest, or when it has ended; 0: this process was not late. */
+	int64_t join_ms;
 	/* After --force-new-cluster the store still has entries that the log lost (ahead).  Members
 	 * that join replay the log only, so their stores lack them (behind).  store_behind is also
 	 * set if the store comes from another backup than the one with which its cluster began. */

@@ -64,8 +64,8 @@ static void draw_membership(struct drawing *d, struct action *a)
 {
 	a->flag = draw_below(d, 2);
 	a->peer = draw_member(d);
-	if (a->kind == ACT_START)
-		a->member = draw_member(d);
+	if (a->kind == ACT_START) /* usually only the newest member has yet to start */
+		a->member = a->flag ? (uint8_t)d->members : draw_member(d);
 	if (a->kind != ACT_MEMBER_ADD || d->members == MEMBERS_MAX)
 		return;
 	a->peer = (uint8_t)++d->members;

@@ -82,7 +82,8 @@ static void draw_plan(struct plan *p, const struct config *c, const struct seed_
 			   .quota = c->quota_bytes < 1 << 20};
 	p->usual = some_classes(o->classes, g);
 	p->contest = (o->classes & contest) == contest && chance(g, CONTEST);
-	p->membership = (o->classes & 1u << CLASS_MEMBERS) && c->members > 1 && chance(g, 4);
+	/* A second voter always joins late. */
+	p->membership = (o->classes & 1u << CLASS_MEMBERS) && chance(g, c->members == 1 ? 2 : 4);
 	/* Not if space runs out: etcd itself breaks a promise then (etcd/server/quota.c, put_cap). */
 	p->auth = chance(g, 16) && !p->quota;
 }

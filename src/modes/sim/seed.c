@@ -187,7 +187,7 @@ struct seed_result seed_run(struct seed *s, bool check, struct buf *story)
 		if (r.ok)
 			action_do(r.w, &s->actions.v[i], &r.errands);
 		if (r.ok && r.tally)
-			r.tally->actions[s->actions.v[i].kind]++;
+			tally_action(r.tally, r.w, &s->actions.v[i]);
 	}
 	if (s->settles && r.ok)
 		settle(&r, s, &result);

@@ -2,6 +2,8 @@
 
 #include <inttypes.h>
 
+#include "sim/cluster/join.h"
+
 static const char *const names[ACT_KINDS] = {
     [ACT_NOTHING] = "none",
     [ACT_PUT] = "put",
@@ -40,8 +42,19 @@ void tally_answers(struct tally *t, const struct world *w, uint64_t since)
 			t->answers[w->calls.v[i].response->error]++;
 }
 
+void tally_action(struct tally *t, const struct world *w, const struct action *a)
+{
+	t->actions[a->kind]++;
+	if ((a->kind != ACT_START && a->kind != ACT_RESTART) || a->member > w->nmembers)
+		return;
+	const struct member *m = world_member(w, a->member);
+
+	t->late_joins += member_is_joining(m) && m->started_ms == w->now_ms;
+}
+
 void tally_add(struct tally *sum, const struct tally *t)
 {
+	sum->late_joins += t->late_joins;
 	for (size_t i = 0; i < ACT_KINDS; i++)
 		sum->actions[i] += t->actions[i];
 	for (size_t i = 0; i < ERR_COUNT; i++)
@@ -53,6 +66,7 @@ void tally_print(struct buf *out, const struct tally *t)
 	for (size_t i = 0; i < ACT_KINDS; i++)
 		buf_printf(out, "%10" PRIu64 " action  %s\n", t->actions[i],
 			   names[i] ? names[i] : fault_name((enum action_kind)i));
+	buf_printf(out, "%10" PRIu64 " action  start, with a late join\n", t->late_joins);
 	for (size_t i = 0; i < ERR_COUNT; i++)
 		buf_printf(out, "%10" PRIu64 " answer  %s\n", t->answers[i],
 			   i ? error_text((enum error)i) : "no error");

@@ -1,16 +1,29 @@
 #include "session/script/served.h"
 
+#include "base/split.h"
 #include "base/text.h"
 #include "base/text_form.h"
+#include "commands/faults/faults.h"
 #include "session/script/escape.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 #include "shell/interpreter/syntax/command_line.h"
 
+static struct bytes release_of(struct bytes text)
+{
+	struct bytes version = BYTES("");
+
+	for (struct bytes line; bytes_split(&text, '\n', &line);)
+		if (release_is_line(line))
+			version = release_version(line);
+	return version;
+}
+
 bool served_is_old(struct bytes text)
 {
-	return bytes_starts(text, BYTES(RECORDING_TITLE)) && release_is_old(text, true);
+	return bytes_starts(text, BYTES(RECORDING_TITLE)) &&
+	       !release_is_after(release_of(text), BYTES("1.0.23"));
 }
 
 /* Moves the part of *rest that precedes `at` to out, and appends a line. */
@@ -63,12 +76,32 @@ static void escape_invalid_items(struct buf *text)
 	*text = out;
 }
 
-void served_migrate(struct buf *text)
+/* Rules of earlier releases, which a hidden setting selects. */
+struct old_model {
+	const char *begin, *end; /* the lines that set and reset it */
+	bool (*needs)(const struct command_line *l);
+};
+
+static bool is_fault(const struct command_line *l)
 {
-	if (!served_is_old(buf_bytes(text)))
-		return;
-	if (text_invalid_line(buf_bytes(text)))
-		escape_invalid_items(text);
+	return l->row->group == GROUP_FAULTS;
+}
+
+/* A learner, too, runs only after a `start`. */
+static bool starts_without_wal(const struct command_line *l)
+{
+	return l->row == &cmd_start ||
+	       (l->row == &cmd_restart && command_line_has_argument(l, "--initial-cluster-state"));
+}
+
+static const struct old_model simple_faults = {"set fault-model simple\n", "set fault-model etcd\n",
+					       is_fault};
+static const struct old_model simple_joins = {"set join-model simple\n", "set join-model etcd\n",
+					      starts_without_wal};
+
+/* Sets the model from each cluster's first command that needs it to the end of the file. */
+static void select_model(struct buf *text, const struct old_model *model)
+{
 	struct bytes rest = buf_bytes(text);
 	struct buf out = {0}, ignored = {0};
 	struct command_line l = {0};
@@ -81,16 +114,28 @@ void served_migrate(struct buf *text)
 	for (size_t i = 0; i < s.items.n; i++) {
 		if (s.items.v[i].kind != ITEM_COMMAND || !command_line_peek(&l, s.items.v[i].text))
 			continue;
-		if (l.row->group == GROUP_FAULTS && !is_set)
-			insert_line(&out, &rest, s.items.v[i].text.p, "set fault-model simple\n");
-		is_set = l.row->group == GROUP_FAULTS || (is_set && l.row != &cmd_new);
+		if (model->needs(&l) && !is_set)
+			insert_line(&out, &rest, s.items.v[i].text.p, model->begin);
+		is_set = model->needs(&l) || (is_set && l.row != &cmd_new);
 	}
 	if (is_set && !ignored.n)
-		insert_line(&out, &rest, end, "set fault-model etcd\n");
+		insert_line(&out, &rest, end, model->end);
 	buf_put_bytes(&out, rest);
 	buf_free(text);
 	*text = out;
 	scope_free(&s);
 	command_line_free(&l);
 	buf_free(&ignored);
+}
+
+void served_migrate(struct buf *text)
+{
+	if (!served_is_old(buf_bytes(text)))
+		return;
+	if (release_is_old(buf_bytes(text), true)) {
+		if (text_invalid_line(buf_bytes(text)))
+			escape_invalid_items(text);
+		select_model(text, &simple_faults);
+	}
+	select_model(text, &simple_joins);
 }

@@ -212,13 +212,20 @@ static bool a_voter_knows_removals(const struct world *w)
 	return !newest->nremoved;
 }
 
+/* A member that was killed while it was joining begins that wait again. */
+static bool recovers_by_restart(const struct world *w, unsigned address)
+{
+	return can_restart(w, address) &&
+	       (address_is_endpoint(address) || !world_member(w, address)->must_join);
+}
+
 bool active_faults_are_simple(const struct active_faults *faults, const struct world *w)
 {
 	for (size_t i = 0; i < faults->n; i++) {
 		const struct active_fault *f = &faults->v[i];
 
 		if (f->kind != ACTIVE_CUT &&
-		    !(f->kind == ACTIVE_CRASH && f->command && can_restart(w, f->address)))
+		    !(f->kind == ACTIVE_CRASH && f->command && recovers_by_restart(w, f->address)))
 			return false;
 	}
 	return a_voter_knows_removals(w);

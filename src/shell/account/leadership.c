@@ -130,6 +130,8 @@ static void read_fault(struct leadership *l, const struct trace_record *r)
 		return;
 	l->end = event_at(r, LEADERSHIP_EXIT, 0);
 	l->end.exit = r->fault.kind;
+	if (r->fault.silence)
+		l->end.obstacle = *r->fault.silence;
 }
 
 void leadership_read_receipt(struct leadership *l, const struct trace_record *r)

@@ -29,7 +29,9 @@ struct leadership_event {
 	int64_t ms;
 	uint64_t term;		  /* LEADERSHIP_HIGHER_TERM: that of the message */
 	enum fault_kind exit;	  /* LEADERSHIP_EXIT */
-	struct obstacle obstacle; /* LEADERSHIP_LOST_QUORUM and LEADERSHIP_TIMEOUT; may be none */
+	/* LEADERSHIP_LOST_QUORUM and LEADERSHIP_TIMEOUT: the cause.  LEADERSHIP_EXIT: what was already
+	 * silencing the leader.  It may be none. */
+	struct obstacle obstacle;
 };
 
 /* A message that may change its receiver's role. */

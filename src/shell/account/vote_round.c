@@ -36,6 +36,6 @@ void vote_round_read(struct vote_round *round, const struct trace_record *r)
 		return;
 	if (r->kind == TRACE_RECV && m->denial)
 		round->denied[m->denial] |= voter;
-	else if (r->kind == TRACE_LOST && !m->peer_is_down)
+	else if (r->kind == TRACE_LOST && m->absence == PEER_PRESENT)
 		round->lost[is_request ? loss_of_request(m) : VOTE_RESPONSE_LOST] |= voter;
 }

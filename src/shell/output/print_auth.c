@@ -1,7 +1,6 @@
 /* What user, role and auth commands print. */
 #include <inttypes.h>
 
-#include "etcd/api/version.h"
 #include "shell/output/print.h"
 
 #define TEXT(b) (int)(b).n, (b).p
@@ -57,14 +56,9 @@ static void put_permissions(struct buf *out, const struct response *r, enum perm
 	}
 }
 
-static void put_role(struct buf *out, const struct response *r, struct bytes role, unsigned version)
+static void put_role(struct buf *out, const struct response *r, struct bytes role)
 {
 	buf_printf(out, "Role %.*s\n", TEXT(role));
-	if (bytes_is(role, "root") && !r->auth.npermissions &&
-	    etcd_has(version, ETCDCTL_ROOT_ROLE_OPEN_ENDED)) {
-		buf_puts(out, "KV Read:\n\t[, <open ended>\nKV Write:\n\t[, <open ended>\n");
-		return;
-	}
 	put_permissions(out, r, PERMISSION_READ);
 	put_permissions(out, r, PERMISSION_WRITE);
 }
@@ -126,7 +120,7 @@ void print_auth(struct buf *out, const struct response *r, const struct request 
 		buf_printf(out, "Role %.*s deleted\n", TEXT(role));
 		break;
 	case REQ_ROLE_GET:
-		put_role(out, r, role, o->version);
+		put_role(out, r, role);
 		break;
 	case REQ_ROLE_GRANT_PERMISSION:
 		buf_printf(out, "Role %.*s updated\n", TEXT(role));

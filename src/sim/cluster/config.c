@@ -376,9 +376,16 @@ static const struct field fields[] = {
      .type = CHOICE,
      AT(simple_faults),
      .choices = {{"etcd", 0}, {"simple", 1}}},
+    {.s = {.name = "join-model", /* likewise */
+	   .fallback = "etcd",
+	   .when = SETTING_ANY,
+	   .values = "etcd|simple"},
+     .type = CHOICE,
+     AT(simple_joins),
+     .choices = {{"etcd", 0}, {"simple", 1}}},
 };
 
-enum { NFIELDS = sizeof fields / sizeof *fields, NHIDDEN = 1 };
+enum { NFIELDS = sizeof fields / sizeof *fields, NHIDDEN = 2 };
 
 size_t config_nsettings(void)
 {

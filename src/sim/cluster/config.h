@@ -49,6 +49,7 @@ struct config {
 	int64_t next_lease;    /* id of the next lease granted; 0: continue counting */
 	bool grpc_retry;
 	bool simple_faults; /* fault-model: false etcd, true simple */
+	bool simple_joins;  /* join-model: false etcd, true simple */
 	uint32_t endpoint;  /* member that requests go to; 0: the leader */
 	uint32_t bugs;	    /* not a setting: mistakes that are switched on (etcd/api/bug.h) */
 

@@ -1,4 +1,5 @@
 /* What can happen to a disk, and what a process finds on it when it starts. */
+#include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
 
 /* ---- a start ---- */
@@ -55,7 +56,7 @@ static const struct member *heard(const struct world *w, const struct member *m)
 {
 	for (unsigned i = 1; i <= w->nmembers; i++)
 		if (i != m->number && member_up(world_member(w, i)) &&
-		    net_connected(w, m->number, i))
+		    !member_is_joining(world_member(w, i)) && net_connected(w, m->number, i))
 			return world_member(w, i);
 	return NULL;
 }

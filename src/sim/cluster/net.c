@@ -8,6 +8,7 @@
 #include "sim/cluster/private.h"
 #include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/join.h"
 
 /* Raft's messages flow as soon as a link is healed, so pauses between retransmissions stay short. */
 enum { LONGEST_PAUSE_MS = 2000 };
@@ -346,8 +347,9 @@ static void deliver(struct world *w, const struct flight *f)
 
 	if (link_is_cut(w, f->from, f->to) && send_again(w, *f))
 		return;
-	if (!member_up(m) || link_is_cut(w, f->from, f->to) || f->m.to != m->id ||
-	    (f->again && f->life != m->life) || m->cluster != world_member(w, f->from)->cluster ||
+	if (!member_up(m) || member_is_joining(m) || link_is_cut(w, f->from, f->to) ||
+	    f->m.to != m->id || (f->again && f->life != m->life) ||
+	    m->cluster != world_member(w, f->from)->cluster ||
 	    (m->membership.nremoved && membership_is_removed(&m->membership, f->m.from))) {
 		note_loss(w, f->from, f->to, &f->m);
 		if (f->m.type == MSG_SNAP && !member_up(m) && !m->silent && !f->copy)

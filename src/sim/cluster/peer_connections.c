@@ -5,6 +5,7 @@
 
 #include "base/minmax.h"
 #include "etcd/api/version.h"
+#include "sim/cluster/join.h"
 
 static struct peer_connection opened_at(int64_t ms)
 {
@@ -32,6 +33,11 @@ static bool is_silent(const struct world *w, const struct member *m)
 	return m->silent;
 }
 
+static bool can_connect(const struct member *m)
+{
+	return member_up(m) && !member_is_joining(m);
+}
+
 static void review_end(struct world *w, const struct member *m, const struct member *peer)
 {
 	struct peer_connection *c = &w->peer_connections[m->number - 1][peer->number - 1];
@@ -43,7 +49,7 @@ static void review_end(struct world *w, const struct member *m, const struct mem
 	c->peer_has_exited = c->peer_has_exited || !member_alive(peer);
 	if (!member_alive(m) || has_timed_out(w, c) || (c->peer_has_exited && can_notice_exit))
 		*c = opened_at(NOT_CONNECTED);
-	if (c->opened_ms == NOT_CONNECTED && is_heard && member_up(m) && member_up(peer))
+	if (c->opened_ms == NOT_CONNECTED && is_heard && can_connect(m) && can_connect(peer))
 		*c = opened_at(w->now_ms);
 	c->silent_ms = is_heard ? INT64_MAX : min_i64(c->silent_ms, w->now_ms);
 }

@@ -1,7 +1,19 @@
 /* A member's process: how it starts, and how it ends - killed, asked to stop, removed, or by
  * itself.
  */
+#include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
+
+/* Returns leader_silence in the heap; NULL if there is none. */
+static const struct obstacle *keep_silence(struct world *w, const struct member *m)
+{
+	if (!w->trace || raft_role(m->raft) != STATE_LEADER)
+		return NULL;
+	struct obstacle o = leader_silence(w, m->number);
+
+	return o.kind ? (const void *)heap_dup(w->heap, &o, sizeof o) : NULL;
+}
 
 /* The process is gone.  Connections close (unless the power failed): clients and peers are told. */
 void process_die(struct world *w, struct member *m, enum kill_how how)
@@ -12,6 +24,9 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 						[KILL_REMOVED] = FAULT_REMOVAL,
 						[KILL_FATAL] = FAULT_FATAL_ERROR};
 	bool stood_still = m->condition == MEMBER_PAUSED;
+	struct trace_fault fault = {.kind = kinds[how],
+				    .text = how == KILL_FATAL ? m->failure : NULL,
+				    .silence = keep_silence(w, m)};
 
 	m->condition = how == KILL_REMOVED ? MEMBER_REMOVED : MEMBER_DOWN;
 	m->silent = how == KILL_POWER;
@@ -28,7 +43,7 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 	peer_connections_review(w);
 	if (how == KILL_FATAL)
 		observe_log(w, m, "%s", m->failure);
-	observe_fault_text(w, kinds[how], m->number, how == KILL_FATAL ? m->failure : NULL);
+	observe_fault(w, m->number, 0, fault);
 	if (m->silent) {
 		net_stop_retransmissions(w, m);
 	} else {
@@ -141,6 +156,13 @@ void process_run_stop(struct world *w)
 	}
 }
 
+/* A wiped member that bootstraps has its first entries by now. */
+static bool lacks_wal(const struct member *m)
+{
+	return m->must_join ||
+	       ((m->condition == MEMBER_UNSTARTED || m->disk.empty) && !server_last_index(m));
+}
+
 void process_start(struct world *w, unsigned member, bool again)
 {
 	struct member *m = world_member(w, member);
@@ -149,7 +171,9 @@ void process_start(struct world *w, unsigned member, bool again)
 	/* The applied index lies beyond the end of the log only after damage.  Raft then hands
 	 * these entries out again, and the server skips them. */
 	cfg.applied = m->applied < server_last_index(m) ? m->applied : server_last_index(m);
+	m->must_join = lacks_wal(m);
 	server_start(m, &cfg, sim_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
+	join_begin(w, m);
 	compactor_configure(w, m);
 	peer_connections_review(w);
 	observe_fault_text(w, again ? FAULT_RESTART : FAULT_START, member, NULL);
@@ -203,7 +227,6 @@ bool sim_start(struct world *w, unsigned member)
 	}
 	if (m->disk.left_over)
 		return false;
-	w->peers[member - 1].started = true;
 	process_start(w, member, false);
 	return true;
 }

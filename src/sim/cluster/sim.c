@@ -5,6 +5,7 @@
  *
  * The clock moves only by sim_advance.
  */
+#include "sim/cluster/join.h"
 #include "sim/cluster/next.h"
 #include "sim/cluster/trace/compaction.h"
 
@@ -36,6 +37,10 @@ static void run_tick(struct world *w, struct member *m)
 	struct observed before = observe_before(m);
 
 	observe_tick(w, m->number);
+	if (member_is_joining(m)) {
+		join_tick(w, m);
+		return;
+	}
 	server_tick(m, &env);
 	if (w->cfg.corrupt_check_ms)
 		corrupt_check_tick(w, m);
@@ -197,6 +202,8 @@ static void run_apply(struct world *w, struct member *m)
 		log_snapshot(w, m, snap);
 	if (e->type != ENTRY_NORMAL)
 		roster_learn(w, m, e);
+	if (e->type != ENTRY_NORMAL && e->payload && e->payload->req->kind == REQ_MEMBER_PROMOTE)
+		watch_client_move_all(w);
 	for (unsigned i = 0; i < w->nmembers && m->lessor.primary; i++)
 		if (member_up(w->members[i]) && server_wants_lease_answer(w->members[i]))
 			client_answer_leases(w, w->members[i]);
@@ -481,7 +488,7 @@ void sim_timeout(struct world *w, unsigned member)
 {
 	struct member *m = world_member(w, member);
 
-	if (!member_up(m))
+	if (!member_up(m) || member_is_joining(m))
 		return;
 	struct server_env env = sim_env(w);
 	struct observed before = observe_before(m);

@@ -313,19 +313,6 @@ unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, 
 	return silent;
 }
 
-uint8_t watch_client_choose(const struct world *w, const struct watch_client *c)
-{
-	unsigned running = client_choose_running(w, c->asked, c->nasked, 0);
-
-	if (running)
-		return (uint8_t)running;
-	if (c->nasked)
-		return watch_address(c) ? (uint8_t)watch_address(c) : c->asked[0];
-	if (c->confined_to && !watch_is_relay(c)) /* a lock's requests follow the present setting */
-		return c->confined_to;
-	return (uint8_t)world_default_address(w);
-}
-
 unsigned world_member_in_cluster(const struct world *w, uint32_t cluster, uint64_t id)
 {
 	unsigned other = 0;

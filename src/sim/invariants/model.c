@@ -454,7 +454,7 @@ static enum error carry_out(struct writing *t, const struct request *q, int64_t 
 	if (request_is_auth(q)) {
 		struct response none = {0};
 		e = auth_check_arguments(q, t->m->etcd_version);
-		return e ? e : auth_apply(&t->m->auth, t->m->heap, q, &none);
+		return e ? e : auth_apply(&t->m->auth, t->m->heap, q, ETCD_OLDEST, &none);
 	}
 	switch (q->kind) {
 	case REQ_PUT:

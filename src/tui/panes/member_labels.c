@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "etcd/raft/conf_set.h"
+#include "sim/cluster/join.h"
 #include "sim/cluster/sim.h"
 #include "tui/model/partition.h"
 #include "tui/panes/parts.h"
@@ -30,6 +31,8 @@ static const char *member_word(const struct world *w, const struct member *m, in
 		return "PAUSED"; /* the glyph says what it believes to be */
 	if (m->condition == MEMBER_UNSTARTED)
 		return "new";
+	if (member_is_joining(m))
+		return "joining";
 	if (member_role_in_cluster(w, m) == ROLE_LEARNER)
 		return "learner";
 	return member_role(m) == ROLE_CANDIDATE && columns < (int)sizeof "CS1 candidate" - 1

@@ -69,7 +69,7 @@ SCENARIOS = {
                            r"member remove S2"),
     "remove-of-five": (5, r"wait 6; kill S4 S5; wait 2; ! member remove S3; ? 3 connected, 4 needed; restart S4; wait 7; member remove S3"),
     "add-to-one": (1, rf"wait 6; {ADD.replace('4', '2')}; ? For now, no write can be committed; ! put a 1; "
-                      r"? Undo the faults with `.*?`; wait 5; put b 1"),
+                      r"? Undo the faults with `.*?`; wait 12; put b 1"),
     "key-without-lease": (3, r"put m/x v; lock m &; ? never ends unless; wait 3; = ^$; del m/x; wait 1; = ^m/"),
     "detached-key": (3, r"lock m --ttl=2 &; put m/1 id; kill r1; lock m &; wait 6; = ^$; ? never ends unless; del m/1; wait 1; = ^m/"),
     "killed-holder": (3, r"lock m --ttl=60 &; lock m &; kill r1; wait 2; = ^$; ? until the expiry or `.*?`; wait 1; = ^m/"),
@@ -82,6 +82,17 @@ SCENARIOS = {
                                 r"? needs a new `.*?`; wait 15; get k; = ^k\nv"),
     "abandoned-in-outage": (3, r"lease grant 8; put k v --lease=1; lease keep-alive 1 &; kill S2 S3; wait 15; restart S2; wait 4; "
                                r"? needs a new; wait 15; get k; = ^$"),
+}
+
+# These need a member that joins late, which etcd 3.4 does not have.
+ADD_S2, ADD_S3 = ADD.replace("4", "2"), ADD.replace("4", "3")
+JOIN_SCENARIOS = {
+    "join-write": (1, rf"wait 6; {ADD_S2}; start S2; ! put a 1; ? S2 still joining; ? After .* can succeed; put b 1"),
+    "join-grow": (1, rf"wait 6; {ADD_S2}; start S2; ? (?<=`member add` needs )`.*?`; {ADD_S3}; start S3; wait 2; "
+                     r"put a 1 --endpoints=S3"),
+    "join-add-too-early": (1, rf"wait 6; {ADD_S2}; start S2; ! {ADD_S3}; ? After .* repeat the command; {ADD_S3}; start S3; wait 2; "
+                              r"put a 1 --endpoints=S3"),
+    "join-as-learner": (1, rf"wait 6; {ADD_S2} --learner; start S2; put a 1; wait 2; member promote S2; put b 1 --endpoints=S2"),
 }
 
 
@@ -153,8 +164,8 @@ class Session:
             raise Mismatch(f"after `{self.typed[-1]}`, real etcd's output {output!r} does not match {text[2:]!r}")
 
 
-def judge(etcdscope: str, release: str, name: str) -> bool:
-    members, steps, *flags = SCENARIOS[name]
+def judge(etcdscope: str, release: str, name: str, scenario: tuple) -> bool:
+    members, steps, *flags = scenario
     settings = [f"--members={members}", *flags]
     real = cluster.Cluster(settings, relayed="partition" in steps or "net " in steps)
     try:
@@ -180,7 +191,8 @@ def main() -> int:
     for ending in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
         signal.signal(ending, cluster.stop_all)
     release = subprocess.run(["etcd", "--version"], capture_output=True, text=True, check=True).stdout.split()[2][:3]
-    results = [judge(args.etcdscope, release, name) for name in SCENARIOS if re.search(args.pattern, name)]
+    scenarios = SCENARIOS if release == "3.4" else SCENARIOS | JOIN_SCENARIOS
+    results = [judge(args.etcdscope, release, name, scenario) for name, scenario in scenarios.items() if re.search(args.pattern, name)]
     return 0 if results and all(results) else 1
 
 

@@ -106,6 +106,24 @@ class Released(Case):
         self.assertEqual(read(path).count("set fault-model simple\n"), 1)
         self.assertEqual(os.listdir(self.folder).count("session-1.scope"), 0)
 
+    def test_a_join_of_1_0_23_replays_to_the_acknowledged_values(self):
+        """Its clients wrote just after a second voter had started.  The expected keys are those that etcdctl then read."""
+        path = shutil.copy("tests/golden/released/55b0a0c3/serve-join.scope", self.file("session.scope"))
+        acknowledged = [(b"after", b"4", 5), (b"before", b"1", 2), (b"during", b"2", 3), (b"k", b"new", 4)]
+        for _ in range(2):  # the second start reads what the first one wrote
+            server = self.serve(path)
+            keys = self.connect().call("KV/Range", {1: "a", 2: "z"}).all(2)
+            self.assertEqual([(kv[1], kv[5], kv[3]) for kv in keys], acknowledged)
+            self.assertEqual(server.type("set join-model"), "etcd\n")
+            server.stop_and_replay()
+        self.assertEqual(read(path).count("set join-model simple\n"), 1)
+
+    def test_only_a_start_adds_steps_to_a_recording_of_1_0_23(self):
+        head = TITLE + "# recorded by etcdscope 1.0.23\nnew --etcd=3.5\nkill S2 S3\ndisk S3 --wipe\n"
+        for restart, settings in ("restart S2\n", 0), ("restart S3 --initial-cluster-state=existing\n", 2):
+            self.serve(self.file("session.scope", head + restart)).stop()
+            self.assertEqual(self.server.recording().count("-model "), settings)
+
     def test_a_resumed_watcher_of_an_old_recording_follows_the_leader(self):
         commands = "kill S1\nwait 2\nrestart S1\nmove-leader S1\nput k new\nget k --print-value-only\n"
         for setup in "watch k\n", "put a 1\nwatch k\n", "watch k\nput a 1\nprogress w1\n", "watch k --rev=7\nprogress\n":

@@ -7,12 +7,14 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/rows.h"
+#include "commands/why/join.h"
 #include "commands/why/last_error.h"
 #include "kube/components/api.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/table.h"
 #include "shell/output/locks.h"
 #include "sim/cluster/client/endpoint.h"
+#include "sim/cluster/join.h"
 #include "sim/cluster/sides.h"
 #include "sim/cluster/trace/compaction.h"
 #include "commands/why/story/sentences.h"
@@ -65,6 +67,27 @@ static void tell_starts(struct narrator *n)
 		buf_printf(n->out, ", and is at revision %" PRId64,
 			   world_member(n->w, starts->last.member)->store.current_rev);
 	buf_puts(n->out, ". ");
+}
+
+static void tell_finished_joins(struct narrator *n)
+{
+	for (unsigned i = 1; i <= n->w->nmembers; i++) {
+		const struct member *m = world_member(n->w, i);
+
+		if (member_is_joining(m) ||
+		    !join_overlaps(m, n->account->command.start_ms, n->w->now_ms))
+			continue;
+		buf_printf(n->out, "S%u joined at ", i);
+		time_put_clock(n->out, m->join_ms);
+		buf_puts(n->out, ". ");
+	}
+}
+
+/* `why` lists them itself. */
+static void tell_joins(struct narrator *n)
+{
+	if (!n->is_for_why)
+		why_put_joins(n->out, n->w);
 }
 
 static void tell_one_way_cut(struct buf *out, unsigned from, unsigned to)
@@ -543,21 +566,38 @@ void tell_cluster_changes(struct narrator *n)
 		tell_other_fault(n);
 		tell_exits(n); /* each of the changes above can lead to an exit */
 	}
+	tell_finished_joins(n);
 	tell_leader(n);
 }
 
 void tell_details(struct narrator *n)
 {
-	static void (*const details[])(struct narrator * n) = {
-	    tell_late_commit,	   tell_lost_write,	  tell_lost_forward,
-	    tell_client_causes,	   tell_abandoned_lease,  tell_next_step,
-	    tell_expiry_causes,	   tell_lock_change,	  tell_watch_advice,
-	    tell_resume,	   tell_repair,		  tell_snapshots,
-	    tell_catch_up,	   tell_events,		  tell_missed_events,
-	    tell_held_watches,	   tell_restarted_leases, tell_compaction,
-	    tell_other_writes,	   tell_ended_client,	  tell_stopped_countdown,
-	    tell_lost_connections, tell_blocked_client,	  tell_signaled_client,
-	    tell_renewed_leases};
+	static void (*const details[])(struct narrator *n) = {tell_late_commit,
+							      tell_lost_write,
+							      tell_lost_forward,
+							      tell_client_causes,
+							      tell_abandoned_lease,
+							      tell_next_step,
+							      tell_joins,
+							      tell_expiry_causes,
+							      tell_lock_change,
+							      tell_watch_advice,
+							      tell_resume,
+							      tell_repair,
+							      tell_snapshots,
+							      tell_catch_up,
+							      tell_events,
+							      tell_missed_events,
+							      tell_held_watches,
+							      tell_restarted_leases,
+							      tell_compaction,
+							      tell_other_writes,
+							      tell_ended_client,
+							      tell_stopped_countdown,
+							      tell_lost_connections,
+							      tell_blocked_client,
+							      tell_signaled_client,
+							      tell_renewed_leases};
 
 	for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
 		details[i](n);

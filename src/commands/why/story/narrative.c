@@ -202,7 +202,7 @@ static void tell_further_keep_alives(struct narrator *n, const struct job *j)
 			   j->number, j->number);
 }
 
-/* A watcher that still runs after its cancellation is an informer that has met a compaction. */
+/* A watcher that still runs after its cancellation is an informer that has listed again. */
 static void tell_own_watcher(struct narrator *n, const struct watch_client *k)
 {
 	const struct trace_record *r = account_effect(n->account, EFFECT_WATCH_CANCEL);

@@ -4,8 +4,10 @@
 #include "commands/faults/faults.h"
 #include "etcd/raft/conf_set.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/join.h"
 #include "sim/cluster/sides.h"
 #include "sim/cluster/sim.h"
+#include "commands/why/join.h"
 #include "commands/why/story/narrative.h"
 #include "commands/why/why.h"
 
@@ -68,8 +70,9 @@ static unsigned lagging_member(const struct world *w, unsigned leader)
 	for (unsigned i = 1; i <= w->nmembers; i++) {
 		const struct member *m = world_member(w, i);
 
-		if (is_running(w, i) && !w->cut[leader][i] && !w->cut[i][leader] &&
-		    m->cluster == l->cluster && membership_find(&l->membership, m->id) &&
+		if (is_running(w, i) && !member_is_joining(m) && !w->cut[leader][i] &&
+		    !w->cut[i][leader] && m->cluster == l->cluster &&
+		    membership_find(&l->membership, m->id) &&
 		    (raft_term(m->raft) < raft_term(l->raft) || m->applied < l->applied))
 			return i;
 	}
@@ -150,6 +153,9 @@ static void put_quorum(const struct shell *sh, bool offers_space, struct buf *ou
 		buf_printf(out,
 			   "With %u of %u voters running, there is no quorum to commit writes.",
 			   running_voters(w), voters);
+	else if (narrative_lacks_quorum(w) && why_join_left_ms(w))
+		buf_printf(out, "For now, no write can be committed: `wait %d` lets the join end.",
+			   why_recovery_seconds(w));
 	else if (narrative_lacks_quorum(w))
 		buf_puts(out, "No member can reach a quorum, so no write can be committed.");
 	else if (is_running(w, world_leader(w)))

@@ -158,7 +158,7 @@ struct response *server_apply_auth(struct member *m, const struct request *req)
 
 	r->error = auth_check_arguments(req, m->etcd_version);
 	if (!r->error)
-		r->error = auth_apply(&m->auth, m->heap, req, r);
+		r->error = auth_apply(&m->auth, m->heap, req, m->etcd_version, r);
 	if (m->auth.revision != before)
 		m->consistent_index = m->applied;
 	return r;

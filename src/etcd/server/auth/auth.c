@@ -136,8 +136,10 @@ static enum error delete_role(struct auth *a, struct heap *h, const struct reque
 }
 
 static enum error get_role(const struct auth *a, struct heap *h, const struct request *q,
-			   struct response *out)
+			   unsigned etcd_version, struct response *out)
 {
+	static const struct permission all_keys = {.kind = PERMISSION_READWRITE,
+						   .range = {.key = {"", 0}, .end = {"", 1}}};
 	enum error e = auth_check_admin(a, q->user);
 	const struct auth_user *u = auth_find_user(a, q->user);
 	const struct auth_role *r = auth_find_role(a, q->auth.role);
@@ -146,6 +148,11 @@ static enum error get_role(const struct auth *a, struct heap *h, const struct re
 		return e;
 	if (!r)
 		return ERR_ROLE_NOT_FOUND;
+	if (bytes_eq(r->name, root) && etcd_has(etcd_version, ETCD_ROOT_ROLE_LISTS_ALL_KEYS)) {
+		out->auth.permissions = &all_keys;
+		out->auth.npermissions = 1;
+		return ERR_NONE;
+	}
 	out->auth.permissions =
 	    (const void *)heap_dup(h, r->permissions, r->npermissions * sizeof *r->permissions);
 	out->auth.npermissions = r->npermissions;
@@ -213,7 +220,8 @@ static void disable(struct auth *a)
 	a->enabled = false;
 }
 
-enum error auth_apply(struct auth *a, struct heap *h, const struct request *q, struct response *out)
+enum error auth_apply(struct auth *a, struct heap *h, const struct request *q,
+		      unsigned etcd_version, struct response *out)
 {
 	switch (q->kind) {
 	case REQ_AUTH_ENABLE:
@@ -243,7 +251,7 @@ enum error auth_apply(struct auth *a, struct heap *h, const struct request *q, s
 	case REQ_ROLE_DELETE:
 		return delete_role(a, h, q);
 	case REQ_ROLE_GET:
-		return get_role(a, h, q, out);
+		return get_role(a, h, q, etcd_version, out);
 	case REQ_ROLE_LIST:
 		return list_roles(a, h, out), ERR_NONE;
 	case REQ_ROLE_GRANT_PERMISSION:

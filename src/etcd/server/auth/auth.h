@@ -54,7 +54,7 @@ void auth_load_role(struct auth *a, struct heap *h, struct auth_role r);
 
 /* Carries out a request that is about authentication; out->auth gets what was asked for. */
 enum error auth_apply(struct auth *a, struct heap *h, const struct request *req,
-		      struct response *out);
+		      unsigned etcd_version, struct response *out);
 /* Returns the error with which that version rejects the request before auth_apply, or ERR_NONE. */
 enum error auth_check_arguments(const struct request *req, unsigned etcd_version);
 /* Is it the user's password? */

@@ -85,7 +85,7 @@ static struct response ask_auth(struct query *q, enum request_kind kind, struct 
 
 	/* Whoever has the file needs no login. */
 	auth.enabled = auth.enabled && kind == REQ_AUTH_STATUS;
-	r.error = auth_apply(&auth, q->heap, &req, &r);
+	r.error = auth_apply(&auth, q->heap, &req, q->shell->w->cfg.etcd_version, &r);
 	answer(q, &r, req);
 	return r;
 }

@@ -15,6 +15,8 @@ static void process(struct digest *d, const struct member *m)
 	digest_int(d, m->still_ms);
 	digest_int(d, m->started_ms);
 	digest_int(d, m->stop_ms);
+	digest_add(d, m->must_join);
+	digest_int(d, m->join_ms);
 	digest_text(d, m->failure);
 	digest_add(d, m->kill_at);
 	digest_add(d, m->kill_how);

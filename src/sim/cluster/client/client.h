@@ -166,8 +166,8 @@ void watch_client_tell(struct world *w, struct watch_note n);
 unsigned client_choose_running(const struct world *w, const uint8_t *endpoints, unsigned n,
 			       unsigned first);
 /* Returns the address to connect to: the result of client_choose_running, or else the client's current
- * or first endpoint.  A client without endpoints gets `confined_to` or the default
- * address. */
+ * or first endpoint.  It skips learners that would not serve the client, if another endpoint is listed.
+ * A client without endpoints gets `confined_to` or the default address. */
 uint8_t watch_client_choose(const struct world *w, const struct watch_client *c);
 /* Reconnects the watchers whose connection is gone, if they can use another member. */
 void watch_client_move_all(struct world *w);

@@ -1,5 +1,5 @@
 /* Informers (Kubernetes: client-go's reflector): they list, watch from the list's revision, keep a
- * cache, and list again when the history is gone.
+ * cache, and list again when the history is gone or their member has no leader.
  */
 #include "sim/cluster/private.h"
 
@@ -33,7 +33,7 @@ void watch_client_cancel(struct world *w, struct watch_client *c, enum error rea
 						 .kind = NOTE_CANCELED,
 						 .reason = reason,
 						 .revision = compact});
-	if (c->informer && reason == ERR_COMPACTED)
+	if (c->informer && (reason == ERR_COMPACTED || reason == ERR_NO_LEADER))
 		informer_list(w, c);
 }
 

@@ -4,6 +4,7 @@
  */
 #include "sim/cluster/client/obstacle.h"
 
+#include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
 
 /* A request passes at most this many links and disks, so a shorter latency does not explain a wait. */
@@ -99,7 +100,9 @@ static struct obstacle of_voters(const struct world *w, const struct conf_state 
 		const struct member *peer = voter ? world_member(w, voter) : NULL;
 		uint16_t bit = (uint16_t)(1U << voter);
 
-		if (!peer || !member_alive(peer))
+		if (peer && member_up(peer) && member_is_joining(peer))
+			o.joining |= bit;
+		if (!peer || !member_alive(peer) || o.joining & bit)
 			o.down |= bit;
 		else if (!member_up(peer))
 			o.paused |= bit;
@@ -123,9 +126,14 @@ static struct obstacle of_voters(const struct world *w, const struct conf_state 
 	return o;
 }
 
+/* The voters are not known while a committed change of them is unapplied, as after --force-new-cluster. */
 static struct obstacle of_quorum(const struct world *w, const struct member *m, bool count_slow,
 				 int64_t waited_ms)
 {
+	uint64_t change = server_pending_conf(m);
+
+	if (change && change <= raft_commit(m->raft))
+		return (struct obstacle){0};
 	return of_voters(w, server_conf(m), m, count_slow, waited_ms);
 }
 
@@ -168,6 +176,8 @@ struct obstacle member_obstacle(const struct world *w, unsigned member, int64_t 
 
 	if (!member_up(m))
 		return of_process(m);
+	if (member_is_joining(m))
+		return at(OBSTACLE_JOINING, member);
 	unsigned lead = world_member_in_cluster(w, m->cluster, raft_lead(m->raft));
 	const struct member *leader = lead ? world_member(w, lead) : NULL;
 	int64_t election_ms = waited_ms > w->cfg.election_ms ? waited_ms : w->cfg.election_ms;
@@ -204,6 +214,17 @@ struct obstacle quorum_check_obstacle(const struct world *w, unsigned member)
 	const struct member *m = world_member(w, member);
 
 	return FIRST_OF(of_quorum(w, m, false, 0), of_quorum(w, m, true, election_wait_ms(w)));
+}
+
+/* Voters that are down or paused elect nobody, so they do not explain what follows the leader's exit. */
+struct obstacle leader_silence(const struct world *w, unsigned leader)
+{
+	const struct member *m = world_member(w, leader);
+	struct obstacle quorum = quorum_check_obstacle(w, leader);
+
+	if (quorum.kind == OBSTACLE_NO_QUORUM && !quorum.cut_off && !quorum.slow)
+		quorum = (struct obstacle){0};
+	return FIRST_OF(of_process(m), of_disk(m, election_wait_ms(w)), quorum);
 }
 
 /* As member_obstacle, for a client of the member. */

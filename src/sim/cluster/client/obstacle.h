@@ -24,6 +24,8 @@ struct obstacle heartbeat_obstacle(const struct world *w, unsigned leader, unsig
 /* Returns what could keep a running member from hearing from a quorum for an election timeout.  The kind
  * is OBSTACLE_NONE if nothing could. */
 struct obstacle quorum_check_obstacle(const struct world *w, unsigned member);
+/* Returns what keeps the followers from hearing a leader whose process exists: its pause, its disk or its links. */
+struct obstacle leader_silence(const struct world *w, unsigned leader);
 
 /* Records the state of a forwarded proposal in its calls.  `msg` is a MSG_PROP from the member
  * `from` to the member `to`. */

@@ -55,10 +55,19 @@ static bool loses_its_code(const struct world *w, const struct request *req, enu
 	       (req->kind == REQ_ALARM_LIST || req->kind == REQ_ALARM_DEACTIVATE);
 }
 
+/* A learner rejects a request before it has any effect.  A keep-alive is a stream, which has its own rules. */
+static bool tries_another_than_learner(const struct world *w, const struct call *c, enum error e)
+{
+	return e == ERR_LEARNER_RPC && c->nasked > 1 && c->req->kind != REQ_LEASE_KEEP_ALIVE &&
+	       !w->cfg.simple_joins && etcd_has(w->cfg.etcd_version, ETCD_CLIENT_RETRIES_LEARNER);
+}
+
 int64_t retry_pause_ms(const struct world *w, struct call *c, enum error e)
 {
-	if (!is_passing(e) || loses_its_code(w, c->req, e) || c->outside ||
-	    !retry_is_safe(c->req) || c->tries + 1 >= MOST_TRIES)
+	bool is_safe = retry_is_safe(c->req) || tries_another_than_learner(w, c, e);
+
+	if (!is_passing(e) || loses_its_code(w, c->req, e) || c->outside || !is_safe ||
+	    c->tries + 1 >= MOST_TRIES)
 		return -1;
 	if (e == ERR_LEARNER_RPC && c->nasked == 1 &&
 	    etcd_has(w->cfg.etcd_version, ETCD_LEARNER_REJECTS_AT_ONCE))

@@ -25,6 +25,7 @@ enum obstacle_kind {
 	OBSTACLE_NOT_STARTED,
 	OBSTACLE_REMOVED,
 	OBSTACLE_PAUSED,
+	OBSTACLE_JOINING,   /* waits for its peers (sim/cluster/join.h) */
 	OBSTACLE_DISK,	    /* waits for an fsync */
 	OBSTACLE_NO_LEADER, /* knows no leader, although it reaches a quorum */
 	OBSTACLE_NO_QUORUM, /* reaches too few voters */
@@ -58,6 +59,7 @@ struct obstacle {
 	uint8_t voters; /* how many the cluster has */
 	uint8_t others; /* how many of them respond, not counting the member at `address` */
 	uint16_t down, paused, cut_off, slow; /* those that do not respond; bit i is S(i) */
+	uint16_t joining; /* those of `down` that have started, but not joined */
 };
 
 #endif

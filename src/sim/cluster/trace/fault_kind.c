@@ -11,6 +11,7 @@ static const struct fault_row rows[] = {
 			     .effect = FAULT_KEEPS_DOWN},
     [FAULT_START] = {.word = "start", .brief = "starts", .effect = FAULT_STARTS},
     [FAULT_RESTART] = {.word = "restart", .brief = "restarts", .effect = FAULT_STARTS},
+    [FAULT_JOIN] = {.word = "join", .brief = "joins"},
     [FAULT_PAUSE] = {.word = "pause", .brief = "paused"},
     [FAULT_RESUME] = {.word = "resume", .brief = "resumes"},
     [FAULT_DISK] = {.word = "disk"},

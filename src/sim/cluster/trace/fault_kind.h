@@ -12,6 +12,7 @@ enum fault_kind {
 	FAULT_REFUSED_START,
 	FAULT_START,
 	FAULT_RESTART,
+	FAULT_JOIN, /* only a late one */
 	FAULT_PAUSE,
 	FAULT_RESUME,
 	/* its machine */

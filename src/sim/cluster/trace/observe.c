@@ -1,6 +1,7 @@
 /* What has happened becomes trace records.  Where nobody looks (w->trace is NULL) nothing is
  * recorded.
  */
+#include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
 #include "sim/cluster/trace/compaction.h"
 
@@ -221,6 +222,13 @@ static bool repairs(const struct member *m, const struct message *msg)
 					 msg->entries[0]->index <= raft_commit(m->raft));
 }
 
+static enum peer_absence absence_of(const struct member *m)
+{
+	if (!member_alive(m))
+		return PEER_DOWN;
+	return member_is_joining(m) ? PEER_JOINING : PEER_PRESENT;
+}
+
 void observe_message(struct world *w, enum trace_kind kind, unsigned member, unsigned peer,
 		     const struct message *m)
 {
@@ -251,7 +259,7 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 	copy_message(&r->msg, m);
 	r->msg.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
 	r->msg.link_is_cut = lost && w->cut[member][peer];
-	r->msg.peer_is_down = kind == TRACE_LOST && !member_alive(world_member(w, peer));
+	r->msg.absence = kind == TRACE_LOST ? absence_of(world_member(w, peer)) : PEER_PRESENT;
 	r->msg.sender_is_removed =
 	    kind == TRACE_LOST &&
 	    roster_has_removed(w, world_member(w, peer), world_member(w, member));

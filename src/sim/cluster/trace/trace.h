@@ -79,13 +79,16 @@ struct event;
 struct request;
 struct response;
 
+/* Why a receiver took no message. */
+enum peer_absence : uint8_t { PEER_PRESENT, PEER_DOWN, PEER_JOINING };
+
 /* What a message record keeps of its message. */
 struct trace_msg {
 	uint8_t type; /* enum message_type */
 	bool reject, has_context;
 	bool repairs; /* sent by a leader that has committed the entries already */
 	bool link_is_cut;
-	bool peer_is_down;	/* TRACE_LOST only */
+	enum peer_absence absence; /* TRACE_LOST only */
 	bool sender_is_removed; /* TRACE_LOST only: by the membership that the peer knows */
 	uint8_t denial;		/* enum vote_denial; set in the TRACE_RECV of a vote request */
 	uint64_t term, index, log_term, commit, hint;
@@ -172,6 +175,8 @@ struct trace_fault {
 	uint16_t side, other_sides;
 	const char
 	    *text; /* follows the kind's word and the peer; constant or in the heap; may be NULL */
+	/* A leader's exit: what was already keeping it from its followers.  In the heap; NULL: nothing was. */
+	const struct obstacle *silence;
 };
 
 struct trace_record {

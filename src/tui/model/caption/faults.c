@@ -81,6 +81,8 @@ enum caption_rank caption_fault(struct caption *c)
 		return write_of_member(c, " starts");
 	case FAULT_RESTART:
 		return write_of_member(c, " starts again");
+	case FAULT_JOIN:
+		return write_of_member(c, " stops waiting for its peers, and joins the cluster");
 	case FAULT_PAUSE:
 		return write_of_member(c, " is paused");
 	case FAULT_RESUME:

@@ -271,7 +271,7 @@ static bool is_its_send(const struct trace_record *r, const struct trace_record 
 
 static bool is_same_loss(const struct trace_record *r, const struct trace_record *other)
 {
-	return is_copy(r, other) && other->msg.peer_is_down == r->msg.peer_is_down &&
+	return is_copy(r, other) && other->msg.absence == r->msg.absence &&
 	       other->msg.link_is_cut == r->msg.link_is_cut;
 }
 
@@ -279,10 +279,12 @@ static void write_cause_of_loss(struct caption *c, unsigned receivers)
 {
 	bool is_one = __builtin_popcount(receivers) == 1;
 
-	if (c->r->msg.peer_is_down)
+	if (c->r->msg.absence == PEER_DOWN)
 		buf_puts(c->out, is_one ? ", which is down" : ", which are down");
 	else if (c->r->msg.link_is_cut)
 		buf_puts(c->out, is_one ? ": the link is cut" : ": the links are cut");
+	else if (c->r->msg.absence == PEER_JOINING)
+		buf_puts(c->out, is_one ? ", which is still joining" : ", which are still joining");
 }
 
 /* A loss in the sender's own event is told after the message, and only together with it. */
