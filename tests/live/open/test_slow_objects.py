@@ -221,7 +221,7 @@ class Diff(ObjectCase):
 
 class Script(ObjectCase):
     def advised(self, text):
-        return self.open("now.db " + re.search("`(undelete .*)` prints their manifests for `kubectl create`", text)[1])
+        return self.open("now.db " + re.search("`(undelete .*)` prints their manifests", text)[1])
 
     def test_it_writes_plain_keys_and_names_objects(self):
         for shell in SHELLS:
@@ -296,6 +296,7 @@ class Manifests(ObjectCase):
         for kind, is_live, keeps in ("kubernetes.io/service-account-token", False, False), ("kubernetes.io/service-account-token", True, True), ("Opaque", False, True):
             good = objects(("Secret", "s", None), type=kind, data={"token": "b2xk", "namespace": "ZA=="})
             text = self.undelete(good, good if is_live else {}, *good)
+            self.assertTrue(text.startswith("# For `kubectl %s -f" % ("replace" if is_live else "create")), text)
             self.assertEqual(("token: b2xk" in text, "namespace: ZA==" in text, "issues a new token" in self.notes), (keeps, True, not keeps))
 
     def test_custom_resources_get_one_warning(self):

@@ -231,7 +231,11 @@ size_t restore_put_manifests(struct buf *out, struct restore_plan *plan)
 {
 	struct manifests m = {.plan = plan};
 
-	if (!plan->replaces)
+	if (plan->replaces)
+		buf_puts(
+		    out,
+		    "# For `kubectl replace -f FILE`. If the object is deleted, omit --rev.\n");
+	else
 		buf_puts(out,
 			 "# For `kubectl create -f FILE`, which changes no existing object.\n");
 	if (plan->store->damaged)

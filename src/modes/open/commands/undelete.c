@@ -152,7 +152,7 @@ static void advise_manifests(struct buf *out, const struct query *q)
 		buf_puts(out, bytes_starts(q->p.args.v[0], BYTES("-")) ? " -- " : " ");
 		spelling_put_word(out, q->p.args.v[0]);
 	}
-	buf_puts(out, "` prints their manifests for `kubectl create`\n");
+	buf_puts(out, "` prints their manifests for kubectl\n");
 }
 
 static void deliver(struct query *q, const struct undelete *u, const struct buf *text)
