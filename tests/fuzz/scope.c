@@ -2,7 +2,17 @@
  * are commands or messages too. */
 #include "base/die.h"
 #include "session/script/line_reader.h"
+#include "session/script/migrate.h"
 #include "session/script/scope.h"
+
+static void migrate(struct bytes text)
+{
+	struct buf copy = {0};
+
+	buf_put_bytes(&copy, text);
+	migrate_lines(&copy, false);
+	buf_free(&copy);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -43,6 +53,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	}
 	read_lines(&s, false);
 	read_lines(&s, true);
+	migrate(text);
 	scope_free(&s);
 	buf_free(&err);
 	return 0;

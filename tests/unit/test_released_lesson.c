@@ -80,6 +80,25 @@ static void rejected_lines_are_migrated_once(void **state)
 	buf_free(&file);
 }
 
+/* Release 55b0a0c3 exported this lesson with keys such as a|b, which a file may no longer have. */
+static void doubtful_keys_are_quoted(void **)
+{
+	struct buf json = {0}, out = {0}, err = {0};
+
+	assert_int_equal(text_read_file(&json, "tests/golden/released/55b0a0c3/doubtful/page.json"),
+			 0);
+	struct session *s = open_lesson(buf_bytes(&json));
+
+	assert_int_equal(session_exec(s, BYTES("get '' --prefix"), &out, &err), SESSION_OK);
+	assert_string_equal(buf_str(&out),
+			    "backslash\nab\ncontainer\n1\njerry\n1\nlast\n1\nlines\n1\n2\n"
+			    "pair\n1\nsaid\nx\ntyped|kept\n1\n");
+	session_free(s);
+	buf_free(&json);
+	buf_free(&out);
+	buf_free(&err);
+}
+
 static void text_for_a_real_cluster_is_not_migrated(void **state)
 {
 	struct buf text = {0};
@@ -98,6 +117,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_submitted_program_is_still_solved),
 	    cmocka_unit_test(rejected_lines_are_migrated_once),
+	    cmocka_unit_test(doubtful_keys_are_quoted),
 	    cmocka_unit_test(text_for_a_real_cluster_is_not_migrated),
 	};
 

@@ -6,6 +6,7 @@
 #include "etcd/api/version.h"
 #include "session/script/from.h"
 #include "session/script/line_reader.h"
+#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "modes/serve/serving.h"
 #include "session/script/stage.h"
@@ -186,8 +187,9 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 
 static bool feed_items(struct serving *sv, const struct scope *s, struct buf *err)
 {
-	struct line_reader r = {
-	    .path = s->name, .is_recording = s->release.n > 0, .commands.of_lesson = true};
+	struct line_reader r = {.path = s->name,
+				.ignores_hosts = release_is_lenient(s->release),
+				.commands.of_lesson = true};
 	struct buf why = {0};
 	bool ok = true;
 

@@ -9,6 +9,7 @@
 #include "session/exercise/typography.h"
 #include "session/script/line_reader.h"
 #include "session/script/migrate.h"
+#include "session/script/release.h"
 #include "session/script/scope.h"
 #include "session/script/script_file.h"
 
@@ -319,7 +320,7 @@ static bool run_command(struct grader *g, const struct command_line *l)
 		return reject(g, "too many edits: expected at most 200");
 	buf_put_bytes(&g->solution.grade.script, l->text);
 	buf_putc(&g->solution.grade.script, '\n');
-	if (!begin_command(g, l, &err))
+	if (!line_reader_check_host(&g->reader, g->stage.sh, &err) || !begin_command(g, l, &err))
 		reject(g, buf_str(&err));
 	buf_free(&err);
 	while (shell_busy(g->stage.sh))
@@ -401,6 +402,8 @@ static void run_text(struct grader *g, struct bytes text)
 	struct scope scope;
 
 	bool parsed = scope_parse(&scope, "", text, &err);
+
+	g->reader.ignores_hosts = release_is_lenient(scope.release);
 	for (size_t i = 0; i < scope.items.n && wants_more(g) && !g->has_quit; i++) {
 		const struct scope_item *it = &scope.items.v[i];
 

@@ -240,8 +240,7 @@ static bool commands_of(const cJSON *lesson, const cJSON *branch, struct buf *ou
 {
 	bool ok = script_of(branch, out);
 
-	if (!number_of(lesson, "format") && !number_of(branch, "format"))
-		migrate_lines(out);
+	migrate_lines(out, !number_of(lesson, "format") && !number_of(branch, "format"));
 	return ok;
 }
 

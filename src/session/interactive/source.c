@@ -11,6 +11,7 @@
 #include "session/interactive/session_state.h"
 #include "session/player/live.h"
 #include "session/player/long_runs.h"
+#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
@@ -363,7 +364,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_path(t, 0);
 	if (read_script(s->sourced, t->err)) {
-		s->sourced->reader.is_recording = s->sourced->scope.release.n > 0;
+		s->sourced->reader.ignores_hosts = release_is_lenient(s->sourced->scope.release);
 		s->sourced->names.is_in_set_up = s->sourced->scope.has_questions;
 		read_to_command(s); /* a title must stay the first line */
 		use_version_of_scripts(s, t);

@@ -139,7 +139,7 @@ void session_keep_unfinished(struct session *s)
 	buf_puts(&directory, "/unfinished");
 	buf_printf(&path, "%s/%s.scope", directory.p, a->exercise->name);
 	buf_read_file(&kept, path.p);
-	migrate_lines(&kept); /* no line that a program may have today changes */
+	migrate_lines(&kept, true); /* no line that a program may have today changes */
 	if (is_new && !is_pasted && kept.n &&
 	    player_end(s->player).input == player_inputs_begun(s->player) && !a->nlines &&
 	    !a->edits) {

@@ -44,7 +44,7 @@ static const struct stage *rehearse(void *loader, const struct scope_item *it, s
 		l->rehearsal = new_rehearsal(l);
 	if (it->kind == ITEM_QUESTION)
 		player_ask(l->rehearsal, it->text);
-	else
+	else if (it->kind == ITEM_COMMAND)
 		run_command(l->rehearsal, it->text, out);
 	if (!player_interrupts(l->rehearsal))
 		return player_stage(l->rehearsal);

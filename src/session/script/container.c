@@ -62,10 +62,22 @@ static bool acts_on_one_member(const struct command_row *row)
 	return row == &cmd_endpoint_status || row == &cmd_endpoint_hashkv || row == &cmd_defrag;
 }
 
+/* A member that has exited by itself counts too.  One that was only added, and has yet to start, does not. */
+static bool has_fault_in_force(const struct active_faults *faults)
+{
+	for (size_t i = 0; i < faults->n; i++) {
+		const struct active_fault *f = &faults->v[i];
+
+		if ((f->command || f->kind == ACTIVE_CRASH) && !f->is_obsolete && !f->is_repaired)
+			return true;
+	}
+	return false;
+}
+
 bool container_check(const struct command_line *l, const struct shell *sh, struct buf *err)
 {
 	enum endpoints endpoints = endpoints_of(l, sh->w->cfg.etcd_version);
-	bool has_fault = sh->account.faults.n > 0;
+	bool has_fault = has_fault_in_force(&sh->account.faults);
 
 	if (sh->w->nmembers <= 1 || endpoints == ENDPOINTS_INDEPENDENT)
 		return true;

@@ -284,8 +284,7 @@ bool line_splits_txn(const struct pasted_commands *c, size_t i)
 static bool check_words(const struct line_reader *r, size_t i, struct buf *err)
 {
 	struct bytes command = pasted_command(&r->commands, i);
-	struct strays strays = stray_find(command, r->pasted.is_program,
-					  r->pasted.is_strict ? STRAY_STRICT : STRAY_SCRIPT);
+	struct strays strays = stray_find(command, r->pasted.is_program, STRAY_CURRENT);
 	bool has_stray = strays.n > 0;
 
 	if (has_stray)
@@ -367,7 +366,6 @@ static bool read_shell_syntax(struct line_reader *r, struct bytes line, bool is_
 		return false;
 	}
 	r->pasted.is_program = is_program;
-	r->pasted.is_strict = r->is_typed || command_mode() == IN_CONNECT;
 	bool is_split = pasted_read(&r->pasted, line, &r->commands, err);
 
 	r->has_fronted = r->has_fronted || r->pasted.fronted;
@@ -558,9 +556,14 @@ static bool has_host(const struct line_reader *r)
 	return !r->is_plain && r->commands.v.v[r->next - 1].has_host;
 }
 
+bool line_reader_needs_host_check(const struct line_reader *r)
+{
+	return !r->ignores_hosts && has_host(r) && container_chooses_member(&r->command);
+}
+
 bool line_reader_check_host(const struct line_reader *r, const struct shell *sh, struct buf *err)
 {
-	return !has_host(r) || r->is_recording || container_check(&r->command, sh, err);
+	return !line_reader_needs_host_check(r) || container_check(&r->command, sh, err);
 }
 
 bool line_reader_needs_status(const struct line_reader *r)

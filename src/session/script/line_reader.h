@@ -30,7 +30,8 @@ struct line_reader {
 	const char *path; /* the script's path, for `new --from`; NULL: it has none */
 	/* A person types the lines, and must be told of each that is not a command. */
 	bool is_typed;
-	bool is_recording;     /* the script has a release line, so its containers are only noted */
+	bool
+	    ignores_hosts; /* a lenient release (release.h) stored the script, so its containers are only noted */
 	bool has_own_commands; /* the caller parses them: of `command`, only the text is set */
 
 	struct command_line command; /* the one that line_reader_next returned last */
@@ -83,6 +84,8 @@ bool line_reader_check_exit(struct line_reader *r, struct buf *err);
 /* Call it likewise, with the shell that would run the command.  Returns false, with a message in `err`, if
  * another member would respond for the command's container or host (container.h). */
 bool line_reader_check_host(const struct line_reader *r, const struct shell *sh, struct buf *err);
+/* Returns false if line_reader_check_host accepts the command in every state of the shell. */
+bool line_reader_needs_host_check(const struct line_reader *r);
 /* Records the output of a line's commands, which a transcript may repeat below the line. */
 void line_reader_printed(struct line_reader *r, struct bytes output);
 /* Skips the line and returns true if it is pasted output; otherwise it must be read.  This is for a

@@ -13,6 +13,9 @@
 #include "session/script/served.h"
 #include "shell/paste/stray.h"
 
+/* A student's file is migrated too, so the bytes that variables and @repeat may add are limited. */
+enum { MIGRATED_EXPANSION_MAX = 64 << 20 };
+
 struct migration {
 	struct buf out;
 	struct bytes rest;    /* the text that has not been copied yet */
@@ -236,6 +239,13 @@ static void join_numbers(struct migration *m, struct bytes first, struct bytes s
 	m->rest = without_leading_blanks(m->rest);
 }
 
+/* A stage's command is `new`, `exercise`, or an edit of a program. */
+static void follow_stage(struct migration *m, const struct command_row *row)
+{
+	if (row && row->layer == LAYER_STAGE)
+		m->is_program = row != &cmd_new;
+}
+
 static void migrate_command(struct migration *m, const struct pasted_commands *c, size_t i)
 {
 	struct command_line l = {0};
@@ -243,9 +253,8 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 	struct bytes name = {command.p, words_raw_length(command)};
 
 	command.n = (size_t)(filters.p - command.p);
-	if (command_line_peek(&l, command)) {	 /* else it is prose, or output */
-		if (l.row->layer == LAYER_STAGE) /* `new`, `exercise`, or an edit of a program */
-			m->is_program = l.row != &cmd_new;
+	if (command_line_peek(&l, command)) { /* else it is prose, or output */
+		follow_stage(m, l.row);
 		if (i && take_out(m, name))
 			buf_put_bytes(&m->out, name);
 		if (script_status_is_invalid_exit(&l))
@@ -337,6 +346,20 @@ static void migrate_line(struct migration *m, struct bytes line, bool has_output
 	buf_free(&ignored);
 }
 
+/* Takes the commands of the line that the reader has read, and tells it their recorded output. */
+static void finish_reading(struct line_reader *r, const struct scope_item *it)
+{
+	struct buf output = {0};
+
+	while (line_reader_next_any(r))
+		;
+	for (struct bytes rest = it->output, line; scope_next_line(&rest, &line);)
+		if (bytes_starts(line, BYTES("| ")))
+			buf_printf(&output, "%.*s\n", (int)line.n - 2, line.p + 2);
+	line_reader_printed(r, buf_bytes(&output));
+	buf_free(&output);
+}
+
 /* A word that may be a value of the output above it ran as a command.  With `;` it still does. */
 static void mark_doubtful_word(struct migration *m, const struct scope *s,
 			       const struct scope_item *it)
@@ -356,13 +379,7 @@ static void mark_doubtful_word(struct migration *m, const struct scope *s,
 		buf_putc(&m->out, ';');
 		pasted_ran_plain(&r->pasted);
 	}
-	while (line_reader_next_any(r))
-		;
-	buf_clear(&text);
-	for (struct bytes rest = it->output, line; scope_next_line(&rest, &line);)
-		if (bytes_starts(line, BYTES("| ")))
-			buf_printf(&text, "%.*s\n", (int)line.n - 2, line.p + 2);
-	line_reader_printed(r, buf_bytes(&text));
+	finish_reading(r, it);
 	buf_free(&text);
 }
 
@@ -471,11 +488,157 @@ static void replace_filtered_exit(struct migration *m, const struct scope *s,
 	buf_free(&ignored);
 }
 
+/* --- doubtful syntax, which files could have up to 1.0.23 */
+
+static void quote_narration(struct migration *line, struct bytes source)
+{
+	size_t name = words_raw_length(source);
+	struct bytes text =
+	    without_leading_blanks((struct bytes){source.p + name, source.n - name});
+
+	copy_to(line, text.p, text.n);
+	buf_putc(&line->out, '"');
+	for (size_t i = 0; i < text.n; i++) {
+		if (text.p[i] == '"' || text.p[i] == '\\')
+			buf_putc(&line->out, '\\');
+		buf_putc(&line->out, text.p[i]);
+	}
+	buf_putc(&line->out, '"');
+}
+
+/* Only etcdctl's own commands can follow its name.  Another is written as `save` would write it. */
+static void keep_shell_quoting(struct migration *line, struct bytes source, struct bytes command)
+{
+	const struct command_row *row = command_row_of(command);
+	struct bytes name = {source.p, words_raw_length(source)};
+
+	if (row && row->group == GROUP_ETCDCTL && !bytes_is(name, "as")) {
+		copy_to(line, source.p, 0);
+		buf_puts(&line->out, "etcdctl ");
+	} else if (!bytes_find(command, BYTES("\n"))) {
+		if (bytes_ends(command, BYTES(" &"))) /* it is not part of the source */
+			command.n -= strlen(" &");
+		copy_to(line, source.p, source.n);
+		buf_put_bytes(&line->out, command);
+	}
+}
+
+static void quote_keys(struct migration *line, struct bytes source)
+{
+	struct strays strays = stray_find(source, line->is_program, STRAY_CURRENT);
+
+	for (const struct stray *s = strays.v; strays.n && s < strays.v + strays.n; s++) {
+		if (!s->is_valid_value)
+			continue;
+		copy_to(line, s->word.p, s->word.n);
+		put_as_text(&line->out, s->word);
+	}
+	vec_free(&strays);
+}
+
+/* Returns the text, from which the reader has just failed to read its commands, without their doubtful
+ * syntax.  The caller frees it. */
+static struct buf without_doubts(const struct migration *m, struct bytes text)
+{
+	const struct pasted_commands *c = &m->transcript.commands;
+	struct migration line = {.rest = text, .is_program = m->is_program};
+
+	for (size_t i = 0; i < c->v.n; i++) {
+		struct bytes source = c->v.v[i].source;
+
+		if (!source.n || source.p < text.p || source.p >= text.p + text.n)
+			continue;
+		if (c->v.v[i].doubt == DOUBT_QUOTING)
+			keep_shell_quoting(&line, source, pasted_command(c, i));
+		else if (c->v.v[i].doubt != DOUBT_NONE)
+			quote_narration(&line, source);
+		else
+			quote_keys(&line, source);
+	}
+	buf_put_bytes(&line.out, line.rest);
+	return line.out;
+}
+
+/* Only the exercise knows whether its lines are a program. */
+static bool may_be_valid_program(const struct migration *m, struct bytes text)
+{
+	struct line_reader r = {.commands.expansion_limit = MIGRATED_EXPANSION_MAX};
+	struct buf ignored = {0};
+	bool is_valid = m->is_program && line_reader_read(&r, text, BYTES(""), true, &ignored);
+
+	line_reader_free(&r);
+	buf_free(&ignored);
+	return is_valid;
+}
+
+/* Rewrites the line that the reader has just rejected, if that makes it valid.  Returns whether it does. */
+static bool repair_line(struct migration *m, struct bytes text, struct bytes following,
+			struct buf *repaired)
+{
+	struct line_reader *r = &m->transcript;
+	struct buf ignored = {0};
+
+	*repaired = without_doubts(m, text);
+	if (bytes_eq(buf_bytes(repaired), text) || may_be_valid_program(m, text))
+		return false;
+	r->pasted.fronted = r->was_fronted;
+	r->pasted.prompted = r->was_prompted;
+	bool is_valid = line_reader_read(r, buf_bytes(repaired), following, false, &ignored) ||
+			may_be_valid_program(m, buf_bytes(repaired));
+
+	if (is_valid) {
+		copy_to(m, text.p, text.n);
+		buf_put_bytes(&m->out, buf_bytes(repaired));
+	}
+	buf_free(&ignored);
+	return is_valid;
+}
+
+/* Follows the script through the item.  Returns false for a write that was added to the recording. */
+static bool was_stored(struct migration *m, const struct scope *s, const struct scope_item *it)
+{
+	struct pasted_commands commands = {0};
+	struct buf ignored = {0};
+	bool is_split = pasted_read(NULL, it->text, &commands, &ignored);
+
+	m->has_all_output &= s->has_output;
+	bool is_added = is_split && must_print(m, &commands) && !it->output.n;
+
+	for (size_t i = 0; is_split && i < commands.v.n; i++)
+		follow_stage(m, command_row_of(pasted_command(&commands, i)));
+	pasted_commands_free(&commands);
+	buf_free(&ignored);
+	return !is_added;
+}
+
+/* The reader sees the whole script, so that it knows the variables and the pasted output. */
+static void remove_doubts(struct migration *m, const struct scope *s, const struct scope_item *it)
+{
+	struct line_reader *r = &m->transcript;
+	struct bytes following = scope_following(s, it->text);
+	struct buf repaired = {0}, ignored = {0};
+	bool may_repair = was_stored(m, s, it);
+
+	if (!r->has_fronted && pasted_is_plain(it->text))
+		return;
+	line_reader_at(r, it->line);
+	if (!line_reader_read(r, it->text, following, false, &ignored) &&
+	    !(may_repair && repair_line(m, it->text, following, &repaired)))
+		line_reader_excuse(r, it->text, following, &ignored);
+	finish_reading(r, it);
+	buf_free(&repaired);
+	buf_free(&ignored);
+}
+
+/* --- whole texts */
+
 typedef void item_rewriter(struct migration *m, const struct scope *s, const struct scope_item *it);
 
 static bool rewrite(struct buf *text, bool is_recording, item_rewriter *change)
 {
-	struct migration m = {.rest = buf_bytes(text), .has_all_output = is_recording};
+	struct migration m = {.rest = buf_bytes(text),
+			      .transcript.commands.expansion_limit = MIGRATED_EXPANSION_MAX,
+			      .has_all_output = is_recording};
 	struct buf ignored = {0};
 	struct scope s;
 
@@ -502,7 +665,7 @@ static bool migrate_exit(struct buf *text)
 	       rewrite(text, false, replace_filtered_exit);
 }
 
-static bool migrate(struct buf *text, bool is_recording)
+static bool migrate_old(struct buf *text, bool is_recording)
 {
 	if (!text->n || command_mode() == IN_CONNECT)
 		return false;
@@ -510,13 +673,34 @@ static bool migrate(struct buf *text, bool is_recording)
 	bool has_changed =
 	    bytes_find(buf_bytes(text), BYTES("timeout")) && rewrite(text, false, drop_timeouts);
 
-	has_changed |= rewrite(text, is_recording, migrate_item);
+	return rewrite(text, is_recording, migrate_item) || has_changed;
+}
+
+/* Most texts have no command with an operator or a redirection. */
+static bool may_have_doubts(struct bytes text)
+{
+	for (struct bytes line; scope_next_line(&text, &line);)
+		for (size_t i = scope_line_kind(line) == LINE_COMMAND ? 0 : line.n; i < line.n; i++)
+			if (memchr(";&|<>", line.p[i], strlen(";&|<>")))
+				return true;
+	return false;
+}
+
+static bool migrate_lenient(struct buf *text, bool is_recording)
+{
+	if (!text->n || command_mode() == IN_CONNECT)
+		return false;
+	bool has_changed =
+	    may_have_doubts(buf_bytes(text)) && rewrite(text, is_recording, remove_doubts);
+
 	return migrate_exit(text) || has_changed;
 }
 
-bool migrate_lines(struct buf *text)
+void migrate_lines(struct buf *text, bool is_old)
 {
-	return migrate(text, false);
+	if (is_old)
+		migrate_old(text, false);
+	migrate_lenient(text, false);
 }
 
 bool migrate_file(struct buf *text)
@@ -524,12 +708,16 @@ bool migrate_file(struct buf *text)
 	struct bytes all = buf_bytes(text);
 	bool is_stored = bytes_starts(all, BYTES(RECORDING_TITLE)) ||
 			 bytes_starts(all, BYTES(SOLUTIONS_HEADING));
+	bool is_old = release_is_old(all, is_stored);
 
-	return release_is_old(all, is_stored) && migrate(text, !is_stored);
+	if (!is_old && !release_is_lenient(release_of(all)))
+		return false;
+	bool has_changed = is_old && migrate_old(text, !is_stored);
+
+	return migrate_lenient(text, !is_stored) || has_changed;
 }
 
 void migrate_solution(struct buf *text)
 {
-	if (release_is_old(buf_bytes(text), true))
-		migrate_lines(text);
+	migrate_lines(text, release_is_old(buf_bytes(text), true));
 }

@@ -1,4 +1,13 @@
-/* Migrates text that a release before 1.0.21 stored, so that its lines keep their meaning:
+/* Migrates text that an earlier release stored, so that its lines keep their meaning.
+ *
+ * Up to 1.0.23, a file could have doubtful syntax.  Only a line that is now rejected is rewritten:
+ *
+ *   get a|b                            get 'a|b'
+ *   say It dies; watch k               say "It dies"; watch k
+ *   put k a\b >/dev/null               etcdctl put k a\b >/dev/null
+ *   get k | grep v; exit               get k | grep v; quit
+ *
+ * Up to 1.0.20, these lines had another meaning too.  Some of them are valid today:
  *
  *   put k >=1.2                        put k '>=1.2'
  *   watch k | wc -l                    watch k
@@ -7,7 +16,6 @@
  *   get k | grep '['                   get k | grep -F '['
  *   timeout 5 etcdctl get k            etcdctl get k
  *   quit now                           quit
- *   get k | grep v; exit               get k | grep v; quit
  *   wait 1 2s                          wait 12s
  *   why no leader; put a 1             why no leader
  *   say S1's log; watch S2's           say "S1's log; watch S2's"
@@ -21,12 +29,13 @@
 
 #include "base/buf.h"
 
-/* Rewrites a script, or one command, in place.  Returns true if it has changed. */
-bool migrate_lines(struct buf *text);
-/* Does so only if the text of a file shows that such a release stored it.  A write that lacks its recorded
- * output was added later, and stays as it is. */
+/* Rewrites a script or one command, which etcdscope has stored for itself, in place.  `is_old` says that a
+ * release before 1.0.21 did; otherwise valid lines stay as they are. */
+void migrate_lines(struct buf *text, bool is_old);
+/* Rewrites a file if its text shows that such a release stored it, and returns true if it has changed.  A
+ * write that lacks its recorded output was added later, and stays as it is. */
 bool migrate_file(struct buf *text);
-/* Does so unless a stored solution names a later release. */
+/* Rewrites a stored solution, which is old unless it names a later release. */
 void migrate_solution(struct buf *text);
 
 #endif

@@ -107,8 +107,10 @@ static int take_over(struct reader *r)
 		return -1;
 	}
 	script_decode(&text);
-	if (is_regular_file(r->fd))
+	if (is_regular_file(r->fd)) {
+		r->is_of_lenient_release = release_is_lenient(release_of(buf_bytes(&text)));
 		migrate_file(&text);
+	}
 	free(r->buf);
 	r->buf = text.p;
 	r->end = text.n;
@@ -193,25 +195,13 @@ static bool has_mark(const struct reader *r, struct bytes mark)
 	return r->eof ? bytes_find(reader_following(r), mark) != NULL : file_has_mark(r->fd, mark);
 }
 
-static bool has_line_with(const struct reader *r, struct bytes newline_and_prefix)
-{
-	struct bytes prefix = {newline_and_prefix.p + 1, newline_and_prefix.n - 1};
-
-	return bytes_starts(reader_following(r), prefix) || has_mark(r, newline_and_prefix);
-}
-
 int reader_find_question(struct reader *r, struct buf *err)
 {
 	if (!is_regular_file(r->fd))
 		return 0;
 	if (fill(r) < 0)
 		return unreadable(r, err);
-	return has_line_with(r, BYTES("\n#?"));
-}
-
-bool reader_find_release(const struct reader *r)
-{
-	return is_regular_file(r->fd) && has_line_with(r, BYTES("\n" RELEASE_PREFIX));
+	return bytes_starts(reader_following(r), BYTES("#?")) || has_mark(r, BYTES("\n#?"));
 }
 
 /* Reads on until it is known whether a manifest follows the line, so that the answer does not depend on

@@ -21,6 +21,7 @@ struct reader {
 	struct unclosed_lines unclosed;
 	struct quotations quotations;
 	bool begun, eof, has_command;
+	bool is_of_lenient_release; /* release.h; known after reader_find_question */
 };
 
 void reader_init(struct reader *r, const char *name, int fd);
@@ -29,8 +30,6 @@ void reader_free(struct reader *r);
 /* Call it before reader_next.  1: the script has a question; 0: it has none, or is a pipe, which cannot be
  * read ahead; -1: *err says why it cannot be read. */
 int reader_find_question(struct reader *r, struct buf *err);
-/* Call it after reader_find_question.  Returns true if the script is a file with a release line. */
-bool reader_find_release(const struct reader *r);
 /* The next question or command; recorded lines, narration, answers and blank lines are passed over.
  * it->text is valid until the next call.  1: an item; 0: the end; -1: *err has "NAME:LINE: ...". */
 int reader_next(struct reader *r, struct scope_item *it, struct buf *err);

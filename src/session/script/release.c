@@ -31,16 +31,28 @@ bool release_is_after(struct bytes version, struct bytes other)
 	return false;
 }
 
-bool release_is_old(struct bytes text, bool if_unnamed)
+struct bytes release_of(struct bytes text)
 {
-	bool is_old = if_unnamed;
+	struct bytes version = BYTES("");
 
 	if (!bytes_find(text, BYTES(RELEASE_PREFIX)))
-		return is_old;
+		return version;
 	for (struct bytes line; bytes_split(&text, '\n', &line);)
 		if (release_is_line(line))
-			is_old = !release_is_after(release_version(line), BYTES("1.0.20"));
-	return is_old;
+			version = release_version(line);
+	return version;
+}
+
+bool release_is_lenient(struct bytes version)
+{
+	return version.n && !release_is_after(version, BYTES("1.0.23"));
+}
+
+bool release_is_old(struct bytes text, bool if_unnamed)
+{
+	struct bytes version = release_of(text);
+
+	return version.n ? !release_is_after(version, BYTES("1.0.20")) : if_unnamed;
 }
 
 void release_stamp(struct buf *script)

@@ -19,6 +19,11 @@ bool release_is_line(struct bytes line);
 struct bytes release_version(struct bytes line);
 /* Returns true if a version such as 0.10.1 is later than the other.  An empty one is not. */
 bool release_is_after(struct bytes version, struct bytes other);
+/* Returns the version in the text's last release line, or nothing if it has none. */
+struct bytes release_of(struct bytes text);
+/* Returns true for the versions up to 1.0.23.  They accepted doubtful syntax in files (migrate.h), and a
+ * container during a fault in recordings and demos (container.h).  An empty version is not lenient. */
+bool release_is_lenient(struct bytes version);
 /* Returns true if the text's last release line names 1.0.20 or earlier, and `if_unnamed` if it has none. */
 bool release_is_old(struct bytes text, bool if_unnamed);
 /* Removes all release lines from a script and appends this program's. */

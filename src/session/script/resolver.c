@@ -1,5 +1,6 @@
 #include "session/script/resolver.h"
 
+#include "session/script/release.h"
 #include "session/script/stage.h"
 
 void resolver_init(struct resolver *r, const struct scope *source, struct resolver_mode mode)
@@ -10,7 +11,9 @@ void resolver_init(struct resolver *r, const struct scope *source, struct resolv
 					  .settings = source->settings},
 			       .source = source,
 			       .mode = mode,
-			       .reader = {.path = source->name, .commands.of_lesson = true}};
+			       .reader = {.path = source->name,
+					  .ignores_hosts = release_is_lenient(source->release),
+					  .commands.of_lesson = true}};
 	vec_reserve(&r->script.items, source->items.n);
 }
 
@@ -24,6 +27,13 @@ void resolver_free(struct resolver *r)
 	buf_free(&r->printed);
 }
 
+static bool rehearse(struct resolver *r, const struct scope_item *it, struct buf *err)
+{
+	r->stage = r->mode.rehearse(r->mode.arg, it, &r->printed, err);
+	r->has_stopped = !r->stage;
+	return !r->has_stopped;
+}
+
 /* Runs the result so far.  r->printed then has the output of the latest line. */
 static bool catch_up(struct resolver *r, struct buf *err)
 {
@@ -34,13 +44,16 @@ static bool catch_up(struct resolver *r, struct buf *err)
 			buf_clear(&r->printed);
 		if (it->kind != ITEM_COMMAND && it->kind != ITEM_QUESTION)
 			continue;
-		r->stage = r->mode.rehearse(r->mode.arg, it, &r->printed, err);
-		if (!r->stage) {
-			r->has_stopped = true;
+		if (!rehearse(r, it, err))
 			return false;
-		}
 	}
-	return true;
+	return r->stage || rehearse(r, &(struct scope_item){.kind = ITEM_BLANK}, err);
+}
+
+static bool check_host(struct resolver *r, struct buf *err)
+{
+	return !line_reader_needs_host_check(&r->reader) ||
+	       (catch_up(r, err) && line_reader_check_host(&r->reader, r->stage->sh, err));
 }
 
 /* Recorded output that lacks the line saves the rehearsal. */
@@ -114,6 +127,8 @@ static bool read_commands(struct resolver *r, const struct scope_item *it, struc
 		if (!l)
 			return true;
 		if (!line_reader_check_exit(&r->reader, err))
+			return false;
+		if (!check_host(r, err))
 			return false;
 		if (r->mode.allows && !r->mode.allows(r->mode.arg, l, err))
 			return false;

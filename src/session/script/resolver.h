@@ -1,8 +1,9 @@
 /* Reads a whole script ahead of time, for a mode that steps through its commands.
  *
  * The result has one item for each command that `etcdscope run` would run.  Which those are may
- * depend on earlier commands: after && or ||, and where a line may be pasted output.  The simulation
- * is deterministic, so a rehearsal of the script up to there tells.  Most scripts need none.
+ * depend on earlier commands: after && or ||, where a line may be pasted output, and where it has a
+ * container (container.h).  The simulation is deterministic, so a rehearsal of the script up to there
+ * tells.  Most scripts need none.
  */
 #ifndef SESSION_SCRIPT_RESOLVER_H
 #define SESSION_SCRIPT_RESOLVER_H
@@ -14,8 +15,9 @@ struct stage;
 
 struct resolver_mode {
 	void *arg;
-	/* Runs a command or a question on a simulation of its own, and appends the output.  Returns
-	 * that simulation; NULL: it cannot continue, and err says why. */
+	/* Runs a command or a question on a simulation of its own, and appends the output.  A blank
+	 * item runs nothing.  Returns that simulation; NULL: it cannot continue, and err
+	 * says why. */
 	const struct stage *(*rehearse)(void *arg, const struct scope_item *it, struct buf *out,
 					struct buf *err);
 	/* Returns true if the mode allows a command.  If not, `err` says why.  May be NULL. */

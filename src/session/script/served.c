@@ -1,6 +1,5 @@
 #include "session/script/served.h"
 
-#include "base/split.h"
 #include "base/text.h"
 #include "base/text_form.h"
 #include "commands/faults/faults.h"
@@ -9,16 +8,6 @@
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 #include "shell/interpreter/syntax/command_line.h"
-
-static struct bytes release_of(struct bytes text)
-{
-	struct bytes version = BYTES("");
-
-	for (struct bytes line; bytes_split(&text, '\n', &line);)
-		if (release_is_line(line))
-			version = release_version(line);
-	return version;
-}
 
 bool served_is_old(struct bytes text)
 {

@@ -219,24 +219,14 @@ static bool expects_operator(struct bytes text)
 	return text.n && text.p[text.n - 1] == ')' && bytes_find(text, BYTES(" if "));
 }
 
-static bool is_strict(const struct reading *r)
+/* `s` follows the text of say, ask or find.  Only && and || are sure not to be part of a sentence. */
+static enum pasted_doubt doubt_after_narration(struct bytes s)
 {
-	return r->p && r->p->is_strict;
-}
-
-/* Call it after the text of say, ask or find.  Only && and || are sure not to be part of a sentence. */
-static bool check_end_of_narration(struct reading *r)
-{
-	struct bytes s = without_leading_blanks(r->s);
-
+	s = without_leading_blanks(s);
 	if (s.n < 2 || !strchr(";&", s.p[0]) || s.p[1] == '&' ||
 	    !name_of((struct bytes){s.p + 1, s.n - 1}).n)
-		return true;
-	return pasted_refuse(
-	    r,
-	    "the words after `%c` may be text or a command: put the text in double "
-	    "quotes, or the command on a line of its own",
-	    s.p[0]);
+		return DOUBT_NONE;
+	return s.p[0] == ';' ? DOUBT_SEMICOLON : DOUBT_AMPERSAND;
 }
 
 static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shell)
@@ -247,8 +237,8 @@ static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shel
 
 	if (prose.n)
 		put_prose(r, out, prose, is_why);
-	if (prose.n && !is_why && is_strict(r) && !check_end_of_narration(r))
-		return false;
+	if (prose.n && !is_why)
+		r->doubt = doubt_after_narration(r->s);
 	while (r->s.n && r->s.p[0] != '\n') {
 		char c = r->s.p[0];
 		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';
@@ -312,9 +302,9 @@ static bool add_environment(struct reading *r, struct buf *out, size_t from)
 	return ok;
 }
 
-/* Returns false, after an error, if the shell's words in r->words differ from those that `command` would
- * have without its redirections. */
-static bool check_quoting(struct reading *r, struct bytes command)
+/* Whether the shell's words in r->words differ from those that `command` would have without its
+ * redirections. */
+static bool redirection_changes_words(const struct reading *r, struct bytes command)
 {
 	struct buf copy = {0}, ignored = {0};
 	struct reading own = {.p = r->p, .s = command, .err = &ignored};
@@ -334,9 +324,20 @@ static bool check_quoting(struct reading *r, struct bytes command)
 	words_free(&cut);
 	buf_free(&copy);
 	buf_free(&ignored);
-	return !differs ||
-	       pasted_refuse(r, "a redirection selects shell quoting, which changes this command's "
-				"words: remove it, or begin the command with `etcdctl`");
+	return differs;
+}
+
+/* Reads a command with a redirection again, by the rules of a shell. */
+static bool read_redirected(struct reading *r, struct buf *out)
+{
+	struct bytes all = r->s;
+
+	if (!pasted_cut_words(r))
+		return false;
+	if (!pasted_in_program(r) &&
+	    redirection_changes_words(r, (struct bytes){all.p, all.n - r->s.n}))
+		r->doubt = DOUBT_QUOTING;
+	return pasted_put_command(r, r->p, r->words.n && pasted_is_etcdctl(pasted_word(r, 0)), out);
 }
 
 bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from)
@@ -356,20 +357,14 @@ bool pasted_read_own(struct reading *r, struct pasted_commands *out, size_t from
 	if (out->expansion_limit && words_expanded_size(copied) > out->expansion_limit)
 		return pasted_refuse(r, "the words are too large: expected at most %zu bytes",
 				     out->expansion_limit);
-	if (!shell && !add_environment(r, &out->text, from))
-		return false;
-	if (!shell) {
-		while (out->text.n > from && strchr(" \t", out->text.p[out->text.n - 1]))
-			out->text.p[--out->text.n] = 0;
-		return true;
+	if (shell) {
+		r->s = all;
+		out->text.n = from;
 	}
-	r->s = all;
-	out->text.n = from;
-	if (!pasted_cut_words(r))
+	if (shell ? !read_redirected(r, &out->text) : !add_environment(r, &out->text, from))
 		return false;
-	struct bytes command = {all.p, all.n - r->s.n};
-
-	return (!is_strict(r) || pasted_in_program(r) || check_quoting(r, command)) &&
-	       pasted_put_command(r, r->p, r->words.n && pasted_is_etcdctl(pasted_word(r, 0)),
-				  &out->text);
+	while (!shell && out->text.n > from && strchr(" \t", out->text.p[out->text.n - 1]))
+		out->text.p[--out->text.n] = 0;
+	r->source = without_trailing_blanks((struct bytes){all.p, all.n - r->s.n});
+	return true;
 }

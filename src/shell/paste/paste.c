@@ -66,6 +66,7 @@ static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
 				.err = r->err,
 				.s = text,
 				.has_input = r->has_input,
+				.is_copy = true,
 				.depth = r->depth + 1};
 	bool ok = r->depth < DEEPEST ||
 		  pasted_refuse(r, "shells are nested too deeply: the limit is %d", DEEPEST);
@@ -269,6 +270,8 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 
 	r->silent = r->filtered = r->has_host = false;
 	r->errors = ERRORS_SHOWN;
+	r->doubt = DOUBT_NONE;
+	r->source = BYTES("");
 	bool ok = read_by_beginning(r, out, when);
 	r->has_input = false;
 	out->expanded += r->expanded - expanded;
@@ -283,7 +286,11 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 	if (!ok || out->text.n == from)
 		return ok;
 	if (out->v.n == n) /* else sh -c has added its own */
-		vec_push(&out->v, (struct pasted_span){.when = when, .at = from});
+		vec_push(&out->v,
+			 (struct pasted_span){.when = when,
+					      .at = from,
+					      .doubt = r->doubt,
+					      .source = r->is_copy ? BYTES("") : r->source});
 	for (size_t i = n; i < out->v.n; i++)
 		out->v.v[i].has_host |= r->has_host;
 	if (when != PASTED_ALWAYS && out->v.n > n + 1)
@@ -375,6 +382,21 @@ static struct bytes without_spaces_in_sums(struct bytes text, struct buf *room)
 	return buf_bytes(room);
 }
 
+static bool check_doubt(struct reading *r, enum pasted_doubt doubt)
+{
+	if (doubt == DOUBT_NONE)
+		return true;
+	if (doubt == DOUBT_QUOTING)
+		return pasted_refuse(
+		    r, "a redirection selects shell quoting, which changes this command's "
+		       "words: remove it, or begin the command with `etcdctl`");
+	return pasted_refuse(
+	    r,
+	    "the words after `%c` may be text or a command: put the text in double "
+	    "quotes, or the command on a line of its own",
+	    doubt == DOUBT_SEMICOLON ? ';' : '&');
+}
+
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err)
 {
 	struct buf bare = {0}, joined = {0};
@@ -384,7 +406,8 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 	text = pasted_without_page(text, &bare);
 	if (p && p->is_program)
 		text = without_spaces_in_sums(text, &joined);
-	struct reading r = {.p = p, .err = err, .s = text};
+	struct reading r = {
+	    .p = p, .err = err, .s = text, .is_copy = text.p == bare.p || text.p == joined.p};
 	out->v.n = 0;
 	buf_clear(&out->text);
 	bool ok = read_list(&r, out);
@@ -400,6 +423,8 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 			pasted_txn_put(&out->text, rest);
 		out->v.v[last].n = out->text.n - at;
 	}
+	for (size_t i = 0; ok && p && i < out->v.n; i++)
+		ok = check_doubt(&r, out->v.v[i].doubt);
 	ok = ok && (!p || p->is_program || out->expansion_limit || pasted_attach_files(out, err));
 	if (ok && p && (text.n || prompt)) { /* a fence of Markdown does not end a transcript */
 		variables_commit(&p->variables);

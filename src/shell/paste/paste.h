@@ -27,20 +27,28 @@ struct pasted {
 	/* Set by the caller for the program of a safe exercise, which expands variables when it runs:
 	 * $ stays, an assignment is a command, and there are no conditions. */
 	bool is_program;
-	/* Set by the caller for a prompt or a real cluster.  Doubtful syntax, which stored scripts may
-	 * contain, is then rejected. */
-	bool is_strict;
 	struct buf answer; /* the last command's output that no pasted line has matched yet */
 };
 void pasted_free(struct pasted *p);
 
 /* When a command of a line runs. */
 enum pasted_when { PASTED_ALWAYS, PASTED_IF_OK, PASTED_IF_FAILED };
+/* Syntax that has two readings. */
+enum pasted_doubt : uint8_t {
+	DOUBT_NONE,
+	DOUBT_SEMICOLON, /* `say a; watch b`: the operator may belong to the text */
+	DOUBT_AMPERSAND, /* `say a & put b c`: likewise */
+	DOUBT_QUOTING	 /* `put k a\b >/dev/null`: the redirection changes the words */
+};
 struct pasted_span {
 	enum pasted_when when;
 	size_t at, n;	       /* the command's offset and length in pasted_commands.text */
 	bool precedes_or_true; /* `|| true` follows, which is not among the commands */
 	bool has_host;	       /* a container or host preceded etcdctl, as in `docker exec NAME` */
+	enum pasted_doubt doubt;
+	/* The command in the text that was read, without the assignments before it.  It is empty for
+	 * a fronted command, and if the text had to be rewritten first. */
+	struct bytes source;
 };
 struct pasted_commands {
 	VEC(struct pasted_span) v;
@@ -70,7 +78,8 @@ bool pasted_next(const struct pasted_commands *c, size_t *next, bool succeeded,
 bool pasted_is_plain(struct bytes text);
 /* Translates one command line, with its further lines, and replaces the commands in `out`.  There
  * may be none, as for NAME=VALUE.  On failure returns false with a message in `err`, and sets no
- * variable. */
+ * variable.  A command with a doubt is such a failure, but `out` is then complete.  With p NULL, it
+ * is a trial parse, in which every variable counts as set and a doubt is no failure. */
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err);
 /* Returns the length of the first command line.  An open quote, a final &&, a here-document or a
  * loop make it span several lines.  Sets *open if it is incomplete. */

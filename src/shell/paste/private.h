@@ -25,8 +25,11 @@ struct reading {
 	enum error_route errors; /* ERRORS_PIPED: to where its output went before any >/dev/null */
 	bool filtered;		 /* a pipe follows the command */
 	bool has_host;		 /* see struct pasted_span */
+	enum pasted_doubt doubt; /* likewise */
+	struct bytes source;	 /* likewise */
 	size_t expanded;	 /* bytes that variables have added; see pasted_value */
-	int depth;		 /* the nesting of sh -c */
+	bool is_copy; /* s is not the caller's text, but a rewritten copy or the text of sh -c */
+	int depth;    /* the nesting of sh -c */
 };
 
 static inline bool pasted_in_program(const struct reading *r)

@@ -184,10 +184,22 @@ static void follow_commands(struct bytes word, bool *is_name, bool *is_key)
 		*is_key = false;
 }
 
+/* The reason is NULL if the word is accepted. */
+static struct stray judge(struct bytes word, struct context in, bool is_key)
+{
+	const char *reason = may_be_comment(word, in) ? "may be a comment: put a space after its #"
+						      : judge_word(word, in);
+
+	if (reason || !is_key)
+		return (struct stray){.word = word, .reason = reason};
+	in.is_range = true;
+	return (struct stray){.word = word, .reason = judge_word(word, in), .is_valid_value = true};
+}
+
 static void search(struct strays *found, struct bytes command, const struct command_row *row,
 		   struct context in)
 {
-	bool is_name = false, is_key = false, is_range = in.is_range;
+	bool is_name = false, is_key = false;
 
 	for (struct bytes rest = command; rest.n && rest.p[0] != '\n';) {
 		size_t joined = pasted_continuation(rest);
@@ -201,17 +213,14 @@ static void search(struct strays *found, struct bytes command, const struct comm
 		if (bytes_is(word, "2>") && in.rules != STRAY_MIGRATED && !in.is_program &&
 		    words_error_route_length((struct bytes){word.p, word.n + rest.n}))
 			continue;
-		if (row && in.rules == STRAY_STRICT && !pasted_is_blank(word))
+		if (row && !pasted_is_blank(word))
 			follow_commands(word, &is_name, &is_key);
-		in.is_range = is_range || (is_key && word.p[0] != '-');
-		const char *reason = may_be_comment(word, in)
-					 ? "may be a comment: put a space after its #"
-					 : judge_word(word, in);
+		struct stray stray = judge(word, in, is_key && word.p[0] != '-');
 		/* As in `partition S1| S2`. */
 		bool ends_group = row && row->group == GROUP_FAULTS && word.p[word.n - 1] == '|';
 
-		if (reason && !ends_group)
-			vec_push(found, ((struct stray){word, reason}));
+		if (stray.reason && !ends_group)
+			vec_push(found, stray);
 	}
 }
 

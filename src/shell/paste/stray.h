@@ -7,8 +7,9 @@
 #include "base/vec.h"
 
 struct stray {
-	struct bytes word;  /* as written, with its quotes */
-	const char *reason; /* static; it continues a sentence that begins with the word */
+	struct bytes word;   /* as written, with its quotes */
+	const char *reason;  /* static; it continues a sentence that begins with the word */
+	bool is_valid_value; /* it is rejected only as a key of get, del or watch */
 };
 
 struct strays {
@@ -17,8 +18,7 @@ struct strays {
 };
 
 enum stray_rules {
-	STRAY_SCRIPT,
-	STRAY_STRICT,  /* also any operator in the key of get, del or watch; see struct pasted */
+	STRAY_CURRENT,
 	STRAY_MIGRATED /* also the 2> of `2> /dev/null`, which was a word before 1.0.21 */
 };
 

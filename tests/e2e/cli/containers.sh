@@ -4,7 +4,7 @@
 cd "$work" || exit
 export XDG_STATE_HOME="$work"
 
-ways='run pipe repl-pipe source transcript'
+ways='run pipe repl-pipe source transcript demo'
 cure='use --endpoints=MEMBER; the members are called S1, S2 and so on'
 
 run_way() # way; runs f.scope, and leaves $status and all output in `out`
@@ -15,6 +15,7 @@ run_way() # way; runs f.scope, and leaves $status and all output in `out`
 	repl-pipe) "$ETCDSCOPE" repl <f.scope ;;
 	source) echo 'source f.scope' | "$ETCDSCOPE" repl ;;
 	transcript) "$ETCDSCOPE" run --transcript f.scope ;;
+	demo) echo 'goto end' | "$ETCDSCOPE" demo f.scope ;;
 	esac >out 2>&1
 	status=$?
 }
@@ -65,23 +66,59 @@ accepts 'kill S3' "$docker version" 3.6.14
 accepts 'kill S3' "$docker defrag --help" 'defragment all members'
 accepts 'kill S3' 'etcdctl --endpoints=127.0.0.1:2379 put k v' OK
 
+# A fault that has ended does not count.
+accepts 'kill S3; disk S3 --cut-tail=3; restart S3' "$docker put k v" OK
+accepts 'snapshot save b.db; kill S1 S2 S3; etcdutl snapshot restore b.db --data-dir=d; start S1 --data-dir=d' "$docker put k v" OK
+
+# The first line is judged too.
+echo "$docker defrag" >f.scope
+for way in $ways; do
+	run_way "$way"
+	is "$way of the first line" "$status $(grep -c "defrag acts on one: $cure" out)" '2 1'
+done
+
+# So are the set-up of an exercise, and a solution.
+printf '%s\n' '# A container' '#! exercise host make' 'kill S3' "$docker put k v" '#? Write a.' '#! allow put' '#! goal a is 1.' '#!   probe get a -> a 1' >exercise.scope
+try demo exercise.scope
+is 'an exercise' "$status $(grep -c "exercise.scope:4: .*$cure" err)" '2 1'
+sed /docker/d exercise.scope >host.scope
+printf '%s\n' 'exercise host' "$docker put a 1" >solution.scope
+mkdir exercises && mv host.scope exercises
+try run --grade --exercises=exercises solution.scope
+has out "$cure"
+
 # --update rejects the line too, and leaves the file as it is.
 printf '%s\n' 'kill S3' "$docker put k v" >f.scope
 try run --update f.scope
 is '--update' "$status $(wc -l <f.scope)" '2 2'
 has err "f.scope:2: a container or host"
 
-# A recording runs as it did, with a note, also after --update.
-printf '%s\n' '| OK' '# recorded by etcdscope 1.0.22' >>f.scope
-for way in run source transcript; do
+# A recording of this release is no exception.
+printf '%s\n' 'kill S3' 'put k v' >recorded.scope
+try run --update recorded.scope
+sed "s/^put/$docker put/" recorded.scope >f.scope
+for way in $ways; do
+	run_way "$way"
+	is "$way of a recording" "$status $(grep -c "$cure" out)" '2 1'
+done
+try run --verify f.scope
+is '--verify of a recording' "$status $(grep -c "f.scope:2: .*$cure" err)" '2 1'
+
+# What an earlier release has stored runs as it did, with a note.  `save` leaves the container out.
+printf '%s\n' 'kill S3' "$docker put k v" '| OK' '# recorded by etcdscope 1.0.23' >f.scope
+for way in run source transcript demo; do
 	run_way $way
-	is "$way of a recording" "$status $(grep -c OK out)" '0 1'
+	is "$way of an earlier recording" "$status $(grep -c OK out)" '0 1'
 	has out 'the container or host in line 2 is ignored'
 done
-sed 's/| OK/| stale/' f.scope >stale.scope
-try run --update stale.scope
-try run --verify f.scope stale.scope
-is 'the recordings' "$status $(cat out)" '0 2 passed, 0 failed'
+printf '%s\n' 'demo f.scope' 'save opened.scope' | "$ETCDSCOPE" repl >out 2>&1
+printf '%s\n' 'source f.scope' 'save sourced.scope' | "$ETCDSCOPE" repl >out 2>&1
+try run --verify f.scope opened.scope sourced.scope
+is 'the recordings' "$status $(cat out)" '0 3 passed, 0 failed'
+cp f.scope updated.scope
+try run --update updated.scope
+is '--update of an earlier recording' "$status $(grep -c "updated.scope:2: .*$cure" err)" '2 1'
+cmp -s f.scope updated.scope || complain '--update has changed the file that it rejected'
 
 serve() # arguments; prints the exit status, and leaves all output in `out`
 {

@@ -1,4 +1,4 @@
-"""Doubtful lines: a prompt rejects them, and files, which earlier releases may have stored, keep their meaning."""
+"""Doubtful lines: they are rejected, but keep their meaning in a file that an earlier release has stored."""
 import os
 import subprocess
 import sys
@@ -8,6 +8,7 @@ from words import DUMP, PROGRAM, Case, store_of
 
 ON_TERMINAL = os.path.abspath('tests/e2e/cli/on-terminal')
 OLD = '# recorded by etcdscope 1.0.20'
+LENIENT = '# recorded by etcdscope 1.0.23'
 
 
 class Lines(Case):
@@ -23,6 +24,13 @@ class Lines(Case):
         shown, saved, _ = self.type(setup, *lines)
         self.assertEqual(saved, [setup])
         self.assertEqual(shown.count(message), len(lines), shown)
+
+    def assert_rejected(self, lines, message):
+        self.assert_rejected_if_typed(lines, message)
+        for line in lines:
+            done = self.script(line)
+            self.assertEqual((done.returncode, done.stdout), (2, ''), line)
+            self.assertIn(message, done.stderr)
 
 
 class OldRecordings(Lines):
@@ -74,9 +82,9 @@ class OldRecordings(Lines):
 
 
 class Redirections(Lines):
-    def test_typed_words_do_not_depend_on_a_redirection(self):
-        self.assert_rejected_if_typed([r'put k "a\nb" >/dev/null', r'put k a\\b > /dev/null', 'put k ${U:-5} &>/dev/null',
-                                       r'put >/dev/null k "a\tb"', r'put "k\x31" <<< v', 'put k #fff >/dev/null'], 'selects shell quoting')
+    def test_words_do_not_depend_on_a_redirection(self):
+        self.assert_rejected([r'put k "a\nb" >/dev/null', r'put k a\\b > /dev/null', 'put k ${U:-5} &>/dev/null',
+                              r'put >/dev/null k "a\tb"', r'put "k\x31" <<< v', 'put k #fff >/dev/null'], 'selects shell quoting')
 
     def test_a_separator_may_follow_a_redirection_directly(self):
         _, _, store = self.type('put k1 1 >/dev/null;put k2 2', 'put k3 3 > /dev/null;put k4 4 2>&1;put k5 5')
@@ -88,8 +96,8 @@ class Redirections(Lines):
                                 'put k4 <<< x', 'put k5 <<EOF', 'y', 'EOF', 'put k6 1 >/dev/null && put k7 "\\x41"')
         self.assertEqual(store, {'k1': 'a v', 'k2': r'a\nb', 'k3': 'xx', 'k4': 'x\n', 'k5': 'y\n', 'k6': '1', 'k7': 'A'})
 
-    def test_files_keep_shell_quoting(self):
-        self.assertEqual(self.store(r'put k1 "a\nb" >/dev/null', 'put k2 ${U:-5} >/dev/null'), {'k1': r'a\nb', 'k2': '5'})
+    def test_stored_files_keep_shell_quoting(self):
+        self.assertEqual(self.store(r'put k1 "a\nb" >/dev/null', 'put k2 ${U:-5} >/dev/null', LENIENT), {'k1': r'a\nb', 'k2': '5'})
 
     def test_a_space_before_dev_null(self):
         lines = ['put k1 1', 'get k1 --rev=99 2> /dev/null', 'del k 2>  /dev/null', r'put k2 "a\nb" 2> /dev/null', 'lock L 2> /dev/null &']
@@ -119,8 +127,8 @@ class Narration(Lines):
     def test_a_command_after_the_text(self):
         lines = ['say go; put k1 1', 'say go; as bob put k2 1', "ask It's; put k3 1", 'find x; etcdctl put k4 1', 'say go; X=1 pu k5 1',
                  'say go & put k6 1', 'say go & sudo etcdctl put k7 1', 'say go; --endpoints=S2 put k8 1']
-        self.assertEqual(self.store(*lines), {f'k{i}': '1' for i in range(1, 9)})
-        self.assert_rejected_if_typed([*lines, 'say S1 is down; watch S2', 'say a; lease list'], 'put the text in double quotes')
+        self.assertEqual(self.store(*lines, LENIENT), {f'k{i}': '1' for i in range(1, 9)})
+        self.assert_rejected([*lines, 'say S1 is down; watch S2', 'say a; lease list'], 'put the text in double quotes')
 
     def test_quotes_and_conditions_separate_at_a_prompt(self):
         self.assertEqual(self.type('say "go"; put k1 1', 'say go && put k2 1', 'say go;')[2], {'k1': '1', 'k2': '1'})
@@ -184,13 +192,13 @@ class Others(Lines):
         self.assertEqual(self.type(*lines)[1], lines)
         self.assertEqual(self.store('as leader put k1 1 &', 'as r1 put k2 2 &', 'wait 1'), {'k1': '1', 'k2': '2'})
 
-    def test_an_operator_in_a_typed_key(self):
+    def test_an_operator_in_a_key(self):
         lines = ['txn then del a;echo done', 'lock L del a;echo done', 'watch a -- del a;echo done', 'get /a|strings', 'as p del /a|od',
                  'watch /a|strings', 'txn then put a 1 else get a&b']
-        self.assert_rejected_if_typed(lines, 'contains an operator')
+        self.assert_rejected(lines, 'contains an operator')
         self.assertEqual(self.type('put k1 a|b', 'txn then del a put k2 a;b', "get 'a|b' | grep a|b", 'lock L put k3 a&b')[2],
                          {'k1': 'a|b', 'k2': 'a;b', 'k3': 'a&b'})
-        self.assertEqual(self.script(*lines).returncode, 0)
+        self.assertEqual(self.script(*lines, LENIENT).returncode, 0)
 
 
 if __name__ == '__main__':

@@ -112,6 +112,14 @@ for excused in 'partition S9 || true' 'partition S9 || put a 1' 'partition S9
 	expect 'run source repl demo' 0
 done
 
+# Doubtful syntax is rejected in a file, as it is in a typed line.
+script 'put b 1' 'txn then del a;echo done'
+expect 'run pipe source repl demo update' 2 ':2: the word a;echo contains an operator'
+script 'put b 1' 'say The leader dies; watch what happens'
+expect 'run pipe source repl demo update' 2 'may be text or a command'
+script 'put b 1' 'put k a\b >/dev/null'
+expect 'run pipe source repl demo update' 2 ':2: a redirection selects shell quoting'
+
 # The names of requests.
 script 'put a 1' '#? q' 'lock L &' 'lock L &' 'interrupt r2'
 expect 'run repl demo' 0

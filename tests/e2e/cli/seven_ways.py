@@ -15,6 +15,7 @@ import tempfile
 PROGRAM = os.path.abspath(os.environ["ETCDSCOPE"])
 # The header of the JSON names the member, which ETCDCTL_ENDPOINTS selects.
 PROBE = ['put variables "$A,$B"', "jobs", 'get "" --prefix -w json']
+CONTAINER = re.compile(r":\d+: a container or host .*")
 SETTINGS = ["set members 5", "set etcd 3.6", "set seed 7", "set history on"]
 PLAIN = ["put a {n}", "put b $A", "put $B {n}", "del a", "get a", "lease grant 600", "wait 1", "version", "# text", "watch a &", "put c {n} &",
          "put a {n} && put d {n}"]
@@ -106,24 +107,24 @@ def labels(output):
 
 
 def container_differences(lines, results, rejection):
-    """The ways that run a script as they read it reject the same line.  The others open it whole, with a note."""
-    for way in ("pipe", "update", "source"):
-        status, output = results[way]
-        if status != 2 or (rejection not in output and not may_reject(way, lines, output)):
+    """Every way rejects the same line.  A script that has not opened leaves nothing to restore."""
+    for way, (status, output) in results.items():
+        if way != "restore" and (status != 2 or (rejection not in output and not may_reject(way, lines, output))):
             yield f"{way} exits with {status}, and should reject line{rejection}:\n{output}"
-    for way in ("repl", "demo"):
-        if "the container or host in line" not in results[way][1]:
-            yield f"{way} has no note on the container:\n{results[way][1]}"
 
 
 def differences(lines):
     results = run_all(lines)
     status, expected = results.pop("run")
-    container = re.search(r":\d+: a container or host .*", expected)
+    container = CONTAINER.search(expected)
     if container:
         yield from container_differences(lines, results, container[0])
         return
     violation = re.search(r"(?m)^.* is broken: .*", expected)
+    container = violation and CONTAINER.search(results["repl"][1])
+    if container:  # `run` has ended at the violation.  The ways that continue after it reject the line.
+        yield from container_differences(lines, {way: results[way] for way in ("source", "repl", "demo")}, container[0])
+        return
     has_set_up = any(line.startswith("#?") for line in lines)
     if not violation and not state(expected, True)[0]:
         yield f"run did not reach the probe:\n{expected}"
@@ -133,7 +134,7 @@ def differences(lines):
         if way == "restore":  # only the probe counts
             allowed = {0, 1} if violation else {0}
         elif violation:  # `run` ends there, so a later line may be rejected only in the other ways.
-            allowed = {1, 2} if status == 2 or "Error: " in output or "a container" in output else {1}
+            allowed = {1, 2} if status == 2 or "Error: " in output else {1}
         else:
             allowed = {0} if way == "update" else {status}  # --update records an error
         if got_status not in allowed:

@@ -161,8 +161,8 @@ static bool pass_time(struct session *s, struct bytes command, struct buf *err)
 
 static void migrate(const struct restoring *g, struct buf *text)
 {
-	if (!g->l->writer.n)
-		migrate_lines(text);
+	if (!g->l->writer.n || release_is_lenient(g->l->writer))
+		migrate_lines(text, !g->l->writer.n);
 }
 
 static bool run_command(const struct restoring *g, const struct record *r, struct buf *err)
