@@ -22,7 +22,7 @@ grep -q skipped note
 example etcdscope-script.5 "$(cat note)" | grep .
 
 example etcdscope-exercises.7 'exercise counter' | "$ETCDSCOPE" repl | grep '^note: Solved'
-example etcdscope-exercises.7 'S1> exercise stale-read' | sed 's/^ *//' >session
+example etcdscope-exercises.7 'S1> exercise lease-expiry' | sed 's/^ *//' >session
 sed -n 's/^S1> //p' session | "$ETCDSCOPE" repl >printed
 test -z "$(grep -v '^S1> ' session | grep -vxF -f printed)"
-"$ETCDSCOPE" run --grade solutions.scope | grep 'pass stale-read'
+"$ETCDSCOPE" run --grade solutions.scope | grep 'pass lease-expiry'
