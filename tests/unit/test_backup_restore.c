@@ -119,7 +119,7 @@ static void grow(struct shell *s, unsigned member, enum order order, bool as_lea
 	if (order == ADD_LAST || order == ADD_AFTER_BOOT)
 		assert_contains(add_member(s, member, flags), " to cluster ");
 	assert_string_equal(run(s, "start S%u", member), "");
-	say(s, "wait 8");
+	say(s, "wait 14");
 	if (as_learner)
 		assert_contains(run(s, "member promote S%u", member), "promoted");
 }
@@ -525,8 +525,8 @@ static void a_member_that_is_added_too_early_needs_only_a_wait(void **state)
 	say(s, "disk S2 --wipe");
 	say(s, "start S2");
 	assert_contains(add_member(s, 3, ""), "not enough started members");
-	assert_contains(say(s, "why"), "After `wait 6`, repeat the command.");
-	say(s, "wait 3");
+	assert_contains(say(s, "why"), "After `wait 14`, repeat the command.");
+	say(s, "wait 10");
 	assert_contains(add_member(s, 3, ""), "unhealthy cluster");
 	const char *answer = say(s, "why");
 
@@ -546,6 +546,7 @@ static void a_wait_is_not_advised_under_a_fault(void **state)
 	(void)state;
 	add_member(s, 2, "");
 	say(s, "start S2");
+	say(s, "wait 8");
 	say(s, "pause S2");
 	assert_contains(add_member(s, 3, ""), "unhealthy cluster");
 	assert_contains(say(s, "why"), "Next: Undo the faults with `resume S2`.");
@@ -680,6 +681,7 @@ static void a_member_that_was_not_restored_is_to_be_added(void **state)
 	assert_contains(say(s, "start S2"), "`disk S2 --wipe`");
 	say(s, "disk S2 --wipe");
 	say(s, "start S2");
+	say(s, "wait 8");
 	assert_string_equal(say(s, "get a --endpoints=S2"), "a\n1\n");
 	assert_int_equal(s->w->nmembers, 3);
 	finish(s);

@@ -219,7 +219,7 @@ static void the_root_role_of_3_6_lists_all_keys(void **)
 	expect_explained(cases, sizeof cases / sizeof *cases);
 }
 
-#define EARLIER_FAULT "went down. That was not its first fault. "
+#define EARLIER_FAULT "went down. That was not its first fault: "
 
 static void why_leader_names_what_preceded_an_exit(void **)
 {

@@ -230,7 +230,7 @@ static void put_event(struct buf *out, const struct leadership_event *e)
 	buf_puts(out, ", ");
 	put_event_clause(out, e);
 	if (e->kind == LEADERSHIP_EXIT && e->obstacle.kind)
-		buf_puts(out, "That was not its first fault. ");
+		buf_puts(out, "That was not its first fault: ");
 	why_put_obstacle(out, NULL, e->obstacle, PAST);
 	if (e->deposed)
 		buf_printf(out, "S%u stepped down when it got the vote request of S%u. ",

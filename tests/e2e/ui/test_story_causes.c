@@ -1003,9 +1003,11 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 	static const char *const commands[] = {
 	    LOST_PUT "put a 2",
 	    LOST_PUT "net client S1 --delay=1s; put a 2 &; wait 1.5; wait 3",
-	    LOST_PUT "member add S2 --peer-urls=http://127.0.0.1:22380; start S2; wait 3; watch a; "
-		     "net client S2 --delay=2s; put a 2 --endpoints=S2 &; wait 3; drop w1; "
-		     "resume w1; wait 3",
+	    LOST_PUT
+	    "member add S2 --peer-urls=http://127.0.0.1:22380 --learner; start S2; wait 3; "
+	    "member promote S2; watch a; "
+	    "net client S2 --delay=2s; put a 2 --endpoints=S2 &; wait 3; drop w1; "
+	    "resume w1; wait 3",
 	};
 	struct rig rig;
 

@@ -142,6 +142,14 @@ static void put_hindered_election(const struct shell *sh, bool offers_space, str
 	put_timer_advice(out, offers_space);
 }
 
+static void put_pending_join(const struct shell *sh, struct buf *out)
+{
+	buf_puts(out, "For now, no write can be committed. ");
+	if (!has_failed_request(sh))
+		why_put_undo(out, sh);
+	buf_printf(out, "`wait %d` lets the join end.", why_recovery_seconds(sh->w));
+}
+
 static void put_quorum(const struct shell *sh, bool offers_space, struct buf *out)
 {
 	const struct world *w = sh->w;
@@ -154,8 +162,7 @@ static void put_quorum(const struct shell *sh, bool offers_space, struct buf *ou
 			   "With %u of %u voters running, there is no quorum to commit writes.",
 			   running_voters(w), voters);
 	else if (narrative_lacks_quorum(w) && why_join_left_ms(w))
-		buf_printf(out, "For now, no write can be committed: `wait %d` lets the join end.",
-			   why_recovery_seconds(w));
+		put_pending_join(sh, out);
 	else if (narrative_lacks_quorum(w))
 		buf_puts(out, "No member can reach a quorum, so no write can be committed.");
 	else if (is_running(w, world_leader(w)))
