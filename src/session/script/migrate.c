@@ -506,20 +506,36 @@ static void quote_narration(struct migration *line, struct bytes source)
 	buf_putc(&line->out, '"');
 }
 
-/* Only etcdctl's own commands can follow its name.  Another is written as `save` would write it. */
-static void keep_shell_quoting(struct migration *line, struct bytes source, struct bytes command)
+static struct bytes without_suffix(struct bytes text, struct bytes suffix)
 {
-	const struct command_row *row = command_row_of(command);
+	return (struct bytes){text.p, text.n - (bytes_ends(text, suffix) ? suffix.n : 0)};
+}
+
+/* Appends command i as `save` would write it, without its `&`.  A filter cannot be a condition, so the one that
+ * stands for >/dev/null becomes that again. */
+static void put_parsed(struct buf *out, const struct pasted_commands *c, size_t i)
+{
+	struct bytes command = without_suffix(pasted_command(c, i), BYTES(" &"));
+	bool is_condition = i + 1 < c->v.n && c->v.v[i + 1].when != PASTED_ALWAYS;
+	struct bytes words = is_condition ? without_suffix(command, BYTES(" | head -0")) : command;
+
+	buf_put_bytes(out, words);
+	buf_puts(out, words.n < command.n ? " >/dev/null" : "");
+}
+
+/* Only etcdctl's own commands can follow its name. */
+static void keep_shell_quoting(struct migration *line, const struct pasted_commands *c, size_t i)
+{
+	struct bytes source = c->v.v[i].source, command = pasted_command(c, i);
 	struct bytes name = {source.p, words_raw_length(source)};
+	const struct command_row *row = command_row_of(command);
 
 	if (row && row->group == GROUP_ETCDCTL && !bytes_is(name, "as")) {
 		copy_to(line, source.p, 0);
 		buf_puts(&line->out, "etcdctl ");
 	} else if (!bytes_find(command, BYTES("\n"))) {
-		if (bytes_ends(command, BYTES(" &"))) /* it is not part of the source */
-			command.n -= strlen(" &");
 		copy_to(line, source.p, source.n);
-		buf_put_bytes(&line->out, command);
+		put_parsed(&line->out, c, i);
 	}
 }
 
@@ -549,7 +565,7 @@ static struct buf without_doubts(const struct migration *m, struct bytes text)
 		if (!source.n || source.p < text.p || source.p >= text.p + text.n)
 			continue;
 		if (c->v.v[i].doubt == DOUBT_QUOTING)
-			keep_shell_quoting(&line, source, pasted_command(c, i));
+			keep_shell_quoting(&line, c, i);
 		else if (c->v.v[i].doubt != DOUBT_NONE)
 			quote_narration(&line, source);
 		else

@@ -64,6 +64,9 @@ recording() # lines
 	try run --update "$work/f.scope"
 }
 
+recording 'as A put k a\b >/dev/null && get k' '| k' '| ab'
+is 'a redirected condition' "$status $(grep -cx 'as A put k ab >/dev/null && get k' "$work/f.scope")" '0 1'
+
 # These are not migrated: what that release rejected too, a write that was added later, and pasted output.
 for line in 'get a >log' 'get a|b >=1' 'get a|b; frobnicate' 'txn then del a;echo done'; do
 	recording "$line"
