@@ -697,7 +697,7 @@ static bool may_have_doubts(struct bytes text)
 {
 	for (struct bytes line; scope_next_line(&text, &line);)
 		for (size_t i = scope_line_kind(line) == LINE_COMMAND ? 0 : line.n; i < line.n; i++)
-			if (memchr(";&|<>", line.p[i], strlen(";&|<>")))
+			if (strchr(";&|<>", line.p[i]))
 				return true;
 	return false;
 }
