@@ -114,9 +114,17 @@ class Control(Case):
             self.assertEqual(self.ctl("heal"), (0, "The links are repaired.\n"))
 
     def test_a_fault_of_one_member_begins_with_its_name(self):
-        for command, line in [("disk leader --delay=20ms", "S1 fault disk --delay=20ms"), ("cut leader follower", "S1 fault cut S2"),
+        for command, line in [("disk leader --delay=20ms", "S1 had a disk change (--delay=20ms)"),
+                              ("clock S3 --skew=+10%", "S3 had a clock change (--skew=+10%)"),
+                              ("cut leader follower", "S1 was cut off from S2"), ("cut S3 S2 --oneway", "S3 can no longer send to S2"),
+                              ("cut S3 client --oneway", "S3 can no longer send to the clients"),
                               ("kill S2", "S2 was killed"), ("restart S2", "S2 was restarted")]:
             self.assertEqual(self.ctl(command), (0, line + "\n"))
+
+    def test_a_member_that_exits_by_itself_gets_a_sentence(self):
+        self.ctl("member remove S3")
+        self.ctl("wait 5")
+        self.assertIn("S3 stops, because it has been removed from the cluster.\n", self.ctl("show activity")[1])
 
     def test_a_repeated_follower_is_not_two_members(self):
         for line in ("kill follower follower", "kill follower S2", "pause-member S2,follower", "partition follower,follower",

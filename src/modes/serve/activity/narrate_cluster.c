@@ -26,13 +26,6 @@ static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 	buf_free(&text);
 }
 
-/* Scripts read the member from the start of a fault's line.  A partition's records are of the members
- * that are not on S1's side, whichever side was cut off. */
-static bool is_fault_of_member(const struct trace_record *r)
-{
-	return r->member && r->fault.kind != FAULT_PARTITION;
-}
-
 /* Each side of a partition gets one line.  The caption's rank cannot decide that: it would also hide a
  * partition that is healed and repeated within one event. */
 static bool repeats_side(const struct trace_record *r)
@@ -50,25 +43,37 @@ static void narrate_caption(struct serving *sv, const struct trace *t, uint64_t 
 	buf_free(&text);
 }
 
-static void narrate_member_fault(struct serving *sv, const struct trace_record *r)
+/* Scripts read the member from the first word of its fault's line.  Returns false if the record's
+ * caption is used instead. */
+static bool narrate_member_fault(struct activity *log, const struct trace_record *r)
 {
-	static const char *const sentences[FAULT_KIND_COUNT] = {
-	    [FAULT_KILL] = "was killed",      [FAULT_TERMINATE] = "was stopped",
-	    [FAULT_POWER_OFF] = "lost power", [FAULT_START] = "was started",
-	    [FAULT_PAUSE] = "was paused",     [FAULT_RESUME] = "was resumed",
-	    [FAULT_RESTART] = "was restarted"};
+	static const char *const predicates[FAULT_KIND_COUNT] = {
+	    [FAULT_KILL] = "was killed",
+	    [FAULT_TERMINATE] = "was stopped",
+	    [FAULT_POWER_OFF] = "lost power",
+	    [FAULT_START] = "was started",
+	    [FAULT_RESTART] = "was restarted",
+	    [FAULT_PAUSE] = "was paused",
+	    [FAULT_RESUME] = "was resumed",
+	    [FAULT_DISK] = "had a disk change",
+	    [FAULT_CLOCK] = "had a clock change",
+	    [FAULT_CUT] = "was cut off from",
+	    [FAULT_ONE_WAY_CUT] = "can no longer send to"};
+	enum fault_kind kind = r->fault.kind;
 	struct buf line = {0};
 
-	if (sentences[r->fault.kind]) {
-		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "S%u %s", r->member,
-			     sentences[r->fault.kind]);
-		return;
-	}
-	trace_print(&line, r);
-	const char *after_time = line.p + strcspn(line.p, " ");
-	activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "%s",
-		     after_time + strspn(after_time, " -"));
+	if (!r->member || !predicates[kind])
+		return false;
+	buf_printf(&line, "S%u %s", r->member, predicates[kind]);
+	if (kind == FAULT_DISK || kind == FAULT_CLOCK)
+		buf_printf(&line, " (%s)", r->fault.text);
+	else if (fault_row(kind)->cuts && r->peer)
+		buf_printf(&line, " S%u", r->peer);
+	else if (fault_row(kind)->cuts)
+		buf_puts(&line, " the clients");
+	activity_add(log, ACTIVITY_NOTABLE, everybody, "%s", line.p);
 	buf_free(&line);
+	return true;
 }
 
 static void narrate_record(struct serving *sv, const struct trace *t, uint64_t record)
@@ -76,10 +81,9 @@ static void narrate_record(struct serving *sv, const struct trace *t, uint64_t r
 	const struct trace_record *r = trace_get(t, record);
 
 	sv->activity.now_ms = r->ms;
-	if (r->kind == TRACE_FAULT && is_fault_of_member(r)) {
-		narrate_member_fault(sv, r);
-	} else if (r->kind == TRACE_FAULT && !repeats_side(r)) {
-		narrate_caption(sv, t, record);
+	if (r->kind == TRACE_FAULT) {
+		if (!narrate_member_fault(&sv->activity, r) && !repeats_side(r))
+			narrate_caption(sv, t, record);
 	} else if (r->kind == TRACE_ROLE && r->role.state == STATE_LEADER) {
 		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody,
 			     "S%u is the leader in term %" PRIu64, r->member, r->role.term);
