@@ -268,6 +268,7 @@ real-recovery: etcd-3.5
 #bench: open          `open` on a 1 GiB snapshot [SNAPSHOT=FILE.db]
 #bench: undelete      the script of `undelete` on a real member [KEYS=60000 ETCD=]
 #bench: serve         `serve` under h2load [SECONDS=600]
+#bench: failover      a failover test in `serve -- sh` and on real members [N=11 ETCD=]
 #bench: connect       `connect` on a real member with 100,000 keys [CHANGES=N]
 #bench: memory-serve  memory and pauses of `serve` beside real etcd [PUTS=2000000]
 #bench: memory-large  memory of `serve` with values of 256 KiB [PUTS=4000]
@@ -291,6 +292,8 @@ bench-undelete: all etcd-$(ETCD)
 	@ETCD=$(ETCD) $(python) tests/bench/undelete.py
 bench-serve: all etcd-$(ETCD)
 	@$(python) tests/live/serve/load.py $(SECONDS)
+bench-failover: all etcd-$(ETCD)
+	@$(python) tests/bench/failover.py $(N)
 bench-connect: all etcd-$(ETCD)
 	@$(python) tests/live/connect/load.py
 bench-memory-serve: all etcd-$(ETCD)
