@@ -292,6 +292,17 @@ class Manifests(ObjectCase):
         finished = {**job("Complete", "True"), **job("Failed", "True")}
         self.check_left_out({**finished, **job("Complete", "False"), **job("Suspended", "True")}, {}, {"this Job has finished": finished})
 
+    def test_a_finished_pod_is_left_out(self):
+        def pod(phase):
+            return objects(("Pod", phase.lower(), None), status={"phase": phase})
+
+        finished = {**pod("Succeeded"), **pod("Failed")}
+        self.check_left_out({**finished, **pod("Pending"), **pod("Running")}, {}, {"this Pod has finished": finished})
+
+    def test_a_pod_gets_a_new_ephemeral_claim(self):
+        kept = objects(("Pod", "pod", None), (CLAIM, "data", "pod"), controller=True)
+        self.check_manifests(self.undelete({**kept, **objects((CLAIM, "pod-scratch", "pod"), controller=True)}, {}), kept)
+
     def test_only_a_new_token_secret_loses_its_token(self):
         for kind, is_live, keeps in ("kubernetes.io/service-account-token", False, False), ("kubernetes.io/service-account-token", True, True), ("Opaque", False, True):
             good = objects(("Secret", "s", None), type=kind, data={"token": "b2xk", "namespace": "ZA=="})

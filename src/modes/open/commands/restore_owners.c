@@ -1,7 +1,7 @@
 /* What an object's owners and claims mean for its restore.
  *
- * 1. A Pod, Job, EndpointSlice, ReplicaSet or ControllerRevision that has a controller stays deleted,
- *    with its dependents.  The controller creates what it needs.
+ * 1. A Pod, Job, EndpointSlice, ReplicaSet, ControllerRevision or ephemeral claim that has a controller
+ *    stays deleted, with its dependents.  The controller creates what it needs.
  * 2. An owner is left out unless its claims exist or return with it, because it would create empty
  *    ones.  So is a StatefulSet, which finds its claims by their names, and its owner, which
  *    would create the set again.
@@ -242,7 +242,7 @@ static bool is_generated(const struct owners *owners, const struct restore_item 
 	}
 	return all_generated ||
 	       (has_controller &&
-		key_path_is_kind(&path, BYTES("po,job,endpointslices,rs,controllerrevisions")));
+		key_path_is_kind(&path, BYTES("po,job,endpointslices,rs,controllerrevisions,pvc")));
 }
 
 /* A decision passes from an owner to its dependents, which may precede it in the plan. */

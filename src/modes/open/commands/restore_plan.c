@@ -163,6 +163,10 @@ static void describe_object(struct restore_item *item, const cJSON *object)
 	if (bytes_is(key_path_of(key).resource, "jobs") &&
 	    (has_condition(object, "Complete") || has_condition(object, "Failed")))
 		item->left_out = "this Job has finished, and would run again";
+	if (bytes_is(key_path_of(key).resource, "pods") &&
+	    (tree_is(object, "status.phase", "Succeeded") ||
+	     tree_is(object, "status.phase", "Failed")))
+		item->left_out = "this Pod has finished, and would run again";
 }
 
 static void read_item(const struct store *s, struct restore_item *item)

@@ -220,8 +220,8 @@ static void tell_what_is_missing(struct query *q, const struct undelete *u)
 		 u->since <= u->store.compacted && !source_has_log(q->source))
 		buf_printf(q->message,
 			   "keys deleted up to revision %" PRId64
-			   " are compacted, and not in the script; a member's data directory may "
-			   "have them in its WAL\n",
+			   " are compacted, and not included; a member's data directory may have "
+			   "them in its WAL\n",
 			   u->store.compacted);
 }
 
