@@ -113,6 +113,7 @@ async function main() {
   fitScreen();
   listen();
   importReleasedWork();
+  adoptEarlierId();
   act(() => resumeTab() || openLink(link, openStart));
   document.documentElement.dataset.ms = Math.round(performance.now());
 }

@@ -8,7 +8,7 @@ const LAST = "etcdscope last " + location.pathname; // the record that this page
 const TAB = "etcdscope tab " + location.pathname; // in sessionStorage: the record that a reload restores, and the shell variables
 const LAST_CHARACTERS_MAX = 100000; // a larger lesson without work is not reopened, to leave room for work
 const ownLesson = $("lesson").textContent === "null" ? null : $("lesson").textContent;
-const ownId = ownLesson && "page " + hash(ownLesson.replace(/^\{"format": \d+, ("typed": \d+, )?/, "{")); // the same after a new export
+let ownId = ownLesson && "page " + hash(ownLesson.replace(/^\{"format": \d+, ("typed": \d+, )?/, "{")); // but see adoptEarlierId
 
 let current = { id: "free" }; // null while another lesson is being opened
 let knownCommands = null; // as `current` had them when it was opened or last stored
@@ -80,6 +80,34 @@ function leaveLesson(text, state) {
   current = null;
 }
 
+// ---- a lesson that has been exported again
+
+// The lines of a lesson's script.  Those that are neither a command nor a question are empty.
+const outlineOf = (work) => atob(work.branches[0].script).split("\n").map((line) => /^(#(?!\?)|say )/.test(line) ? "" : line.trim());
+const stepsOf = (work) => outlineOf(work).filter(Boolean).join("\n");
+
+// Whether this page has only a script, and the record was begun in a page with the same title, commands and questions.
+function hasOwnSteps({ id, work }) {
+  const own = JSON.parse(ownLesson);
+  if (!id.startsWith("page ") || own.exercise || own.branches.length > 1 || own.branches[0].annotations) return false;
+  try { return work.title === own.title && stepsOf(work) === stepsOf(own); } catch { return false; } // the record is damaged
+}
+
+// The hash covers the narration and the opening position, which a new export may change.
+function adoptEarlierId() {
+  if (!ownLesson) return;
+  const all = records();
+  if (!all.some((record) => record.id === ownId)) ownId = all.find(hasOwnSteps)?.id ?? ownId;
+}
+
+// Work on the page's lesson gets today's narration and answers, unless added or removed lines would move its positions.
+function withTodaysText({ id, work }) {
+  if (id !== ownId || !hasOwnSteps({ id, work })) return work;
+  const own = JSON.parse(ownLesson), [main, ...others] = work.branches;
+  if (outlineOf(work).join("\n") !== outlineOf(own).join("\n")) return work;
+  return { ...work, branches: [{ ...main, script: own.branches[0].script }, ...others] };
+}
+
 // ---- opening
 
 // The command with which the engine begins an attempt, such as "exercise swap"; undefined in other work.
@@ -119,7 +147,7 @@ function withTodaysExercise({ id, work }) {
 
 // Returns the error, or "".  What does not open whole is not overwritten.
 function openRecord(record, limitSeconds = 0) {
-  const ok = callWith(JSON.stringify(withTodaysExercise(record)), calls.web_open_lesson, limitSeconds);
+  const ok = callWith(JSON.stringify(withTodaysExercise({ ...record, work: withTodaysText(record) })), calls.web_open_lesson, limitSeconds);
   const error = ok ? "" : engine.get(calls.web_error());
   emptyOutbox();
   if (ok) {

@@ -178,6 +178,7 @@ struct export_request {
 	bool animated;	   /* an SVG of the way from the start to here */
 	int columns, rows; /* 0: those of the screen */
 	const char *theme; /* used if there is no screen; NULL: dark */
+	const struct player *lesson; /* whose script a worksheet shows */
 };
 
 /* The function that draws for `export FILE`.  Returns false if there is no such picture. */

@@ -238,7 +238,7 @@ struct player *player_copy_script(const struct player *p)
 	player_set_hooks(copy, hooks, p->stage.format);
 	player_set_catalog(copy, p->stage.catalog);
 	player_interrupt_on(copy, p->interrupt);
-	player_write_from(p, 0, true, &text);
+	player_write(p, &text, true);
 	bool is_parsed = scope_parse(&scope, player_title(p), buf_bytes(&text), &err);
 
 	narrate_says(&scope, &said);

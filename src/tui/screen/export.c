@@ -175,7 +175,7 @@ bool export_view(const struct export_source *src, const struct export_request *r
 	else if (request->animated)
 		export_moving_svg(film, src->theme, out);
 	else if (worksheet_is_form(form))
-		known = worksheet_write(src->p, form, out);
+		known = worksheet_write(request->lesson, form, out);
 	else if (request->whole)
 		known = export_sheet(src->p, &c, src->theme, form, out);
 	else

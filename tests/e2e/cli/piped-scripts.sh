@@ -24,6 +24,14 @@ exit $?'; do
 	done
 done
 
+for release in 1.0.20 1.0.23; do
+	printf '%s\n' "# recorded by etcdscope $release" 'put a exit' '| OK' 'get a | grep exit; exit # done' '| exit' >stored.scope
+	piped 'repl stored.scope'
+	is "a file of $release" "$status" 0
+	piped 'run --update stored.scope'
+	has stored.scope 'get a | grep exit; quit # done'
+done
+
 # The numbers of requests after a set-up.
 for mode in repl --plain; do
 	piped "$mode" 'lock L &' '#? q' 'lock M &' 'interrupt r1' 'del L --prefix'

@@ -87,6 +87,18 @@ has out 'To include your commands, type `save FILE`, then `demo FILE`'
 has more.html 'A typed question?'
 has more.html 'put typed 1'
 
+# A lesson that is typed in free play gives the handouts of its saved script.
+for first in '# Locks' 'say Two clients want m.' '#? At once?' 'new --members=5' 'demo 1\nnew'; do
+	rm -f typed.scope typed*.html
+	printf '%b\n' "$first" 'put a 1' 'lock m &' '#? Who is next?' '#= Nobody.' 'interrupt r2' \
+		'export typed.html --answer-key' 'save typed.scope' 'demo typed.scope' 'export typed-saved.html --answer-key' |
+		"$ETCDSCOPE" repl >out 2>&1
+	has typed.html 'Nobody.'
+	cmp -s typed.html typed-saved.html || complain "after $first, the typed lesson has another key than the saved one"
+done
+printf '%s\n' 'put a 1' 'export none.html --worksheet' | "$ETCDSCOPE" repl >out 2>&1
+has out '--worksheet needs questions'
+
 in_demo 1 'goto 4\nkill S1\nshare'
 is 'stepping off before a piped command' "$(count out 'stepping off')" 0
 finish

@@ -54,19 +54,42 @@ async function handOut() {
 }
 
 async function aTypedLessonOpensAfterItsSetUp() {
-  for (const setUp of [["put /cfg base"], ["# Settings", "new --members=5", "put /cfg base", "as A lock m &"]]) {
+  for (const setUp of [["put /cfg base"], ["# Settings", "new --members=5", "put /cfg base", "as A lock m &"], ["demo 1", "new", "put /cfg base"]]) {
     await newTab();
     await open(page);
-    await run(...setUp, "#? First?", "put a 1", "export handout.html --no-answers");
-    await shows("`save FILE`, then `demo FILE`");
-    await run("save typed.scope");
-    await download("typed.scope");
-    await run("demo typed.scope");
+    await run(...setUp, "#? First?", "#= SECRET", "put a 1");
     await handOut();
+    assert.doesNotMatch(scriptsOf(lessonIn(handout)), /SECRET/);
     assert.match(await screen(), /\/cfg +base[^]*First\?/);
     await lacks("put a 1");
     await click("Next");
     await shows("> put a 1");
+  }
+}
+
+async function workStaysWithALessonThatIsExportedAgain() {
+  const exportLesson = (text) => repl(["demo", write("again.scope", text)], `export ${handout} --force --no-answers`);
+  const lesson = "# Again\n#?\nput /cfg base\n# A tpyo.\n#? First?\nput a 1\n";
+  exportLesson(lesson);
+  // Release 1.0.23 opened this lesson before its set-up.
+  fs.writeFileSync(handout, fs.readFileSync(handout, "utf8").replace(/("here": 0, "left": )\d+/, (_, before) => before + 5));
+  await open(handout);
+  await shows("step 0 of");
+  await run("goto 1", "put /mine 1");
+  for (const text of [lesson, lesson.replace("tpyo", "typo")]) {
+    exportLesson(text);
+    await open(handout);
+    await shows("> put /mine 1");
+    await reload();
+    await shows("> put /mine 1");
+  }
+  await run("branch main", "goto 1");
+  await shows("A typo.");
+  assert.strictEqual(await value("records().length"), 1);
+  for (const [from, to] of [["First?", "Second?"], ["put a 1", "put a 2"], ["Again", "Other"]]) {
+    exportLesson(lesson.replace(from, to));
+    await open(handout);
+    assert.strictEqual(await value("openWork().branches.length"), 1, to);
   }
 }
 
@@ -157,6 +180,17 @@ async function exportsOfAScriptEndWithNewAfterAReload() {
   await reload();
   await run("new", "X=${ETCDCTL_ENDPOINTS:-none}", "put c $X");
   await shows("> put c none");
+}
+
+async function anOwnExportReturnsAfterAReload() {
+  await open(page);
+  await run("export ETCDCTL_ENDPOINTS=S2");
+  await drop(write("exports.scope", "put a 1\nexport ETCDCTL_ENDPOINTS=S3\nput a 2\n"));
+  await shows("exports.scope");
+  await run("goto end", "put b 1");
+  await reload();
+  await run("new", "put c $ETCDCTL_ENDPOINTS");
+  await shows("put c S2");
 }
 
 async function aRunSurvivesAReload() {
@@ -287,8 +321,10 @@ async function savedFileIsADemo() {
   }
 }
 
-check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp, aRealFirstStepIsNotSkipped,
+check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp,
+  workStaysWithALessonThatIsExportedAgain, aRealFirstStepIsNotSkipped,
   studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
-  variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
+  variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, anOwnExportReturnsAfterAReload,
+  aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
   helpAfterNextIsNoAnswer, submitNeedsAnAcceptedLine, submitWaitsForTheEndOfABlock,
   doubleClickRevealsNoAnswer, doubleClickKeepsTheLastAnswer, solvedProgramIsHandedInAfterAReload, savedFileIsADemo);

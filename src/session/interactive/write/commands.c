@@ -19,6 +19,7 @@
 #include "session/interactive/write/commands.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
+#include "session/interactive/write/typed_lesson.h"
 #include "shell/interpreter/help/usage.h"
 #include "shell/interpreter/screen_setting.h"
 
@@ -365,7 +366,7 @@ static bool can_hand_out(const struct player *p, const struct to_write *w, const
 		buf_printf(err, "%s writes HTML: expected a file name that ends in .html", flag);
 	else if (w->handout == HANDOUT_PAGE && player_first_exercise(p))
 		return true;
-	else if (player_left_script(p) ||
+	else if ((player_left_script(p) && !typed_lesson_exists(p)) ||
 		 (w->handout == HANDOUT_PAGE && player_replays_whatif_run(p)))
 		buf_printf(err,
 			   "%s needs a demo, and this branch has left it. To include your "
@@ -374,22 +375,23 @@ static bool can_hand_out(const struct player *p, const struct to_write *w, const
 			   flag);
 	else if (!player_is_lesson(p) && player_exercise(p))
 		buf_printf(err, "%s is not for exercises: hand one out with --no-answers", flag);
-	else if (!player_is_lesson(p))
+	else if (!player_is_lesson(p) && !typed_lesson_exists(p))
 		buf_printf(err,
-			   "%s needs a demo with #? questions. If you have typed them, type "
-			   "`save FILE`, then `demo FILE`. Otherwise, open one with `demo N`",
+			   "%s needs questions: type a line such as `#? What happens?` before a "
+			   "step's commands, or open a demo with `demo N`",
 			   flag);
 	else
 		return true;
 	return false;
 }
 
-static bool export_worksheet(struct session *s, const struct to_write *w, struct buf *err)
+static bool export_worksheet(struct session *s, const struct player *lesson,
+			     const struct to_write *w, struct buf *err)
 {
 	const char *form = w->handout == HANDOUT_KEY ? "answer key" : "worksheet";
 	struct buf text = {0};
-	bool ok =
-	    s->export && s->export(s->export_arg, &(struct export_request){.form = form}, &text);
+	struct export_request request = {.form = form, .lesson = lesson};
+	bool ok = s->export && s->export(s->export_arg, &request, &text);
 
 	if (!ok)
 		buf_printf(err, "the %s was not written: the script did not run to its end", form);
@@ -421,8 +423,8 @@ static void tell_of_attempt(struct session *s, const char *path, enum lesson_con
 			   "note: %s contains the loaded attempt: --no-answers omits it", path);
 }
 
-static bool export_page(struct session *s, const char *path, enum lesson_content content,
-			struct buf *err)
+static bool export_page(struct session *s, struct player *lesson, const char *path,
+			enum lesson_content content, struct buf *err)
 {
 	struct buf page = {0}, text = {0};
 
@@ -434,7 +436,7 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 	bool ok = ready_page(&page, err);
 
 	if (ok)
-		lesson_put_page(s->player, buf_bytes(&page), content, &text);
+		lesson_put_page(lesson, buf_bytes(&page), content, &text);
 	ok = ok && session_replace_file(s, path, buf_bytes(&text), err);
 	if (ok) {
 		session_wrote_file(s, path);
@@ -446,6 +448,24 @@ static bool export_page(struct session *s, const char *path, enum lesson_content
 	}
 	buf_free(&page);
 	buf_free(&text);
+	return ok;
+}
+
+static bool export_handout(struct session *s, const struct to_write *w, struct buf *err)
+{
+	bool is_typed = typed_lesson_exists(s->player);
+	struct player *lesson = is_typed ? typed_lesson_open(s->player, w->path) : s->player;
+
+	if (!lesson) {
+		buf_printf(err, "%s was not written: the script did not run to its end", w->path);
+		return false;
+	}
+	bool ok = w->handout == HANDOUT_PAGE
+		      ? export_page(s, lesson, w->path, LESSON_WITHOUT_ANSWERS, err)
+		      : export_worksheet(s, lesson, w, err);
+
+	if (is_typed)
+		player_free(lesson);
 	return ok;
 }
 
@@ -467,11 +487,10 @@ static bool run_export(struct session *s, const struct typed *t)
 	     may_write(s, t, &w, w.path);
 	if (ok && strcmp(form, "scope") == 0)
 		ok = save_script(s, t, &w);
-	else if (ok && (w.handout == HANDOUT_WORKSHEET || w.handout == HANDOUT_KEY))
-		ok = export_worksheet(s, &w, t->err);
+	else if (ok && w.handout)
+		ok = export_handout(s, &w, t->err);
 	else if (ok && strcmp(form, "html") == 0)
-		ok = export_page(s, w.path, w.handout ? LESSON_WITHOUT_ANSWERS : page_content(s),
-				 t->err);
+		ok = export_page(s, s->player, w.path, page_content(s), t->err);
 	else if (ok)
 		ok = export_picture(s, &w, form, t->err);
 	free(w.path);
@@ -501,10 +520,9 @@ bool session_write_targets(const struct session *s, const struct command_line *l
 }
 
 #define FORCE                                                                                      \
-	{                                                                                          \
-		.name = "force", .type = FLAG_BOOL,                                                \
-		.help = "overwrite a file that this session did not create"                        \
-	}
+	{.name = "force",                                                                          \
+	 .type = FLAG_BOOL,                                                                        \
+	 .help = "overwrite a file that this session did not create"}
 
 static const struct flag_row force[] = {FORCE};
 static const struct flag_row save_flags[] = {
