@@ -194,6 +194,25 @@ static void put_branches(struct buf *out, const struct player *p, enum lesson_co
 		   (unsigned long long)here.event);
 }
 
+static void put_table(struct buf *out, const struct player *p)
+{
+	struct buf line = {0};
+	size_t branch = player_put_whatif_behind_run(p, &line);
+
+	if (branch != SIZE_MAX && is_written(p, branch)) {
+		struct branch_line place = player_branch_line(p, branch);
+
+		buf_printf(out,
+			   ", \"whatif\": {\"branch\": %zu, \"left\": %zu, \"event\": %llu, "
+			   "\"script\": \"",
+			   written_number(p, branch), place.inputs_ahead,
+			   (unsigned long long)place.event);
+		go_put_base64(out, buf_bytes(&line));
+		buf_puts(out, "\"}");
+	}
+	buf_free(&line);
+}
+
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
 {
 	struct player *written = content == LESSON_ALL_BRANCHES ? p : player_excerpt(p);
@@ -213,6 +232,8 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 	else
 		put_branches(out, written, content,
 			     player_submission(p).result && player_has_solved(p));
+	if (content == LESSON_ALL_BRANCHES)
+		put_table(out, p);
 	buf_putc(out, '}');
 	if (written != p)
 		player_free_excerpt(written);
@@ -351,6 +372,17 @@ static void submit_again(struct player *p, const cJSON *lesson)
 		player_submit(p);
 }
 
+static void make_table_again(struct player *p, const cJSON *table)
+{
+	struct buf line = {0};
+
+	if (script_of(table, &line)) {
+		go_to(p, table, "branch");
+		player_restore_whatif_table(p, buf_bytes(&line));
+	}
+	buf_free(&line);
+}
+
 /* Only its title tells stored free play from a script without questions. */
 static bool load_first_branch(struct session *s, const char *title, struct bytes script,
 			      struct buf *err)
@@ -394,6 +426,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	}
 	player_reset_stepping(s->player, s->resets_stepping);
 	if (ok) {
+		make_table_again(s->player, cJSON_GetObjectItem(root, "whatif"));
 		go_to(s->player, root, "here");
 		player_pass_set_up(s->player);
 		submit_again(s->player, root);

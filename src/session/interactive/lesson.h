@@ -6,6 +6,8 @@
  * is in a branch's optional field "annotations", because lines in its script would move the positions.
  * If an exercise was opened by a file with commands, "typed" counts the first branch's inputs after
  * those.  Without that field, the whole branch counts as the user's attempt.
+ * While a run of a typed `whatif` is open, the optional field "whatif" has the line and the position
+ * that make its table again.
  * Releases before 1.0.21 wrote no field "format", and their scripts are migrated (session/script/migrate.h).
  */
 #ifndef SESSION_LESSON_H

@@ -56,21 +56,23 @@ static bool is_allowed(const struct player *p)
 
 /* --- the table */
 
-/* The present position, without the narration that follows the last command. */
-static struct player_position after_command(const struct player *p)
+/* The position, without the narration that follows the last command. */
+static struct player_position after_command(const struct branch *b, struct player_position at)
 {
-	struct player_position at = p->at;
-
-	while (!at.event && at.input && p->b->inputs.v[at.input - 1]->kind != ITEM_COMMAND)
+	while (!at.event && at.input && b->inputs.v[at.input - 1]->kind != ITEM_COMMAND)
 		at.input--;
 	return at;
 }
 
+static bool has_table_at(const struct player *p, const struct branch *b, struct player_position at)
+{
+	return p->whatif.table && p->whatif.branch == b &&
+	       position_cmp(p->whatif.after, after_command(b, at)) == 0;
+}
+
 const struct whatif *player_whatif(const struct player *p)
 {
-	const struct player_whatif *w = &p->whatif;
-
-	return w->branch == p->b && position_cmp(w->after, after_command(p)) == 0 ? w->table : NULL;
+	return has_table_at(p, p->b, p->at) ? p->whatif.table : NULL;
 }
 
 bool player_whatif_is_step(const struct player *p)
@@ -137,7 +139,7 @@ static void keep_typed(void *player, struct whatif *table)
 {
 	struct player *p = player;
 
-	keep_after(p, table, after_command(p));
+	keep_after(p, table, after_command(p->b, p->at));
 	p->whatif.news = WHATIF_MADE_TABLE;
 	p->whatif.is_typed = true;
 }
@@ -278,6 +280,46 @@ bool player_left_whatif_run(const struct player *p)
 	const struct branch *left = player_script_ancestor(p);
 
 	return left && left->is_whatif_run;
+}
+
+static void put_line_of_table(struct buf *out, const struct whatif *w)
+{
+	buf_puts(out, cmd_whatif.name);
+	if (w->is_past)
+		return;
+	buf_putc(out, ' ');
+	buf_put_bytes(out, buf_bytes(&w->commands[WHATIF_FIRST].text));
+	if (whatif_has_second(w)) {
+		buf_puts(out, WHATIF_SEPARATOR);
+		buf_put_bytes(out, buf_bytes(&w->commands[WHATIF_SECOND].text));
+	}
+}
+
+size_t player_put_whatif_behind_run(const struct player *p, struct buf *line)
+{
+	if (!p->whatif.is_typed || !(player_replays_whatif_run(p) || player_left_whatif_run(p)))
+		return SIZE_MAX;
+	for (size_t i = 0; i < p->branches.n; i++) {
+		const struct branch *b = p->branches.v[i];
+
+		if (b != p->b && has_table_at(p, b, b->left_at)) {
+			put_line_of_table(line, p->whatif.table);
+			return i;
+		}
+	}
+	return SIZE_MAX;
+}
+
+void player_restore_whatif_table(struct player *p, struct bytes line)
+{
+	struct command_line l = {0};
+	struct buf ignored = {0};
+
+	if (command_line_read(&l, line, &ignored) && l.row == &cmd_whatif && !whatif_opens_run(&l))
+		player_type_whatif(p, &l, &ignored, &ignored);
+	p->whatif.news = WHATIF_NO_NEWS;
+	command_line_free(&l);
+	buf_free(&ignored);
 }
 
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out)

@@ -52,6 +52,11 @@ void player_print_whatif_steps(struct player *p);
  * begins a branch; else the earlier items have.  Returns false, with a message in err, if it is invalid. */
 bool player_restore_whatif_run(struct player *p, const struct scope *stored, size_t first,
 			       struct buf *err);
+/* If a run is open and a typed table awaits the return from it, appends a line that makes the table
+ * again, and returns the number of the branch at whose position it does so.  Else returns SIZE_MAX. */
+size_t player_put_whatif_behind_run(const struct player *p, struct buf *line);
+/* Runs such a line at the present position.  Any other line, and one that fails, makes no table. */
+void player_restore_whatif_table(struct player *p, struct bytes line);
 /* Returns true if the branch replays an opened run. */
 bool player_replays_whatif_run(const struct player *p);
 /* Returns true if the branch has left such a run, to which player_back_to_script returns. */

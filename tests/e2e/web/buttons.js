@@ -1,7 +1,7 @@
 // node buttons.js PAGE: see buttons.sh.
 "use strict";
 const fs = require("fs"), assert = require("assert");
-const { value, screen, words, shows, lacks, download, newTab, open, reload, resize, key, run, click, check } = require("./chromium.js");
+const { value, screen, words, shows, lacks, download, newTab, open, reload, resize, key, type, run, click, check } = require("./chromium.js");
 const page = process.argv[2];
 
 const scriptOf = (demo) => fs.readFileSync("demos/" + fs.readdirSync("demos").find((name) => parseInt(name, 10) === demo), "utf8");
@@ -100,8 +100,7 @@ async function aButtonReturnsToARun() {
   await lacks("get mine");
   await click("Next");
   await shows("> put a 1");
-  await click("Leave run");
-  await lacks("> put a 1");
+  await returnToTable();
 }
 
 async function aFirstRunSurvivesAReload() {
@@ -114,10 +113,63 @@ async function aFirstRunSurvivesAReload() {
     await shows("> put k v");
     await shows("What happens?");
   }
-  await click("Leave run");
+  await returnToTable();
   await lacks("What happens?");
   await reload();
   await shows("start or resume the course");
+}
+
+// The table of the last request, of two commands, of a named client, and one that was typed in a lesson.
+async function aTypedTableSurvivesAReload() {
+  for (const [fragment, lines, cell] of [["", ["put a 1", "whatif"], "error, lost"], ["", ["put a 1", "whatif put a 2; get a"], "error; 1"],
+    ["", ["as A whatif put 'a b' 1"], "error, lost"], ["#demo=2&step=1", ["whatif del a"], "error"]]) {
+    await newTab();
+    await open(page + fragment);
+    await run(...lines);
+    await shows("WHAT IF");
+    const heading = (await screen()).match(/WHAT IF.*/)[0];
+    await click(cell);
+    await reload();
+    await returnToTable();
+    assert.ok((await screen()).includes(heading), await screen());
+  }
+}
+
+async function aTableHasAnAnswerAndOutlastsASideQuestion() {
+  await newTab();
+  await open(page + "#demo=8&step=11");
+  await lacks("= Yes. It gets FAILURE");
+  await click("Answer");
+  await shows("= Yes. It gets FAILURE");
+  await key("=");
+  await lacks("= Yes. It gets FAILURE");
+  await run("why S1");
+  await shows("S1 is a follower");
+  await click("Close");
+  await lacks("S1 is a follower");
+  await shows("WHAT IF");
+  await click("Close");
+  await lacks("WHAT IF");
+}
+
+async function backLeavesALessonsTableExceptOnAPhone() {
+  await newTab();
+  await open(page + "#demo=7&step=10");
+  await click("Back");
+  await shows("step 9 of 10");
+  await openOnPhone(page + "#demo=7&step=10");
+  await click("Back");
+  await shows("WHAT IF");
+}
+
+async function aMistypedWordIsNoAnswer() {
+  await newTab();
+  await open(page + "#demo=e1");
+  await type("hlep");
+  await click("Submit");
+  await shows('invalid answer "hlep": expected a number');
+  await run("three");
+  await shows("question 2 of 5");
 }
 
 async function answerIsEnabledOnlyWhereItShowsOne() {
@@ -233,5 +285,6 @@ async function anExportKeepsAWorkedSolutionAfterAReload() {
 
 check(noButtonErasesAnAnswer, buttonsLeadOnFromAFailedPrediction, anExportOmitsARestoredAttempt, anExportKeepsAWorkedSolutionAfterAReload,
   nextReachesTheEnd, aButtonLeavesARun, aRunIsReloadedAndShared, aButtonLeavesARunInFreePlay, aButtonLeavesAZoomedRun, aFirstRunSurvivesAReload,
+  aTypedTableSurvivesAReload, aTableHasAnAnswerAndOutlastsASideQuestion, backLeavesALessonsTableExceptOnAPhone, aMistypedWordIsNoAnswer,
   aButtonReturnsToARun, answerIsEnabledOnlyWhereItShowsOne,
   aCachedListIsNoEmptyResponse, aBlockedKeepAliveGetsNoAllClear, coreDemosKeepTheirKeyPhrases, onlyTheApiServerTalksToEtcd, aWatchStaysOnACutOffMember);
