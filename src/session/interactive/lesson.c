@@ -10,6 +10,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
+#include "session/script/heading.h"
 #include "session/script/migrate.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
@@ -78,6 +79,17 @@ static size_t written_number(const struct player *p, size_t i)
 	return number;
 }
 
+static bool narrates(const struct scope_item *it)
+{
+	return it->kind == ITEM_NARRATION || scope_item_is_say(it);
+}
+
+static void put_item(struct buf *out, const struct scope_item *it)
+{
+	buf_puts(out, it->kind == ITEM_QUESTION ? "#? " : it->kind == ITEM_NARRATION ? "# " : "");
+	buf_put_bytes(out, it->text);
+}
+
 /* Removes the answers, and the narration of steps with a question, which gives them away.  Each
  * becomes an empty line, so that positions stay valid. */
 static void remove_answers(struct buf *script)
@@ -91,20 +103,52 @@ static void remove_answers(struct buf *script)
 		const struct scope_item *it = &scope.items.v[i];
 		if (it->kind == ITEM_QUESTION)
 			asked = it->text.n > 0;
-		bool narrates = it->kind == ITEM_NARRATION || scope_item_is_say(it);
-
-		if (it->kind != ITEM_ANSWER && !(narrates && asked)) {
-			buf_puts(&kept, it->kind == ITEM_QUESTION    ? "#? "
-					: it->kind == ITEM_NARRATION ? "# "
-								     : "");
-			buf_put_bytes(&kept, it->text);
-		}
+		if (it->kind != ITEM_ANSWER && !(narrates(it) && asked))
+			put_item(&kept, it);
 		buf_putc(&kept, '\n');
 	}
 	scope_free(&scope);
 	buf_free(&ignored);
 	buf_free(script);
 	*script = kept;
+}
+
+static bool is_title(const struct player *p, struct bytes narration)
+{
+	return heading_names_lesson(heading_parse(narration)) ||
+	       bytes_is(narration, player_lesson_title(p));
+}
+
+/* A page that opens after step 1 would never show the narration before it.  That narration moves behind
+ * the step's first command, and leaves empty lines, so that no other line becomes the title. */
+static void move_introduction(struct buf *script, const struct player *p)
+{
+	struct buf out = {0}, moved = {0}, ignored = {0};
+	struct scope scope;
+	bool is_in_steps = false;
+
+	scope_parse(&scope, "lesson", buf_bytes(script), &ignored);
+	for (size_t i = 0; i < scope.items.n; i++) {
+		const struct scope_item *it = &scope.items.v[i];
+
+		is_in_steps = is_in_steps || it->kind == ITEM_QUESTION;
+		if (!is_in_steps && narrates(it) && !is_title(p, it->text)) {
+			put_item(&moved, it);
+			buf_putc(&moved, '\n');
+		} else {
+			put_item(&out, it);
+		}
+		buf_putc(&out, '\n');
+		if (is_in_steps && it->kind == ITEM_COMMAND) {
+			buf_put_bytes(&out, buf_bytes(&moved));
+			buf_clear(&moved);
+		}
+	}
+	scope_free(&scope);
+	buf_free(&moved);
+	buf_free(&ignored);
+	buf_free(script);
+	*script = out;
 }
 
 static void put_annotations(struct buf *out, const struct player *p, size_t branch)
@@ -137,6 +181,8 @@ static void put_branch(struct buf *out, const struct player *p, size_t i,
 
 	if (content == LESSON_WITHOUT_ANSWERS)
 		remove_answers(&script);
+	if (content == LESSON_WITHOUT_ANSWERS && player_first_step_is_set_up(p))
+		move_introduction(&script, p);
 	buf_printf(out, "%s{\"parent\": %zu, \"left\": %zu, \"script\": \"", i ? ", " : "", parent,
 		   left);
 	go_put_base64(out, buf_bytes(&script));

@@ -49,8 +49,11 @@ void player_without_resting(struct player *p, void (*read)(struct player *p));
 void player_resume_free_play(struct player *p);
 /* In free play, runs the set-up if the position is before its end. */
 void player_pass_set_up(struct player *p);
-/* Returns the number of inputs from the end of a lesson's set-up to the end of the current branch.
- * The set-up includes step 1 if that has only commands, and step 2 has a question. */
+/* Returns true if step 1 is a typed set-up: only narration and settings precede it, it has no question and
+ * begins with a command, and step 2 has a question. */
+bool player_first_step_is_set_up(const struct player *p);
+/* Returns the number of inputs from the end of a lesson's set-up, which includes such a step, to the end
+ * of the current branch. */
 size_t player_inputs_after_set_up(const struct player *p);
 /* Returns the title of the loaded script, even in a branch that has left it; else player_title. */
 const char *player_lesson_title(const struct player *p);
@@ -76,7 +79,7 @@ bool player_restore_annotations(struct player *p, size_t left, struct bytes line
 
 /* Appends the arguments of a `say` or `ask` as one line of safe text (look.c). */
 void player_put_said(struct buf *out, struct bytes command);
-/* Returns a new player at the start of the current branch's script, with p's title and interrupt
+/* Returns a new player at the start of the script that `save` writes, with p's title and interrupt
  * flag.  Each `say` is narration in it.  Free it with player_free.  Returns NULL if the branch is empty. */
 struct player *player_copy_script(const struct player *p);
 

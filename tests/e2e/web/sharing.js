@@ -67,6 +67,16 @@ async function aTypedLessonOpensAfterItsSetUp() {
   }
 }
 
+async function aNarratedSetUpIsPlayedAndKeepsItsText() {
+  await open(page);
+  await run("# Locks", "say A holds the lock.", "put /cfg base", "lock m &", "say Look at it.", "#? First?", "interrupt r2");
+  await handOut();
+  assert.match(await screen(), /Locks[^]*\/cfg +base[^]*A holds the lock\.[^]*Look at it\.[^]*First\?/);
+  await click("Next");
+  await shows("> interrupt r2");
+  await lacks("Error");
+}
+
 async function workStaysWithALessonThatIsExportedAgain() {
   const exportLesson = (text) => repl(["demo", write("again.scope", text)], `export ${handout} --force --no-answers`);
   const lesson = "# Again\n#?\nput /cfg base\n# A tpyo.\n#? First?\nput a 1\n";
@@ -94,7 +104,7 @@ async function workStaysWithALessonThatIsExportedAgain() {
 }
 
 async function aRealFirstStepIsNotSkipped() {
-  const starts = ["#?\n# Look.\nput /cfg base", "#?\nput /cfg base\nsay Look.", "# Title\n# Look.\n#?\nput /cfg base", "#?\n#= Yes.\nput /cfg base",
+  const starts = ["#?\n# Look.\nput /cfg base", "#?\nsay Look.\nput /cfg base", "put b 1\n#?\nput /cfg base", "#?\n#= Yes.\nput /cfg base",
     "#?\nput /cfg base\n#?\nget /cfg", "#? Really?\nput /cfg base"];
   for (const start of starts) {
     await newTab();
@@ -321,7 +331,7 @@ async function savedFileIsADemo() {
   }
 }
 
-check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp,
+check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp, aNarratedSetUpIsPlayedAndKeepsItsText,
   workStaysWithALessonThatIsExportedAgain, aRealFirstStepIsNotSkipped,
   studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
   variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, anOwnExportReturnsAfterAReload,
