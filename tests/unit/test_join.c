@@ -250,7 +250,7 @@ static void follow_quotes(struct session *s, const char *from)
 	while (bytes_split(&sentence, '`', &part) && bytes_split(&sentence, '`', &part))
 		buf_printf(&commands, "%s%.*s", commands.n ? "; " : "", (int)part.n, part.p);
 	assert_true(commands.n > 0);
-	type_each(s, commands.p);
+	type_each(s, buf_str(&commands));
 	buf_free(&commands);
 }
 

@@ -1,5 +1,4 @@
 /* Which of its endpoints a watcher's client connects to. */
-#include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/private.h"
 
 struct endpoint_list {
@@ -7,13 +6,14 @@ struct endpoint_list {
 	unsigned n;
 };
 
-/* The newest membership decides, because a learner that has just started does not know that it is one. */
+/* The cluster's membership decides, because a learner that has just started does not know that it is one. */
 static bool is_no_learner(const struct world *w, unsigned address)
 {
 	if (address_is_endpoint(address))
 		return true;
+	const struct member *informed = world_member(w, world_counters_member(w));
 	const struct member_info *info =
-	    membership_find(&most_applied_member(w)->membership, world_member(w, address)->id);
+	    membership_find(&informed->membership, world_member(w, address)->id);
 
 	return !info || !info->is_learner;
 }
