@@ -294,6 +294,8 @@ static void completion(void **state)
 	assert_string_equal(complete(&out, s, "zoom t"), "trace\n");
 	assert_string_equal(complete(&out, s, "show st"), "store\nstory\n");
 	assert_string_equal(complete(&out, s, "show S"), "S1\nS2\nS3\n");
+	assert_string_equal(complete(&out, s, "show metrics S"), "S1\nS2\nS3\n");
+	assert_string_equal(complete(&out, s, "show locks S"), "");
 	assert_string_equal(complete(&out, s, "nonsense x"), "");
 	assert_string_equal(complete(&out, s, "termi"), "");
 	assert_string_equal(complete(&out, s, "partition S1,S"), "S1,S1\nS1,S2\nS1,S3\n");
@@ -316,6 +318,8 @@ static void completion(void **state)
 	say(s, "as half lock o &");
 	say(s, "as half lock o &");
 	assert_string_equal(complete(&out, s, "kill h"), "holder\n");
+	assert_string_equal(complete(&out, s, "pause h"), "holder\nhearer\n");
+	assert_string_equal(complete(&out, s, "resume h"), "hearer\nholder\n");
 	assert_string_equal(complete(&out, s, "interrupt h"), "holder\n");
 	assert_string_equal(complete(&out, s, "terminate h"), "holder\n");
 	assert_string_equal(complete(&out, s, "drop h"), "hearer\n");

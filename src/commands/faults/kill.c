@@ -5,6 +5,7 @@
 #include "commands/simulator/kube.h"
 #include "commands/simulator/endpoints/targets.h"
 #include "commands/faults/arguments.h"
+#include "commands/faults/pause_client.h"
 #include "shell/interpreter/background.h"
 
 enum { KILL_FLAG_POWER, KILL_FLAG_TERM, KILL_FLAG_AT, KILL_FLAGS };
@@ -79,10 +80,12 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p,
 		command_note(s, "--at was ignored, because it applies only to members");
 	note_ended_client(s, j, named.job);
 	if (how == KILL_TERM) {
-		j->signaled = named.job->number;
-		shell_signal_job(s, named.job);
+		signal_client(s, j, named.job);
 	} else {
+		uint32_t command = named.job->command;
+
 		shell_kill_job(s, named.job, how == KILL_POWER);
+		end_pause_of_killed(s, command);
 	}
 	return true;
 }

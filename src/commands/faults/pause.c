@@ -1,6 +1,7 @@
-/* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member.  `resume` takes
- * a watcher or a member. */
-#include "base/split.h"
+/* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member.  `pause` and
+ * `resume` also take a client (pause_client.h). */
+#include "commands/faults/pause_client.h"
+#include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/kube.h"
@@ -77,28 +78,35 @@ const struct command_row cmd_resume_member = {
     .run = run_resume,
 };
 
-static bool names_process(const struct world *w, struct bytes list)
+static void pause_client_or_member(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct bytes name = bytes_take(&list, ',');
-
-	return command_member(w, name) || bytes_is(name, "leader") ||
-	       kube_target_named(w, name).index;
+	if (p->args.n == 1 && !background_names_process(s->w, p->args.v[0]) &&
+	    names_client(s, p->args.v[0]))
+		pause_client(s, j, p->args.v[0]);
+	else
+		run_pause(s, j, p);
 }
 
-static void resume_watcher_or_member(struct shell *s, struct job *j, const struct parsed *p)
+/* `pause` with arguments.  Without any, it belongs to the screen, whose row has the help. */
+const struct command_row cmd_pause_process = {
+    .name = "pause",
+    .for_member = "pause-member",
+    .group = GROUP_FAULTS,
+    .usage = "pause <client> | <wN> | <member>...",
+    .example = "pause S1",
+    .arguments = "@process|@job|@watcher ...",
+    .run = pause_client_or_member,
+};
+
+static void resume_client_or_member(struct shell *s, struct job *j, const struct parsed *p)
 {
 	if (p->args.n && !command_find_watcher(s, p->args.v[0]) &&
-	    names_process(s->w, p->args.v[0])) {
+	    background_names_process(s->w, p->args.v[0])) {
 		j->row = &cmd_resume_member;
 		run_resume(s, j, p);
-		return;
+	} else if (command_arguments(s, j, p, 1, 1)) {
+		resume_client(s, j, p->args.v[0]);
 	}
-	uint32_t watcher =
-	    command_arguments(s, j, p, 1, 1) ? command_watcher_or_waiter(s, j, p->args.v[0]) : 0;
-
-	if (watcher)
-		sim_resume(s->w, watcher);
-	command_end(j);
 }
 
 const struct command_row cmd_resume = {
@@ -106,15 +114,15 @@ const struct command_row cmd_resume = {
     .for_member = "resume-member",
     .group = GROUP_WATCHERS,
     .subject = SUBJECT_WATCH,
-    .usage = "resume <wN> | <member>...",
-    .summary = "Reconnects a watcher, or resumes a paused member",
-    .description = "The watch continues after the last revision that the watcher received, so the "
-		   "member first replays the missed events. If those revisions have been "
-		   "compacted, the watch is canceled.",
+    .usage = "resume <client> | <wN> | <member>...",
+    .summary = "Continues a paused client or member, or reconnects a watcher",
+    .description = "A stalled watcher reads its queued events. A reconnected watch continues after "
+		   "the last revision that the watcher received, so the member first replays the "
+		   "missed events. If those revisions have been compacted, the watch is canceled.",
     .example = "resume w1",
     .offers = {{OFFER_CUT_WATCHER, "@", "reconnect it"}},
-    .arguments = "@watcher|@process ...",
-    .run = resume_watcher_or_member,
+    .arguments = "@watcher|@job|@process ...",
+    .run = resume_client_or_member,
 };
 
 /* ---- in random schedules ---- */

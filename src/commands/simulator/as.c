@@ -15,8 +15,8 @@ const struct command_row cmd_as = {
     .usage = "as <name> <command> ...",
     .summary = "Runs a command under another client name",
     .description = "The name appears on the screen, in `jobs`, and before each line that a "
-		   "background command prints. `kill` and `interrupt` accept the name of a "
-		   "command, `unwatch` that of a watcher, and `why` both. "
+		   "background command prints. `kill`, `interrupt` and `pause` accept the name "
+		   "of a command, `unwatch` that of a watcher, and `why` both. "
 		   "Unlike r1 or w1, it survives edits of a script. To log in as an etcd user, "
 		   "use --user instead.",
     .example = "as node-a put /workers/node-a alive",

@@ -15,6 +15,25 @@ int64_t job_renewed_lease(const struct job *j)
 	return j->row == &cmd_lease_keep_alive ? j->id : 0;
 }
 
+bool job_sends_keep_alives(const struct job *j)
+{
+	return job_renewed_lease(j) && (!recipe(j) || recipe(j)->keeps_alive);
+}
+
+void signal_client(struct shell *s, struct job *j, const struct job *target)
+{
+	const struct paused_client *paused = world_paused_client(s->w, target->command);
+
+	j->signaled = target->number;
+	if (!paused) {
+		shell_signal_job(s, target);
+		return;
+	}
+	shell_edit_job(s, target)->has_signal = true;
+	command_note(s, "%s is paused, and handles the signal only after `resume %s`", paused->name,
+		     paused->name);
+}
+
 void note_ended_client(struct shell *s, const struct job *j, const struct job *ended)
 {
 	if (job_renewed_lease(ended))
@@ -39,8 +58,7 @@ static void interrupt_run(struct shell *s, struct job *j, const struct parsed *p
 		return;
 	}
 	note_ended_client(s, j, target);
-	j->signaled = target->number;
-	shell_signal_job(s, target);
+	signal_client(s, j, target);
 	command_end(j);
 }
 

@@ -131,7 +131,9 @@ static const struct own_fault stuck_leader = {
     .cause = "A leader that is blocked on its disk does not learn that it was replaced. Its leases "
 	     "expire by its own clock, and it later forwards the revocations to the new leader.",
     .releases = "Fixed in 3.4.31 and 3.5.13 (etcd issue 15247).",
-    .way_out = "Upgrade etcd, and alert on etcd_disk_wal_fsync_duration_seconds.",
+    .way_out =
+	"Upgrade etcd, and alert on etcd_disk_wal_fsync_duration_seconds, which `show metrics` "
+	"prints here.",
 };
 
 static bool put_lost_leases(struct buf *out, const struct world *w)

@@ -15,6 +15,7 @@
 #include "base/go/number.h"
 #include "etcd/server/database.h"
 #include "shell/output/locks.h"
+#include "shell/output/metrics.h"
 #include "shell/output/report.h"
 #include "commands/simulator/endpoints/describe.h"
 #include "sim/cluster/join.h"
@@ -220,12 +221,33 @@ static void numbers(const struct show_call *q)
 
 static void locks(const struct show_call *q)
 {
-	print_locks(q->out, shown_member(q->s), q->s->w->now_ms);
+	print_locks(q->out, q->s->w, shown_member(q->s));
 }
 
 static void locks_json(const struct show_call *q)
 {
-	print_locks_json(q->out, shown_member(q->s), q->s->w->now_ms);
+	print_locks_json(q->out, q->s->w, shown_member(q->s));
+}
+
+static void metrics(const struct show_call *q)
+{
+	if (q->p->args.n < 2) {
+		metrics_put_table(q->out, q->s->w);
+		return;
+	}
+	unsigned number = command_need_member(q->s, q->j, q->p->args.v[1]);
+
+	if (!number)
+		return;
+	const struct member *m = world_member(q->s->w, number);
+
+	if (metrics_why_unavailable(m))
+		command_fail(
+		    q->s, q->j, STATUS_BAD_ARGS,
+		    "S%u %s, so it serves no metrics: `show metrics` shows which members do",
+		    number, metrics_why_unavailable(m));
+	else
+		metrics_put_page(q->out, q->s->w, m);
 }
 
 static void copies(const struct show_call *q)
@@ -540,7 +562,7 @@ const struct command_row cmd_show = {
     .summary = "Prints the cluster's state, a pane or the screen as text",
     .description = "The default argument is `counters`. `help show` lists all arguments.",
     .example = "show counters",
-    .arguments = "@view|@member",
+    .arguments = "@view|@member @shown",
     .flags = show_flags,
     .nflags = SHOW_FLAGS,
     .table = put_help_table,

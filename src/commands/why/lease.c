@@ -6,6 +6,7 @@
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/interrupt.h"
+#include "commands/why/paused.h"
 #include "commands/why/unapplied_expiry.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
@@ -183,6 +184,12 @@ bool why_put_expiry_cause(struct buf *out, const struct account *a, const struct
 			   end->expiry->member);
 		return false;
 	}
+	if (end->expiry->paused_client) {
+		put_last_renewal(out, end->renewal);
+		buf_printf(out, ", and its client, %s, was paused. ", end->expiry->paused_client);
+		put_skew(out, end);
+		return false;
+	}
 	if (client && client->ms < end->ms) {
 		buf_printf(out, " was not renewed after `%s`. ", client->command);
 		put_skew(out, end);
@@ -245,6 +252,7 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 	const struct lease *live = lessor_find(&most_applied_member(s->w)->lessor, lease);
 	const struct call *c = failed_keep_alive(&s->account, lease, command);
 	const struct call *denied = standing_denial(&s->account, lease);
+	const struct ended_client *paused = account_last_renewer(&s->account, lease);
 
 	if (denied) {
 		buf_printf(out, "The client gave up lease %" PRIx64 " after its keep-alive",
@@ -257,6 +265,10 @@ void why_put_unrenewed_lease(struct buf *out, const struct shell *s, int64_t lea
 			   (uint64_t)lease);
 		why_put_obstacle(out, s->w, c->obstacle, PAST);
 		why_put_faults(out, &s->account, c->obstacle);
+	} else if (paused) {
+		buf_printf(
+		    out, "The client gave up lease %" PRIx64 ", which was not renewed after `%s`. ",
+		    (uint64_t)lease, paused->command);
 	}
 	if (live)
 		buf_printf(out, "The lease%s remain%s until a leader with a quorum revokes it. ",
@@ -295,10 +307,9 @@ static void put_not_found(struct buf *out, const struct account *a, const struct
 	put_existing(out, lessor);
 }
 
-/* The keep-alives of a `lock` or `elect` have a job of their own. */
 static bool sends_keep_alives(const struct job *j, int64_t lease)
 {
-	return job_renewed_lease(j) == lease && (!recipe(j) || recipe(j)->keeps_alive);
+	return job_renewed_lease(j) == lease && job_sends_keep_alives(j);
 }
 
 /* A client sends its next keep-alive as soon as one has failed. */
@@ -482,7 +493,7 @@ static void put_countdown(struct buf *out, const struct shell *s, int64_t id)
 	if (m->condition == MEMBER_PAUSED)
 		buf_printf(out, "The leader, S%u, is paused, but its lease clock runs on. ",
 			   m->number);
-	else
+	else if (!why_renewer_is_paused(out, s->w, id))
 		put_renewer(out, s, id);
 	put_restart_by_leader(out, s, id);
 }

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
+#include "commands/why/paused.h"
 #include "commands/why/why.h"
 #include "etcd/server/locks/locks.h"
 #include "sim/cluster/client/obstacle.h"
@@ -29,6 +30,8 @@ static void put_older_key(struct buf *out, const struct shell *s, struct bytes p
 	if (row && !row_lease(row))
 		buf_puts(out,
 			 "That key has no lease, so the wait never ends unless `del` removes it. ");
+	if (row && row_lease(row))
+		why_renewer_is_paused(out, s->w, row_lease(row));
 	for (size_t i = 0; i < ENDED_CLIENTS; i++)
 		if (row && s->account.faults.clients[i].lease == row_lease(row) &&
 		    why_put_ended_client(out, s, &s->account.faults.clients[i]))
@@ -41,18 +44,27 @@ static void put_older_key(struct buf *out, const struct shell *s, struct bytes p
 }
 
 /* Its lease was revoked or its key deleted, and the client has not noticed. */
-static bool put_lost_key(struct buf *out, const struct shell *s, const struct job *j)
+static bool has_lost_key(const struct shell *s, const struct job *j)
 {
 	const struct member *m = world_member(s->w, world_counters_member(s->w));
 	const struct recipe *own = recipe(j);
 
-	if (!own->rev || (j->nshown && address_is_endpoint(j->endpoints[0])) ||
-	    m->store.current_rev < own->rev || mvcc_get(&m->store, own->key, 0))
+	if (!own->rev || (j->nshown && address_is_endpoint(j->endpoints[0])))
+		return false;
+	return m->store.current_rev >= own->rev && !mvcc_get(&m->store, own->key, 0);
+}
+
+static bool put_lost_key(struct buf *out, const struct shell *s, const struct job *j)
+{
+	if (!has_lost_key(s, j))
 		return false;
 	why_put_job_name(out, j);
-	buf_puts(out, j->wait == WAIT_SIGNAL ? " acts as the holder, but its key "
-					     : " is still waiting, but its key ");
-	why_put_key(out, own->key);
+	if (world_paused_client(s->w, j->command))
+		buf_puts(out, " is paused, and does not know that its key ");
+	else
+		buf_puts(out, j->wait == WAIT_SIGNAL ? " acts as the holder, but its key "
+						     : " is still waiting, but its key ");
+	why_put_key(out, recipe(j)->key);
 	buf_puts(out, " is gone. ");
 	return true;
 }
@@ -91,6 +103,8 @@ bool why_lock_waits(struct buf *out, const struct shell *s, const struct job *j)
 {
 	if (!recipe(j) || recipe(j)->keeps_alive)
 		return false;
+	if (world_paused_client(s->w, j->command))
+		return put_lost_key(out, s, j) || why_job_is_paused(out, s, j);
 	const struct watch_client *k = j->relay ? world_watch(s->w, j->relay) : NULL;
 	bool told = put_wait(out, s, j);
 

@@ -160,11 +160,31 @@ static bool is_named_by(const struct active_fault *f, struct obstacle o)
 	       (o.kind >= OBSTACLE_DOWN && o.kind <= OBSTACLE_PAUSED && o.address == f->address);
 }
 
+enum { FAULTS_SHOWN = 4 };
+static_assert((int)FAULTS_SHOWN < NAMED_PAUSES);
+
+/* Starts the next item of the list, and counts it.  Returns false once the list is full. */
+static bool start_fault(struct buf *out, size_t *count)
+{
+	if (*count == FAULTS_SHOWN)
+		buf_puts(out, " and more");
+	else if (*count < FAULTS_SHOWN)
+		buf_puts(out, *count ? ", " : "In force: ");
+	return (*count)++ < FAULTS_SHOWN;
+}
+
+static void put_paused_clients(struct buf *out, const struct account *a, size_t *count)
+{
+	const char *const *names = a->faults.paused_clients;
+
+	for (size_t i = 0; names[i] && start_fault(out, count); i++)
+		buf_printf(out, "`pause %s`", names[i]);
+}
+
 static void put_faults(struct buf *out, const struct account *a, struct obstacle named,
 		       bool with_repaired)
 {
-	enum { SHOWN = 4 };
-	const char *shown[SHOWN];
+	const char *shown[FAULTS_SHOWN];
 	size_t count = 0;
 	bool has_label = false;
 
@@ -177,17 +197,16 @@ static void put_faults(struct buf *out, const struct account *a, struct obstacle
 			is_new &= shown[k] != f->command;
 		if (!is_new)
 			continue;
-		if (count == SHOWN) {
-			buf_puts(out, " and more");
+		if (!start_fault(out, &count))
 			break;
-		}
-		buf_puts(out, count ? ", " : "In force: ");
 		buf_puts(out, f->is_remainder ? "part of `" : "`");
-		shown[count++] = f->command;
+		shown[count - 1] = f->command;
 		text_safe(out, bytes_of(f->command), false);
 		buf_puts(out, active_fault_is_slow_disk(f) && !has_label ? "` (a slow disk)" : "`");
 		has_label |= active_fault_is_slow_disk(f);
 	}
+	if (!named.kind) /* another client's pause has no part in an obstacle */
+		put_paused_clients(out, a, &count);
 	buf_puts(out, count ? ". " : "");
 }
 

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "base/text.h"
+#include "commands/why/paused.h"
 #include "commands/why/vacancy.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
@@ -12,6 +13,8 @@ bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 {
 	struct obstacle obstacle = why_job_obstacle(s, j);
 
+	if (world_paused_client(s->w, j->command))
+		return why_lock_waits(out, s, j) || why_job_is_paused(out, s, j);
 	if (!obstacle.kind) {
 		bool told = why_keep_alive_is_denied(out, s, j) || why_lock_waits(out, s, j);
 
@@ -89,7 +92,7 @@ bool why_pending(struct buf *out, const struct shell *s)
 	for (size_t i = s->bg.n; i > 0 && lines < LINES_MAX; i--) {
 		const struct job *j = s->bg.v[i - 1];
 
-		if (j->number)
+		if (j->number || (j->text.n && world_paused_client(s->w, j->command)))
 			lines += end_line(out, why_job_waits(out, s, j) ||
 						   why_kubectl_waits(out, s->w, j));
 	}

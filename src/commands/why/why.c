@@ -15,6 +15,7 @@
 #include "commands/why/election.h"
 #include "commands/why/join.h"
 #include "commands/why/last_error.h"
+#include "commands/why/paused.h"
 #include "commands/why/story/narrative.h"
 #include "commands/why/vacancy.h"
 #include "commands/why/why.h"
@@ -309,6 +310,8 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 		if (row_asks_api_server(j->row))
 			why_put_held_api_server(out, s);
 	}
+	if (j && !k)
+		why_put_resume(out, world_paused_client(s->w, j->command));
 	why_end_line(out);
 	if (k)
 		own_faults_explain_watcher(out, k);

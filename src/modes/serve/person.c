@@ -325,9 +325,6 @@ static bool run_own(struct serving *sv, const struct command_line *l, struct buf
 	if (l->row == &cmd_continue || l->row == &cmd_play) {
 		if (l->nargs == 0 || set_speed(sv, l->args[0], err))
 			go_on(sv);
-	} else if (l->row == &cmd_pause && l->nargs) {
-		buf_puts(err, "pause stops the whole cluster and takes no argument: pause-member "
-			      "S1 stops one member");
 	} else if (l->row == &cmd_pause) {
 		sv->pace.paused = true;
 	} else if (l->row == &cmd_save || l->row == &cmd_record || exports(l, ".scope")) {

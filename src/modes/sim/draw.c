@@ -2,11 +2,14 @@
 #include "modes/sim/private.h"
 
 static const struct weight clients[] = {
-    {ACT_PUT, 30, 0},	      {ACT_GET, 24, 0},	   {ACT_DELETE, 6, 0},	  {ACT_TXN, 12, 0},
-    {ACT_COMPACT, 3, 0},      {ACT_GRANT, 5, 0},   {ACT_REVOKE, 2, 0},	  {ACT_KEEP_ALIVE, 4, 0},
-    {ACT_TIME_TO_LIVE, 2, 0}, {ACT_WATCH, 4, 0},   {ACT_INFORMER, 1, 0},  {ACT_DROP, 4, 0},
-    {ACT_RESUME, 5, 0},	      {ACT_UNWATCH, 1, 0}, {ACT_INTERRUPT, 1, 0}, {ACT_NOTHING, 12, 0},
-    {ACT_STALL, 4, 0},	      {ACT_READ_ON, 3, 0}, {ACT_PROGRESS, 6, 0},  {ACT_DEFRAG, 1, 0},
+    {ACT_PUT, 30, 0},	 {ACT_GET, 24, 0},	   {ACT_DELETE, 6, 0},
+    {ACT_TXN, 12, 0},	 {ACT_COMPACT, 3, 0},	   {ACT_GRANT, 5, 0},
+    {ACT_REVOKE, 2, 0},	 {ACT_KEEP_ALIVE, 4, 0},   {ACT_TIME_TO_LIVE, 2, 0},
+    {ACT_WATCH, 4, 0},	 {ACT_INFORMER, 1, 0},	   {ACT_DROP, 4, 0},
+    {ACT_RESUME, 5, 0},	 {ACT_UNWATCH, 1, 0},	   {ACT_INTERRUPT, 1, 0},
+    {ACT_NOTHING, 6, 0}, {ACT_PAUSE_CLIENT, 3, 0}, {ACT_RESUME_CLIENT, 3, 0},
+    {ACT_STALL, 4, 0},	 {ACT_READ_ON, 3, 0},	   {ACT_PROGRESS, 6, 0},
+    {ACT_DEFRAG, 1, 0},
 };
 
 /* Leaders come and go faster than entries are committed (Raft paper, figure 8). */
@@ -222,7 +225,7 @@ static struct action draw_one(struct drawing *d)
 		draw_watch(d, &a);
 	else if (a.kind >= ACT_DROP && a.kind <= ACT_PROGRESS)
 		a.number = d->sequel ? d->stalled : 1 + draw_below(d, d->nwatches + 1);
-	else if (a.kind != ACT_NOTHING && a.kind != ACT_INTERRUPT)
+	else if (a.kind != ACT_NOTHING && (a.kind < ACT_INTERRUPT || a.kind > ACT_RESUME_CLIENT))
 		draw_request(d, &a);
 	if (!(d->plan->allowed & (1u << fault_class_of(&a))))
 		a.kind = ACT_NOTHING;

@@ -55,10 +55,11 @@ static bool is_never_allowed(const struct command_line *l)
 	       names_host_file(l) || block_runs_command(l);
 }
 
-/* `resume S1` is a fault too: its resolved spelling is `resume-member S1`. */
+/* `pause S1` and `resume S1` are faults too: their resolved spellings are those of `for_member`. */
 static bool is_basic_fault(const struct spelling *s, struct bytes command)
 {
-	return s->row->is_basic_fault || bytes_is(pattern_next_word(&command), "resume-member");
+	return s->row->is_basic_fault ||
+	       (s->row->for_member && bytes_is(pattern_next_word(&command), s->row->for_member));
 }
 
 /* The start of a spelling: `as NAME` if it has that, and the command's name. */

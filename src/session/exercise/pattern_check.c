@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 
+#include "base/blanks.h"
 #include "base/decimal.h"
 #include "commands/etcdctl/rows.h"
 #include "etcd/api/version.h"
@@ -286,10 +287,15 @@ bool pattern_check_command(struct bytes pattern, bool name_suffices, struct buf 
 	    "unknown command \"%.*s\": expected a full name, such as compaction or lease grant",
 	    (int)pattern.n, pattern.p);
 	for (size_t i = 0; i < command_count(); i++) {
+		const struct command_row *row = command_at(i);
 		struct bytes words = pattern;
 
-		if (take_name(&words, bytes_of(command_at(i)->name)) &&
-		    check_words(command_at(i), words, name_suffices, err))
+		if (!take_name(&words, bytes_of(row->name)))
+			continue;
+		if (row->with_arguments && row->with_arguments->group == GROUP_FAULTS &&
+		    without_outer_whitespace(words).n)
+			row = row->with_arguments;
+		if (check_words(row, words, name_suffices, err))
 			return true;
 	}
 	return false;

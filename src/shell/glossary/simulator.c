@@ -73,7 +73,7 @@ static const struct word words[] = {
 	 "etcdscope crashes, `etcdscope --restore` replays the journal to restore the session."},
     {.names = {"fault", "fault injection"},
      .brief = "an injected failure",
-     .meaning = "A fault is a failure that you inject with one of the commands kill, pause-member, "
+     .meaning = "A fault is a failure that you inject with one of the commands kill, pause, "
 		"partition, cut, net, disk and clock. The message \"etcd's own fault\" is not "
 		"about an injected fault: it means that the simulation has reproduced a bug that "
 		"exists in real etcd.",

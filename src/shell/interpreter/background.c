@@ -32,8 +32,10 @@ static void put_command(struct buf *out, const struct job *j)
 	text_safe(out, (struct bytes){text, n}, false);
 }
 
-static const char *job_status(const struct job *j)
+static const char *job_status(const struct world *w, const struct job *j)
 {
+	if (world_paused_client(w, j->command))
+		return "paused";
 	switch (j->wait) {
 	case WAIT_CALLS:
 		return "pending";
@@ -63,13 +65,13 @@ static bool is_listed(const struct watch_client *c)
 	return !c->gone && !c->actor;
 }
 
-static void put_job(struct buf *out, const struct job *j)
+static void put_job(struct buf *out, const struct world *w, const struct job *j)
 {
 	if (j->number)
 		buf_printf(out, "r%-4" PRIu64, j->number);
 	else
 		buf_puts(out, "-    ");
-	buf_printf(out, " %-9s ", job_status(j));
+	buf_printf(out, " %-9s ", job_status(w, j));
 	put_command(out, j);
 	buf_putc(out, '\n');
 }
@@ -86,9 +88,9 @@ void background_list(const struct shell *s, struct buf *out)
 
 	for (size_t i = 0; i < s->bg.n; i++)
 		if (has_only_name(s->bg.v[i]))
-			put_job(out, s->bg.v[i]);
+			put_job(out, s->w, s->bg.v[i]);
 	for (const struct job *j; (j = background_next(s, &position));)
-		put_job(out, j);
+		put_job(out, s->w, j);
 	for (size_t i = 0; i < s->w->watches.n; i++) {
 		const struct watch_client *c = &s->w->watches.v[i];
 

@@ -112,8 +112,8 @@ static void explain_missing_member(const struct shell *s, const struct job *j, s
 			   n, name.p);
 	else if (background_named(s, name).job)
 		buf_printf(out,
-			   "%.*s is a client, not a member: `kill` and `interrupt` take one "
-			   "client at a time",
+			   "%.*s is a client, not a member: `kill`, `interrupt` and `pause` take "
+			   "one client at a time",
 			   n, name.p);
 	else {
 		buf_printf(out, "unknown member \"%.*s\": expected %s, leader or follower", n,

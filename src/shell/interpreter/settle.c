@@ -241,13 +241,17 @@ void shell_poll_background(struct shell *s)
 {
 	for (uint64_t turn = 0; s->bg.n && (turn = sleepers_next(&s->sleepers, s->w, turn));) {
 		const struct job *woken = shell_job(s, turn);
-		if (!woken) {
+		if (!woken || world_paused_client(s->w, woken->command)) {
 			sleepers_forget(&s->sleepers, turn);
 			continue;
 		}
 		struct job *j = shell_edit_job(s, woken);
-		if (job_ready(s, j))
+		if (job_ready(s, j)) {
 			resume_late(s, j);
+			if (j->was_paused) /* a lock's keep-alive may have ended its session */
+				turn = 0;
+			j->was_paused = false;
+		}
 		put_back(s, j);
 	}
 }

@@ -248,10 +248,10 @@ void spelling_put_normal(struct buf *out, const struct command_row *row, struct 
 
 static const char *name_of(const struct speller *s, const struct command_line *l)
 {
-	bool names_member =
-	    s->form != SPELLING_TYPED && l->nargs && command_member(s->sh->w, l->args[0]);
+	bool is_for_member = l->row->for_member && s->form != SPELLING_TYPED && l->nargs &&
+			     background_names_process(s->sh->w, l->args[0]);
 
-	return names_member && l->row->for_member ? l->row->for_member : l->row->name;
+	return is_for_member ? l->row->for_member : l->row->name;
 }
 
 /* Appends the command.  p is NULL if the flags are invalid; all words then count as arguments. */

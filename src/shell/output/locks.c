@@ -70,20 +70,25 @@ void print_lock_change(struct buf *out, const struct lock_change *change)
 }
 
 /* LEASE_NEVER unless the member is the leader. */
-static int64_t left_ms(const struct member *m, const struct contender *c, int64_t now_ms)
+static int64_t left_ms(const struct world *w, const struct member *m, const struct contender *c)
 {
 	const struct lease *lease = lessor_find(&m->lessor, c->lease);
 
-	return lease ? lease_left_ms(lease, server_clock_ms(m, now_ms)) : LEASE_NEVER;
+	return lease ? lease_left_ms(lease, server_clock_ms(m, w->now_ms)) : LEASE_NEVER;
 }
 
-static void put_place(struct buf *out, const char *place, const struct contender *c, int64_t left)
+static void put_place(struct buf *out, const char *place, const struct contender *c,
+		      const struct world *w, const struct member *m)
 {
+	int64_t left = left_ms(w, m, c);
+
 	buf_printf(out, "  %-7s ", place);
 	print_contender(out, c);
 	buf_printf(out, ", create revision %" PRId64, c->revision);
 	if (left != LEASE_NEVER)
 		buf_printf(out, ", %" PRId64 " s left", lease_seconds_left(left));
+	if (world_paused_renewer(w, c->lease))
+		buf_puts(out, ", paused");
 	if (c->value.n) {
 		buf_puts(out, ", value ");
 		text_word(out, c->value);
@@ -91,8 +96,8 @@ static void put_place(struct buf *out, const char *place, const struct contender
 	buf_putc(out, '\n');
 }
 
-static void put_lock(struct buf *out, const struct lock *lock, const struct member *m,
-		     int64_t now_ms)
+static void put_lock(struct buf *out, const struct lock *lock, const struct world *w,
+		     const struct member *m)
 {
 	static const char *const places[] = {"holder", "next", "then"};
 
@@ -109,16 +114,16 @@ static void put_lock(struct buf *out, const struct lock *lock, const struct memb
 	buf_putc(out, '\n');
 	for (size_t i = 0; i < lock->n; i++)
 		put_place(out, !i && lock->queue->foreign ? "blocker" : places[i < 2 ? i : 2],
-			  &lock->queue[i], left_ms(m, &lock->queue[i], now_ms));
+			  &lock->queue[i], w, m);
 }
 
-void print_locks(struct buf *out, const struct member *m, int64_t now_ms)
+void print_locks(struct buf *out, const struct world *w, const struct member *m)
 {
 	struct lock_list list;
 
 	locks_find(m, &list);
 	for (size_t i = 0; i < list.locks.n; i++)
-		put_lock(out, &list.locks.v[i], m, now_ms);
+		put_lock(out, &list.locks.v[i], w, m);
 	if (!list.locks.n)
 		buf_puts(out, "no lock or election is held (no leased key NAME/LEASE from a "
 			      "transaction exists)\n");
@@ -126,8 +131,10 @@ void print_locks(struct buf *out, const struct member *m, int64_t now_ms)
 }
 
 static void put_contender_json(struct buf *out, const char *name, const struct contender *c,
-			       int64_t left)
+			       const struct world *w, const struct member *m)
 {
+	int64_t left = left_ms(w, m, c);
+
 	report_open(out, name, '{');
 	report_text(out, "client", c->owner);
 	report_id(out, "lease", (uint64_t)c->lease);
@@ -135,11 +142,13 @@ static void put_contender_json(struct buf *out, const char *name, const struct c
 	report_bytes(out, "value", c->value);
 	if (left != LEASE_NEVER)
 		report_int(out, "left_ms", left);
+	if (world_paused_renewer(w, c->lease))
+		report_bool(out, "paused", true);
 	buf_putc(out, '}');
 }
 
-static void put_lock_json(struct buf *out, const struct lock *lock, const struct member *m,
-			  int64_t now_ms)
+static void put_lock_json(struct buf *out, const struct lock *lock, const struct world *w,
+			  const struct member *m)
 {
 	static const char *const causes[] = {[LOCK_WAS_FREE] = "free",
 					     [LOCK_KEY_DELETED] = "deleted",
@@ -155,22 +164,21 @@ static void put_lock_json(struct buf *out, const struct lock *lock, const struct
 		report_text(out, "holder", NULL);
 		report_bytes(out, "blocker", lock->queue->key);
 	} else {
-		put_contender_json(out, "holder", lock->queue, left_ms(m, lock->queue, now_ms));
+		put_contender_json(out, "holder", lock->queue, w, m);
 	}
 	report_open(out, "queue", '[');
 	for (size_t i = 1; i < lock->n; i++)
 		if (!lock->queue[i].foreign)
-			put_contender_json(out, NULL, &lock->queue[i],
-					   left_ms(m, &lock->queue[i], now_ms));
+			put_contender_json(out, NULL, &lock->queue[i], w, m);
 	buf_puts(out, "]}\n");
 }
 
-void print_locks_json(struct buf *out, const struct member *m, int64_t now_ms)
+void print_locks_json(struct buf *out, const struct world *w, const struct member *m)
 {
 	struct lock_list list;
 
 	locks_find(m, &list);
 	for (size_t i = 0; i < list.locks.n; i++)
-		put_lock_json(out, &list.locks.v[i], m, now_ms);
+		put_lock_json(out, &list.locks.v[i], w, m);
 	locks_free(&list);
 }

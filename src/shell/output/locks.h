@@ -4,6 +4,7 @@
 
 #include "base/buf.h"
 #include "etcd/server/locks/locks.h"
+#include "sim/cluster/world.h"
 
 /* Appends "lock /jobs" or "election /jobs". */
 void print_lock_title(struct buf *out, const struct contender *c);
@@ -14,7 +15,7 @@ void print_lock_cause(struct buf *out, const struct lock_change *change);
 /* Appends a change: "lock /jobs passes to other (lease 2): lease 1 of worker expired". */
 void print_lock_change(struct buf *out, const struct lock_change *change);
 /* These append every lock in the member's store, as text or as one JSON object a line. */
-void print_locks(struct buf *out, const struct member *m, int64_t now_ms);
-void print_locks_json(struct buf *out, const struct member *m, int64_t now_ms);
+void print_locks(struct buf *out, const struct world *w, const struct member *m);
+void print_locks_json(struct buf *out, const struct world *w, const struct member *m);
 
 #endif

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "base/os/monotonic.h"
-#include "commands/faults/faults.h"
+#include "commands/simulator/rows.h"
 #include "tui/app/app.h"
 #include "tui/app/rows.h"
 #include "tui/screen/stops.h"
@@ -311,11 +311,17 @@ const struct command_row cmd_pause = {
     .modes = IN_ANY_MODE,
     .group = GROUP_TIME,
     .layer = LAYER_SCREEN,
-    .with_arguments = &cmd_pause_member,
-    .usage = "pause [<member>...]",
-    .summary =
-	"Pauses the playback that `play` started; with a member, is short for `pause-member`",
+    .with_arguments = &cmd_pause_process,
+    .usage = "pause [<client> | <wN> | <member>...]",
+    .summary = "Freezes a client or a member with SIGSTOP; alone, pauses the playback of `play`",
+    .description =
+	"A client is a background command, such as r1, or A after `as A`. Until `resume`, it sends "
+	"nothing, renews no lease and reads no response, but its timeouts run on. `interrupt` "
+	"takes "
+	"effect only after `resume`, and `kill` at once. The command that runs under a `lock` is "
+	"frozen with it. `pause w1` is `stall w1`, and `pause S1` is `pause-member S1`.",
     .example = "pause",
+    .arguments = "@process|@job|@watcher ...",
     .on_screen = do_pause,
 };
 

@@ -172,8 +172,9 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 {
 	enum { WIRE = sizeof "no renewal", SHORT_WIRE = sizeof "S1>" - 1, ROLE = sizeof "holds" };
 	const char *owner = role.lock && role.own->owner ? role.own->owner : owner_of(life);
-	bool has_no_wire = role.is_former || role.has_given_up;
-	bool has_stopped = has_owner_stopped(s, life, owner);
+	bool is_paused = world_paused_renewer(s->w, life->id);
+	bool has_no_wire = (role.is_former && !is_paused) || role.has_given_up;
+	bool has_stopped = is_paused || has_owner_stopped(s, life, owner);
 	bool is_silent = (has_stopped || seconds_unrenewed(life)) && !has_no_wire;
 	int end = r.x + r.w, wire = s->v->clients || (role.lock && !is_silent) ? SHORT_WIRE : WIRE;
 	wire += has_just_moved(s, life->stream) && wire == SHORT_WIRE ? SHORT_WIRE : 0;
@@ -190,15 +191,15 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 			       false) +
 		    1;
 
-	if (role.lock)
+	if (role.lock && !(role.is_former && is_paused))
 		lock_role_put(&text, s->w, role, end - x - (has_no_wire ? 0 : 1 + wire));
 	buf_puts(&text, text.n && is_silent ? "," : "");
 	if (text.n)
 		x = canvas_puts(c, x, r.y, has_no_wire ? STYLE_ERROR_TEXT : STYLE_CHANGED, text.p) +
 		    1;
 	if (is_silent && has_stopped)
-		draw_bytes(c, x, r.y, end - x, STYLE_ERROR_TEXT, BYTES(MARK_LOST " stopped"),
-			   false);
+		draw_bytes(c, x, r.y, end - x, STYLE_ERROR_TEXT,
+			   is_paused ? BYTES("paused") : BYTES(MARK_LOST " stopped"), false);
 	else if (!has_no_wire)
 		draw_wire(s, c, (struct rect){x, r.y, end - x, 1}, life);
 	buf_free(&text);

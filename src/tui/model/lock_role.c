@@ -146,6 +146,8 @@ void lock_role_put_details(struct buf *out, const struct world *w, struct lock_r
 	} else if (role.has_given_up) {
 		buf_puts(out,
 			 "its command has failed, and its key stays until the lease is revoked");
+	} else if (role.is_former && world_paused_renewer(w, role.own->lease)) {
+		buf_puts(out, "its command is paused, and does not know that it has lost the lock");
 	} else if (role.is_former) {
 		buf_puts(out, "its command has not noticed, and still acts as the holder");
 	} else if (change && change->from.key.n) {

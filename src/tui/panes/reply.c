@@ -207,6 +207,14 @@ size_t reply_bytes_in_sight(const struct scene *s)
 	return AHEAD + (top + (size_t)s->l.rows) * (size_t)s->l.columns * A_COLUMN;
 }
 
+void reply_put_waiting(struct buf *out, const struct world *w, const struct call *c)
+{
+	if (world_paused_client(w, c->command))
+		buf_puts(out, "paused");
+	else
+		buf_printf(out, "waiting for %s to respond ...", address_name(call_address(c)));
+}
+
 void reply_put(const struct scene *s, struct buf *out, struct output_parts *parts)
 {
 	const struct call *c = s->call;
@@ -215,8 +223,9 @@ void reply_put(const struct scene *s, struct buf *out, struct output_parts *part
 
 	if (s->v->asks)
 		buf_puts(out, "?");
-	else if (c && c->state == CALL_OPEN)
-		buf_printf(out, "waiting for %s to respond ...", address_name(call_address(c)));
+	else if (c &&
+		 (c->state == CALL_OPEN || (c->unread && world_paused_client(s->w, c->command))))
+		reply_put_waiting(out, s->w, c);
 	else if (c && !call_is_of_last_command(s, c) && c->response)
 		put_outcome(s, out, parts);
 	else if (printed.text.n && (c || !only_steps(player_command_row(s->p))))

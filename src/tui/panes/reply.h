@@ -17,6 +17,8 @@ void reply_put_line(struct buf *out, struct output_parts *parts, struct output l
 /* Returns how many bytes of a reply are worth formatting: enough for some pages beyond the pane's
  * scroll position, or all if that is SIZE_MAX. */
 size_t reply_bytes_in_sight(const struct scene *s);
+/* For a call whose client has no result yet, appends "waiting for S1 to respond ..." or "paused". */
+void reply_put_waiting(struct buf *out, const struct world *w, const struct call *c);
 /* Appends the reply as etcdctl prints it, escaped for a terminal and without a final newline, and
  * adds its fields to `parts`.  A command's output is cut at reply_bytes_in_sight.  An open request
  * gives "waiting for S1 to respond ...", and a reply that a quiz hides gives "?". */

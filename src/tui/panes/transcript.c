@@ -193,8 +193,7 @@ static void add_pending(struct exchange *own, struct exchange *other, const stru
 		size_t begin = e->reply.n;
 
 		put_origin(e, origin);
-		buf_printf(&e->reply, "waiting for %s to respond ...",
-			   address_name(call_address(call)));
+		reply_put_waiting(&e->reply, w, call);
 		mark_origin(e, begin, origin);
 		buf_putc(&e->reply, '\n');
 		shown++;

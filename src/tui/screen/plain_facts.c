@@ -100,6 +100,8 @@ static void put_lease(struct buf *out, const struct scene *s, int64_t id)
 	put_text(out, life.nkeys ? ", key " : ", no keys", life.nkeys ? life.keys[0] : BYTES(""));
 	if (life.nkeys > 1)
 		buf_printf(out, " and %zu more", life.nkeys - 1);
+	if (world_paused_renewer(s->w, id))
+		buf_puts(out, "; its client is paused");
 	if (life.nchanges && scene_is_new(s, life.changes[0]->event)) {
 		buf_puts(out, "; ");
 		lease_change_put(out, life.changes[0], false);

@@ -31,6 +31,8 @@ first_step 'find out why' '^S2 is the leader in term 2'
 first_step 'read an old value' 'OK k a$'
 first_step 'disconnect and resume' 'w1: PUT k a'
 first_step 'let a lease expire' 'OK$'
+first_step 'freeze the holder' 'A: Error: session expired$'
+first_step 'read the members' 'etcd_server_is_leader  *-  *1  *0 '
 first_step 'lose the response' 'Unavailable.* k a$'
 { grep '^| crash the leader' README.md | grep -o '`[^`]*`' | tr -d '`' && printf 'wait 3\nleader\n'; } | "$ETCDSCOPE" run - | grep -q S2 ||
 	fail 'crash the leader: S2 was not elected'

@@ -62,10 +62,10 @@ static void it_names_the_command(void **state)
 
 	(void)state;
 	sync_screen(s);
-	press(s, "    Q ");
-	assert_shows(s, "step 5 of 9");
-	assert_shows(s, "CLIENT node-a ");
-	assert_shows(s, "\n > as node-a txn if 'create(");
+	press(s, "  Q ");
+	assert_shows(s, "step 3 of 9");
+	assert_shows(s, "CLIENT node-b ");
+	assert_shows(s, "\n > as node-b put /data/x from-b");
 	stop(s);
 	s = start(80, 24, demo5);
 	sync_screen(s);

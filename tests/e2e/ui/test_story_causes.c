@@ -1545,6 +1545,41 @@ static void a_write_on_a_diverged_member_is_told_once(void **state)
 				       "The latest write"});
 }
 
+#define PAUSED_HOLDER "as A lock m --ttl=5 &; as B lock m --ttl=60 &; pause A"
+
+static void a_paused_client_is_named_where_it_is_the_cause(void **)
+{
+	static const struct session sessions[] = {
+	    {PAUSED_HOLDER, "A is paused: it sends and reads nothing", "`resume A` ends the pause",
+	     "holds it up"},
+	    {PAUSED_HOLDER "; wait 6", "its client, A, was paused", "does not know that its key",
+	     "acts as the holder"},
+	    {PAUSED_HOLDER "; wait 6; resume A", "A (r1) failed", "its client, A, was paused",
+	     "In force"},
+	    {PAUSED_HOLDER "; wait 2; resume A; cut client S1; wait 8", NULL, "Lease 1 expired",
+	     "paused"},
+	    {"as A lock m &; as B lock m &; pause B; interrupt A", NULL,
+	     "B (r2) has been paused since 0 s", "its watch has not reported"},
+	    {"net client --delay=100ms; put a 1 &; pause r1; wait 6; resume r1",
+	     "The client was paused", "was committed", NULL},
+	    {"net client --delay=3s; put a 1 &; pause r1; wait 6; resume r1", NULL, "was slow",
+	     "was paused"},
+	};
+
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
+static void an_outage_gets_no_advice_to_resume_a_client(void **)
+{
+	static const struct session sessions[] = {
+	    {"put a 1; net client --delay=10ms; as A get a &; pause A; "
+	     "net client --reset; kill S2 S3; put a 2",
+	     "No response in 5 s", "A (r2) has been paused", "`resume A`"},
+	};
+
+	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1595,6 +1630,8 @@ int main(void)
 	    cmocka_unit_test(success_is_promised_only_if_no_alarm_rejects_the_request),
 	    cmocka_unit_test(only_bugs_of_leases_and_watches_leave_reads_linearizable),
 	    cmocka_unit_test(a_deleted_key_blocks_no_lock),
+	    cmocka_unit_test(a_paused_client_is_named_where_it_is_the_cause),
+	    cmocka_unit_test(an_outage_gets_no_advice_to_resume_a_client),
 	    cmocka_unit_test(a_holder_whose_key_was_deleted_with_its_blocker_is_told),
 	    cmocka_unit_test(only_a_get_is_advised_to_be_serializable),
 	    cmocka_unit_test(a_new_learner_only_needs_time),

@@ -35,7 +35,7 @@ static const struct question {
     {15, 3, "Who schedules it?", {"scheduler-2 leads", "[Pod]"}},
     {15, 4, "Does the old leader know that it was replaced?", {"scheduler-1 leads"}},
     {16, 3, "What has exited?", {"controller-manager DOWN"}},
-    {17, 4, "Who holds the lock while node-a writes?", {"/locks/x", "node-b, lease 2"}},
+    {17, 4, "Who holds the lock while node-a writes?", {"node-b holds", "/locks/x"}},
     {21, 3, "What does the shading mean?", {"░ no leader"}},
     {22, 3, "What does the backup lack?", {"backup.db", "revision 3", "not in it: web-3"}},
     {22, 5, "Which row has the restore lost?", {"lost in the restore", "(4,0)", "web-3"}},

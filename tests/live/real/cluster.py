@@ -28,6 +28,7 @@ from relay import Relay
 PEER = {"S1": 12380, "S2": 22380, "S3": 32380, "S4": 42380, "S5": 52380}  # as etcdscope has them
 CLIENT = {"S1": 2379, "S2": 22379, "S3": 32379, "S4": 42379, "S5": 52379}
 FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk", "partition", "heal", "net")
+SIGNALS = {"pause": signal.SIGSTOP, "resume": signal.SIGCONT, "interrupt": signal.SIGINT}  # for a client, such as r1 or w1
 # Other settings have etcd's own names.  3.4.23 crashes at its start if it has checkpoints and its default logger.
 FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint --logger=zap", "--pre-vote=off": "--pre-vote=false"}
 
@@ -273,6 +274,7 @@ class ClusterRun(Run):
     def __init__(self, cluster, asks_progress):
         super().__init__(cluster)
         self.cluster, self.running, self.times, self.asks_progress = cluster, [], [], asks_progress
+        self.requests = []  # the processes of r1, r2 and so on
 
     # --- words of a script, as the real cluster has them
 
@@ -313,6 +315,7 @@ class ClusterRun(Run):
             process.stdin.close()
         except OSError:
             pass  # it has refused its flags
+        self.requests.append(process)
         said = Said()
         thread = threading.Thread(target=said.read, args=(process.stdout,), daemon=True)
         thread.start()
@@ -329,6 +332,10 @@ class ClusterRun(Run):
         thread.join(5)
         self.learn(line, b"".join(l for _, l in said.lines).decode("utf-8", "replace"))
 
+    def client(self, name):
+        index = int(name[1:]) - 1
+        return self.watches[index].process if name[0] == "w" else self.requests[index]
+
     def one(self, command):
         """Runs a command.  `fill N` stands for N puts."""
         words = command.line.split()
@@ -342,6 +349,8 @@ class ClusterRun(Run):
                 watch.type(b"progress")
         elif words[0] == "unwatch":
             self.watches[int(words[1][1:]) - 1].process.kill()
+        elif words[0] in SIGNALS:
+            self.client(words[1]).send_signal(SIGNALS[words[0]])
         elif words[0] in FAULTS:
             self.cluster.fault(words)
         elif words[0] == "watch" and len(words) > 1:

@@ -8,11 +8,12 @@ import re
 import subprocess
 
 import scope
-from cluster import FAULTS, seconds
+from cluster import FAULTS, SIGNALS, seconds
 from real import looks, sorted_keys
 
 IDS = {"8211f1d0f64f3269": "S1", "91bc3c398fb3c146": "S2", "fd422379fda50e48": "S3"}
 NO_REQUESTS = FAULTS + ("wait", "fill", "progress", "unwatch")
+OWN_REQUESTS = 2  # with which text_of begins a script
 AS_REAL = ["--boot=etcd", "--backend-batch-interval=100ms"]  # settings that undo simplifications
 LATE = 2.0  # seconds by which two clusters may differ
 MARK = re.compile(r"t ([0-9.]+) term \d+ leader .*")
@@ -41,6 +42,8 @@ def lines_of(command, draw):
     words = command.line.split()
     if words[0] == "fill":
         return ["put x x --endpoints=S1"] * int(words[1])
+    if words[0] in SIGNALS:
+        return [re.sub(r" r(\d+)$", lambda name: " r%d" % (int(name.group(1)) + OWN_REQUESTS), command.line)]
     if words[0] in NO_REQUESTS or "--endpoints=" in command.line:
         return [rotate_endpoints(command.lines()[0], draw)] + command.lines()[1:]
     return ["--endpoints=S1 " + command.line] + command.lines()[1:]

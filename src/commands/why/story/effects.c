@@ -188,6 +188,14 @@ static void tell_other_fault(struct narrator *n)
 		put_member_list(n->out, faults->members);
 		buf_puts(n->out, several ? " continue. " : " continues. ");
 		break;
+	case FAULT_CLIENT_PAUSE:
+		buf_printf(n->out,
+			   "%s is paused: it sends and reads nothing, but its timeouts run on. ",
+			   r->fault.text);
+		break;
+	case FAULT_CLIENT_RESUME:
+		buf_printf(n->out, "%s continues. ", r->fault.text);
+		break;
 	case FAULT_RESTORE:
 	case FAULT_FORCE_NEW_CLUSTER:
 		buf_printf(n->out, "S%u belongs to a new cluster. ", r->member);
@@ -533,6 +541,8 @@ static void tell_blocked_client(struct narrator *n)
 	for (size_t i = count; i > 0 && count - i < CLIENTS_READ; i--) {
 		const struct job *j = n->sh->bg.v[i - 1];
 
+		if (j->number && world_paused_client(n->w, j->command))
+			continue; /* its pause is told with the expiry that it causes */
 		if (j->number && why_job_obstacle(n->sh, j).kind) {
 			why_job_waits(n->out, n->sh, j);
 			return;

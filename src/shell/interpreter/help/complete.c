@@ -304,6 +304,13 @@ static void skip_listed_members(struct asking *a, struct bytes what)
 		}
 }
 
+/* `view` is the first argument of `show`, or NULL. */
+static void offer_members_of_view(struct asking *a, const struct bytes *view)
+{
+	if (view && choice_index("metrics|members|wal", *view) >= 0)
+		offer_members(a);
+}
+
 /* "simple|json|fields", "@key", "@member" ... */
 static void offer_values(struct asking *a, struct bytes what, const struct bytes *setting)
 {
@@ -314,6 +321,8 @@ static void offer_values(struct asking *a, struct bytes what, const struct bytes
 		offer_leases(a);
 	else if (bytes_is(what, "@member"))
 		offer_members(a);
+	else if (bytes_is(what, "@shown"))
+		offer_members_of_view(a, setting);
 	else if (bytes_is(what, "@peer"))
 		offer_peers(a);
 	else if (bytes_is(what, "@client"))

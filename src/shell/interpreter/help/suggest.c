@@ -15,7 +15,7 @@ static const struct {
     {"unpartition|uncut|repair|recover|revive|fix", "heal",
      "`heal` repairs the network, and `restart S1` starts a killed member"},
     {"unpause|unfreeze", "resume", "`resume S1` resumes a paused member"},
-    {"freeze", "pause-member", "`pause S1` freezes a member"},
+    {"freeze", "pause-member", "`pause S1` freezes a member, and `pause r1` a client"},
     {"delay|latency|slow|loss", "net",
      "try `net S1 --delay=50ms`, `disk S1 --delay=20ms` or `stall w1`"},
     {"unlock|release|resign", "lock",

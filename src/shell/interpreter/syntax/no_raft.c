@@ -19,6 +19,7 @@ static const struct {
     {"bug", NULL},
     {"wait", "leader"},
     {"show", "limits"},
+    {"show", "metrics"},
     {"show", "quorum"},
     {"show", "latency"},
     {"show", "members"},

@@ -221,7 +221,9 @@ static const struct lease *first_unrenewed_lease(const struct shell *sh)
 	for (size_t i = 0; i < lessor->leases.n; i++) {
 		const struct lease *l = lessor->leases.v[i];
 
-		if ((!first || l->expiry_ms < first->expiry_ms) && !why_lease_is_renewed(sh, l->id))
+		if (first && l->expiry_ms >= first->expiry_ms)
+			continue;
+		if (!why_lease_is_renewed(sh, l->id) || world_paused_renewer(sh->w, l->id))
 			first = l;
 	}
 	return first;
