@@ -203,6 +203,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: scripts     single-member scripts (the default)
 #real: random      random commands [N=1000 SEED= ETCD=3.5]
 #real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
+#real: paused      clients under SIGSTOP [ETCD=]
 #real: joins       members that join late, and the advice for them, on etcd 3.5
 #real: streams     watches, keep-alives and locks under packet loss; needs root [ONLY=PATTERN N=1]
 #real: whatif      cells of whatif for a keep-alive, a lock, reads and retries; needs root
@@ -224,6 +225,8 @@ real-random: etcd-$(ETCD)
 	@tests/live/real/real.py $(call with_etcd,$(ETCD)) --random=$(or $(N),1000) --seed=$(SEED)
 real-cluster: etcd-$(ETCD)
 	@tests/live/real/real_cluster.py $(call with_etcd,$(ETCD)) --scripts=$(or $(N),10) --seed=$(SEED) --counts --keep=build/recordings
+real-paused: etcd-$(ETCD)
+	@tests/live/real/real_cluster.py $(call with_etcd,$(ETCD)) tests/live/real/scripts/paused-*.scope
 real-joins: etcd-3.5
 	@tests/live/real/real_cluster.py $(call with_etcd,3.5) tests/live/real/joins/*.scope
 	@$(python) tests/live/real/next_steps.py $(call with_etcd,3.5) '^join-'
