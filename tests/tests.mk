@@ -2,7 +2,8 @@
 
 #: make check [T=NAME]     test every mode, or run the tests that match NAME
 #: make check TEST_SEED=N  give the random tests in C other seeds
-#: make check-all          also run the slow suites (alone: make check-slow)
+#: make check-slow         run the slow suites; check-all runs every test
+#: make check-release      run the tests that only a release needs
 #: make check-root         as root: `make run check` on a new Debian SUITE=unstable
 #: make update             rewrite golden output and the README's pictures
 #: make asan               run the tests of `make check` under sanitizers
@@ -100,7 +101,7 @@ run_tests = CC='$(CC)' MAKE='$(MAKE)' tests/run
 # In a recipe, yields the targets $(2) if the libraries $(1) are installed.  Otherwise tests/run skips their tests.
 if_installed = $$($(deps) has $(1) && echo $(2))
 
-.PHONY: check check-slow check-all check-root test-programs selected-programs slow-programs asan-programs page-if-possible asan update
+.PHONY: check check-core check-slow check-release check-all check-root test-programs selected-programs slow-programs asan-programs page-if-possible asan update
 test-programs:
 	@$(deps) check
 	@for series in 3.4 3.5; do tests/live/real-etcd.sh $$series build/etcd-$$series || true; done
@@ -110,8 +111,7 @@ selected-programs:
 	$(Q)targets=$$($(run_tests) -b $(B) -t $(T)) && $(progress) $(MAKE) -s -k $(jobs) $$targets
 slow-programs: test-programs
 	@$(deps) slow
-	$(Q)$(MAKE) $(jobs) $(slow_tools)
-	$(Q)$(MAKE) $(jobs) page-if-possible asan-programs
+	$(Q)$(MAKE) $(jobs) page-if-possible asan-programs $(slow_tools)
 asan-programs:
 	$(Q)$(progress) $(MAKE) $(jobs) B=build/asan $(asan_flags) build/asan/etcdscope build/asan/fuzz-replay build/asan/fuzz-seeds build/asan/heap-mistake \
 		$(call if_installed,cmocka,build/asan/alone/test_recordings $(if $(filter Linux,$(shell uname -s)),build/asan/$(page_sessions)))
@@ -137,6 +137,12 @@ update:
 	@src/tools/generate/readme-stills.sh $(B)/etcdscope man
 	git --no-pager diff --stat -- demos tests 'man/*.svg'
 endif
+check-core:
+	$(Q)$(MAKE) $(jobs) program $(call if_installed,cmocka,unit-tests)
+	@$(run_tests) -b $(B) -s core
+check-release: test-programs
+	$(Q)$(MAKE) page-if-possible
+	@$(run_tests) -b $(B) -s release
 check-slow: slow-programs
 	@$(run_tests) -b $(B) -s slow
 check-all: slow-programs

@@ -14,20 +14,27 @@ check*)
 	mkdir -p $build/test
 	[ -z "${JOB-}" ] || WORK=$PWD/$build/test SCRATCH=$PWD/scratch sh "$ROOT/tests/run" --one "job	$JOB" >/dev/null
 	printf 'ok   good\nFAIL %s: 7 cases\n' "$1" >$build/test/results
+	for seconds in $(seq 9); do echo "$seconds 0.5 $1"; done >$build/test/seconds
 	echo '1 passed, 1 failed' >$build/test/summary
 	exit 1 ;;
 esac
 END
 PATH=$work/bin:$PATH
 
-is 'three failures' "$(UNBUILT=none .ci/run)" 'the log of the linters
+UNBUILT=none .ci/run >out
+is 'the longest jobs' "$(sed -n '2,4p' out; sed -n '21,22p' out)" '9 0.5 check-slow
+9 0.5 check-core (with clang-22)
+9 0.5 check
+3 0.5 check-core (with clang-22)
+the log of the linters'
+is 'three failures' "$(tail -n +22 out)" 'the log of the linters
 FAIL check: 7 cases
 FAIL check-slow: 7 cases
-FAIL check: 7 cases (with clang-22)
+FAIL check-core: 7 cases (with clang-22)
 3 passed, 3 failed'
-is 'a suite that does not build' "$(UNBUILT=check-slow .ci/run 2>/dev/null)" 'the log of the linters
+is 'a suite that does not build' "$(UNBUILT=check-slow .ci/run 2>/dev/null | tail -n 4)" 'the log of the linters
 FAIL check: 7 cases
-FAIL check: 7 cases (with clang-22)
+FAIL check-core: 7 cases (with clang-22)
 2 passed, 3 failed'
 
 # The real driver runs the job in each suite.
