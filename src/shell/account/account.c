@@ -330,7 +330,7 @@ static void read_fault(struct account *a, const struct trace_record *r)
 		note(a, EFFECT_START, r);
 	else if (r->member && fault_row(r->fault.kind)->effect != FAULT_LEAVES)
 		note(a, EFFECT_EXIT, r);
-	else
+	else if (r->fault.kind != FAULT_CLIENT_KILL) /* the command itself tells the account */
 		note(a, EFFECT_OTHER_FAULT, r);
 }
 

@@ -19,6 +19,7 @@
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/streams.h"
 #include "sim/cluster/client/obstacle.h"
+#include "sim/cluster/trace/observe.h"
 
 enum { STATUS_SIGINT = 130 };
 
@@ -345,6 +346,10 @@ void shell_kill_job(struct shell *s, const struct job *target, bool silently)
 {
 	struct job *j = target == s->fg ? s->fg : shell_edit_job(s, target);
 
+	if (j->client)
+		observe_fault_format(s->w, FAULT_CLIENT_KILL, 0, "%s", j->client);
+	else
+		observe_fault_format(s->w, FAULT_CLIENT_KILL, 0, "r%" PRIu64, j->number);
 	j->interrupted = NULL;
 	if (silently)
 		j->connection = 0;

@@ -118,8 +118,12 @@ static void read_fault(struct moment_reader *a)
 		read_wall(a);
 		return;
 	}
-	if (!a->r->member || !f->brief)
+	if (!f->brief)
 		return;
+	if (!a->r->member) {
+		moments_read_client_fault(a);
+		return;
+	}
 	struct moment *m = moment_add_word(a, a->r->member, "%s", f->brief);
 	m->line = lines[f->effect];
 	m->look = m->line == LIFELINE_DOWN ? LOOK_DOWN : LOOK_PLAIN;

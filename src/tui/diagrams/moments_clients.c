@@ -1,4 +1,4 @@
-/* Requests, responses and watch events in the sequence diagram. */
+/* Requests, responses, watch events and the faults of clients in the sequence diagram. */
 #include <stdio.h>
 #include <string.h>
 
@@ -55,6 +55,29 @@ static struct moment *add_client(struct moment_reader *a, bool to_client, const 
 	return m;
 }
 
+static void put_client_name(struct buf *out, const char *client, size_t most)
+{
+	struct buf name = {0};
+
+	text_safe(&name, short_client_name(client), false);
+	buf_put_bytes(out, text_prefix(buf_bytes(&name), most));
+	buf_free(&name);
+}
+
+/* "× node-a killed", "r1 paused" */
+void moments_read_client_fault(struct moment_reader *a)
+{
+	enum { NAME = 20 };
+	bool is_killed = a->r->fault.kind == FAULT_CLIENT_KILL;
+	struct buf name = {0};
+
+	put_client_name(&name, a->r->fault.text, NAME);
+	moment_add_word(a, 0, "%s%s %s", is_killed ? "× " : "", buf_str(&name),
+			fault_row(a->r->fault.kind)->brief)
+	    ->look = is_killed ? LOOK_DOWN : LOOK_PLAIN;
+	buf_free(&name);
+}
+
 /* "put"; with the client's name where it has one of its own: "B txn". */
 void moments_read_request(struct moment_reader *a)
 {
@@ -62,13 +85,8 @@ void moments_read_request(struct moment_reader *a)
 	const char *client = a->r->request.client;
 	struct buf text = {0};
 
-	if (a->m->folded || strcmp(client, DEFAULT_CLIENT) != 0) {
-		struct buf name = {0};
-
-		text_safe(&name, short_client_name(client), false);
-		buf_put_bytes(&text, text_prefix(buf_bytes(&name), NAME));
-		buf_free(&name);
-	}
+	if (a->m->folded || strcmp(client, DEFAULT_CLIENT) != 0)
+		put_client_name(&text, client, NAME);
 	if (!a->m->folded || a->r->request.number)
 		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->request.req));
 	if (a->r->request.abandoned)

@@ -48,6 +48,7 @@ void moments_read_request(struct moment_reader *a);
 void moments_read_reply(struct moment_reader *a);
 void moments_read_event(struct moment_reader *a);
 void moments_read_watch(struct moment_reader *a);
+void moments_read_client_fault(struct moment_reader *a);
 
 /* Returns true for a heartbeat, or its response, that confirms no read.  The trace has no end for
  * one that is lost or changes nothing. */

@@ -54,6 +54,21 @@ static void a_small_screen_shows_the_point_of_a_step(void **)
 	}
 }
 
+static void the_timeline_shows_a_renewal_and_the_crash_of_its_client(void **)
+{
+	struct rig r;
+
+	rig_open_demo_at(&r, 6, 7);
+	assert_contains(rig_draw(&r, 132, 43), "║ lease 1 renewed");
+	assert_contains(rig_draw(&r, 132, 43), "│ × node-a killed");
+	rig_close(&r);
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "new --etcd=3.6; lock m &; lock m &; kill r1 --power; kill r2 --term");
+	assert_contains(rig_draw(&r, 200, 55), "│ × r1 killed");
+	assert_lacks(rig_draw(&r, 200, 55), "r2 killed");
+	rig_close(&r);
+}
+
 static void an_answer_keeps_its_question_where_there_is_room(void **)
 {
 	struct buf story = {0};
@@ -146,6 +161,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_screen_shows_what_the_narration_names),
 	    cmocka_unit_test(a_small_screen_shows_the_point_of_a_step),
+	    cmocka_unit_test(the_timeline_shows_a_renewal_and_the_crash_of_its_client),
 	    cmocka_unit_test(an_answer_keeps_its_question_where_there_is_room),
 	    cmocka_unit_test(committed_entries_have_the_style_of_their_term),
 	    cmocka_unit_test(a_lease_is_stopped_only_if_its_own_client_has_ended),

@@ -30,6 +30,7 @@ enum fault_kind {
 	FAULT_LOST_REPLY,
 	FAULT_BROKEN_WATCH,
 	/* a background command, which the record's text names */
+	FAULT_CLIENT_KILL,
 	FAULT_CLIENT_PAUSE,
 	FAULT_CLIENT_RESUME,
 	/* a program of Kubernetes, which the record's text names */

@@ -112,6 +112,7 @@ enum caption_rank caption_fault(struct caption *c)
 		return write_of_member(c, "'s response does not reach the client");
 	case FAULT_BROKEN_WATCH:
 		return write_of_member(c, "'s connection to a watcher breaks");
+	case FAULT_CLIENT_KILL:
 	case FAULT_PROGRAM_KILL:
 		return write_text(c, "", " crashes");
 	case FAULT_PROGRAM_TERMINATE:
