@@ -1,7 +1,7 @@
 /* pause-member and resume-member: SIGSTOP and SIGCONT for the process of a member.  `pause` and
  * `resume` also take a client (pause_client.h). */
 #include "commands/faults/pause_client.h"
-#include "shell/interpreter/background.h"
+#include "shell/interpreter/processes.h"
 #include "shell/interpreter/command.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/kube.h"
@@ -80,8 +80,7 @@ const struct command_row cmd_resume_member = {
 
 static void pause_client_or_member(struct shell *s, struct job *j, const struct parsed *p)
 {
-	if (p->args.n == 1 && !background_names_process(s->w, p->args.v[0]) &&
-	    names_client(s, p->args.v[0]))
+	if (p->args.n == 1 && !names_process(s->w, p->args.v[0]) && names_client(s, p->args.v[0]))
 		pause_client(s, j, p->args.v[0]);
 	else
 		run_pause(s, j, p);
@@ -101,11 +100,15 @@ const struct command_row cmd_pause_process = {
 static void resume_client_or_member(struct shell *s, struct job *j, const struct parsed *p)
 {
 	if (p->args.n && !command_find_watcher(s, p->args.v[0]) &&
-	    background_names_process(s->w, p->args.v[0])) {
+	    names_process(s->w, p->args.v[0])) {
 		j->row = &cmd_resume_member;
 		run_resume(s, j, p);
 	} else if (command_arguments(s, j, p, 1, 1)) {
+		size_t paused = s->w->paused_clients.n;
+
 		resume_client(s, j, p->args.v[0]);
+		if (s->w->paused_clients.n < paused) /* the account treats that as a fault's end */
+			j->row = &cmd_pause_process;
 	}
 }
 

@@ -169,8 +169,6 @@ static void resume_command(struct shell *s, struct job *j, const struct job *pau
 	struct job *target = shell_edit_job(s, paused);
 	const struct watch_client *relay = world_watch(s->w, target->relay);
 
-	j->row =
-	    &cmd_pause_process; /* the account treats the end of a pause as it does its start */
 	note_missed_deadline(s, target);
 	sim_resume_client(s->w, target->command);
 	wake_jobs(s, target->command);

@@ -19,9 +19,6 @@ struct named_command background_named(const struct shell *s, struct bytes name);
  * Only a typed line is rejected. */
 bool background_name_is_reserved(const struct shell *s, const struct command_line *l,
 				 struct buf *err);
-/* Returns true if a list such as "S1,S2" begins with a member, a role or a component of Kubernetes, and
- * so names no client. */
-bool background_names_process(const struct world *w, struct bytes list);
 /* Reads a name such as r4 or w1, which begins with `letter`.  Returns false if the word has another form. */
 bool background_number(struct bytes name, char letter, uint64_t *number);
 /* Iterates over the unfinished commands that have a number, oldest first.  Start with *position at 0.

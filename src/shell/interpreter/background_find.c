@@ -1,9 +1,7 @@
 /* Finds background commands and watchers by number or by their client's name (background.h). */
 #include "base/go/number.h"
-#include "base/split.h"
 #include "kube/components/control.h"
 #include "shell/interpreter/background.h"
-#include "shell/interpreter/command.h"
 #include "sim/cluster/client/endpoint.h"
 
 bool background_number(struct bytes name, char letter, uint64_t *number)
@@ -34,14 +32,6 @@ const struct job *background_find(const struct shell *s, uint64_t number)
 	while (j && j->number != number)
 		j = background_next(s, &position);
 	return j;
-}
-
-bool background_names_process(const struct world *w, struct bytes list)
-{
-	struct bytes name = bytes_take(&list, ',');
-
-	return command_member(w, name) || bytes_is(name, "leader") ||
-	       kube_target_named(w, name).index;
 }
 
 static bool hides_client(const struct world *w, struct bytes name)

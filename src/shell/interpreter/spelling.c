@@ -9,6 +9,7 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/processes.h"
 #include "shell/interpreter/syntax/words.h"
 
 struct given_flag {
@@ -249,7 +250,7 @@ void spelling_put_normal(struct buf *out, const struct command_row *row, struct 
 static const char *name_of(const struct speller *s, const struct command_line *l)
 {
 	bool is_for_member = l->row->for_member && s->form != SPELLING_TYPED && l->nargs &&
-			     background_names_process(s->sh->w, l->args[0]);
+			     names_process(s->sh->w, l->args[0]);
 
 	return is_for_member ? l->row->for_member : l->row->name;
 }
