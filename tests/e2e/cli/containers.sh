@@ -66,6 +66,14 @@ accepts 'kill S3' "$docker version" 3.6.14
 accepts 'kill S3' "$docker defrag --help" 'defragment all members'
 accepts 'kill S3' 'etcdctl --endpoints=127.0.0.1:2379 put k v' OK
 
+# A member that has exited by itself counts, although the fault that caused it has ended.
+exited='disk S3 --full; put b @repeat(100000,x) | head -0; wait 1; disk S3 --full=false'
+rejects "$exited" "$docker put k v" 'a fault is in force'
+accepts "$exited; restart S3" "$docker put k v" OK
+
+# A member that has yet to start does not count.
+accepts 'wait 6; member add S4 --learner --peer-urls=http://127.0.0.1:42380' "$docker put k v" OK
+
 # A fault that has ended does not count.
 accepts 'kill S3; disk S3 --cut-tail=3; restart S3' "$docker put k v" OK
 accepts 'snapshot save b.db; kill S1 S2 S3; etcdutl snapshot restore b.db --data-dir=d; start S1 --data-dir=d' "$docker put k v" OK
