@@ -42,16 +42,16 @@ def has_recorded_error(lines):
     return any(b"error:" in line.lower() for line in itertools.takewhile(lambda line: line.startswith(b"|"), rest))
 
 
-def script_open_failure(program, path):
-    """Why a script does not run to its end, or has a command that is newly rejected.  It rewrites the script."""
+def script_open_failure(program, path, excused):
+    """Why a script does not run to its end, or has a newly rejected line whose number is not excused.  It rewrites the script."""
     lines = path.read_bytes().split(b"\n")
     done = run(program, "run", *(["--update"] if any(lines) else []), path)  # --update rejects an empty script
     rejected = re.findall(r":(\d+): warning: this command was rejected", done.stderr)
-    new = [number for number in rejected if not has_recorded_error(lines[int(number):])]
+    new = [number for number in rejected if number not in excused and not has_recorded_error(lines[int(number):])]
     return failure(done) or (f"these lines are now rejected: {', '.join(new)}" if new else "")
 
 
-def open_failure(program, path):
+def open_failure(program, path, excused=()):
     """Why a file does not open whole, or an empty string."""
     if path.suffix == ".json":
         return failure(run(program, "theme", "--check", path))
@@ -60,7 +60,7 @@ def open_failure(program, path):
     if path.parent.name == "bugs":
         done = run(program, "run", path)
         return "" if done.returncode == 1 and " is broken: " in done.stdout else "it violates no invariant\n" + done.stderr
-    return script_open_failure(program, path)
+    return script_open_failure(program, path, excused)
 
 
 def result_failure(program, path):
@@ -100,10 +100,10 @@ def result_failures(program, directory, patterns):
         if is_verified_elsewhere(name, path):
             continue
         text = result_failure(program, path)
-        matching = {pattern for pattern in patterns if fnmatch.fnmatchcase(name, pattern)}
+        matching = {pattern for pattern in patterns if fnmatch.fnmatchcase(name, pattern.partition(":")[0])}
         if text and matching:
             unused -= matching
-            text = open_failure(program, path)
+            text = open_failure(program, path, {pattern.partition(":")[2] for pattern in matching})
         yield name, text
     for pattern in sorted(unused):
         yield pattern, "corrected.txt lists this, but no such file differs"
