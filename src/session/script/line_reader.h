@@ -30,8 +30,8 @@ struct line_reader {
 	const char *path; /* the script's path, for `new --from`; NULL: it has none */
 	/* A person types the lines, and must be told of each that is not a command. */
 	bool is_typed;
-	bool
-	    ignores_hosts; /* a lenient release (release.h) stored the script, so its containers are only noted */
+	/* A lenient release (release.h) stored the script, so its containers are only noted. */
+	bool ignores_hosts;
 	bool has_own_commands; /* the caller parses them: of `command`, only the text is set */
 
 	struct command_line command; /* the one that line_reader_next returned last */
