@@ -11,7 +11,7 @@ example() # the page, and the first line of a paragraph
 		awk -v first="$2" '{ text = $0; sub(/^ */, "", text) } text == first { on = 1 } on && !NF { exit } on'
 }
 
-for first in '# S3 misses the second put.' "#? S3 is down. Does S1's write succeed?"; do
+for first in '# Nobody renews the lease.' "#? S3 is down. Does S1's write succeed?"; do
 	example etcdscope-script.5 "$first" >recording.scope
 	grep -q '^  *| OK$' recording.scope
 	"$ETCDSCOPE" run --verify=all recording.scope

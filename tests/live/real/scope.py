@@ -60,7 +60,7 @@ def expand_repeat(text):
 
 
 def words(line):
-    """A command line cut into words of bytes, as etcdscope-script(5) describes under Quoting."""
+    """A command line cut into words of bytes, as etcdscope-script(5) describes under QUOTING IN DETAIL."""
     out, at, n = [], 0, len(line)
     while at < n:
         if line[at] in " \t":
