@@ -81,6 +81,11 @@ has "$work/err" 'names but does not write: 2'
 printf 'lease grant 60\nput lock a --lease=1\nput lock b --lease=1\ndel lock\n' | make_snapshot lock.db
 try open "$work/lock.db" diff end 3 lock --script
 has "$work/err" 'will now never expire: 1'
+try open "$work/lock.db" undelete lock --exclude= --out="$work/lock.sh"
+has "$work/err" 'will now never expire: 1'
+try open "$work/lock.db" undelete lock --exclude= --out="$work/lock.sh"
+has "$work/err" 'exists and is left alone'
+is 'notes on a script that was not written' "$(grep -c 'never expire' "$work/err")" 0
 try open "$work/lock.db" diff 3 2 lock --script
 has "$work/out" ignore-lease
 is 'notes on a key that keeps its lease' "$(cat "$work/err")" ''

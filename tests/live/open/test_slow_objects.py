@@ -303,6 +303,17 @@ class Manifests(ObjectCase):
         kept = objects(("Pod", "pod", None), (CLAIM, "data", "pod"), controller=True)
         self.check_manifests(self.undelete({**kept, **objects((CLAIM, "pod-scratch", "pod"), controller=True)}, {}), kept)
 
+    def test_a_pod_needs_only_its_lasting_claims(self):
+        pod, flags = objects(("Pod", "pod", None)), key_of("Pod", "pod")
+        self.check_manifests(self.undelete({**pod, **objects((CLAIM, "pod-scratch", "pod"), controller=True)}, {}, flags), pod)
+        for name, controller in ("data", True), ("pod-scratch", False):
+            self.undelete({**pod, **objects((CLAIM, name, "pod"), controller=controller)}, {}, flags, status=2)
+            self.assertIn(UNSELECTED, self.notes)
+
+    def test_a_value_that_is_no_object_points_to_the_manual(self):
+        self.undelete({"/registry/x/y": "text"}, {}, "/registry/x/y", status=2)
+        self.assertIn("EXAMPLES in etcdscope-open(1)", self.notes)
+
     def test_only_a_new_token_secret_loses_its_token(self):
         for kind, is_live, keeps in ("kubernetes.io/service-account-token", False, False), ("kubernetes.io/service-account-token", True, True), ("Opaque", False, True):
             good = objects(("Secret", "s", None), type=kind, data={"token": "b2xk", "namespace": "ZA=="})

@@ -4,7 +4,7 @@
  *    stays deleted, with its dependents.  The controller creates what it needs.
  * 2. An owner is left out unless its claims exist or return with it, because it would create empty
  *    ones.  So is a StatefulSet, which finds its claims by their names, and its owner, which
- *    would create the set again.
+ *    would create the set again.  A Pod does not need its ephemeral claims.
  * 3. A file that still has the owner is older than its deletion, and cannot show that a claim exists.
  *    Rule 2 then requires that the claims are selected.
  */
@@ -197,7 +197,9 @@ static void check_owners_of_claim(const struct claims *claims, const struct chan
 
 	tree_each (reference, claim, "metadata.ownerReferences") {
 		struct restore_item *owner = find_selected(claims->owners, reference);
-		if (owner && existed_at(s, head.key, owner->intact_at))
+		bool is_recreated =
+		    tree_bool(reference, "controller") && restore_is_ephemeral(head.key, claim);
+		if (owner && !is_recreated && existed_at(s, head.key, owner->intact_at))
 			check_claim(claims, owner, head.key);
 	}
 	check_sets_of_claim(claims, head);

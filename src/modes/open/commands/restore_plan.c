@@ -136,7 +136,7 @@ static enum restore_stage stage_of(struct bytes key, const cJSON *object)
 }
 
 /* The claim of an ephemeral volume is named POD-VOLUME, and its Pod accepts it only as its owner. */
-static bool is_ephemeral(struct bytes key, const cJSON *claim)
+bool restore_is_ephemeral(struct bytes key, const cJSON *claim)
 {
 	const cJSON *owner = tree_find(claim, "metadata.ownerReferences", "kind", "Pod");
 	struct bytes pod = bytes_of(tree_text(owner, "name")), name = key_path_of(key).name;
@@ -157,7 +157,7 @@ static void describe_object(struct restore_item *item, const cJSON *object)
 	item->identity = cJSON_CreateObject();
 	tree_set(item->identity, "uid", tree_copy(object, "metadata.uid"));
 	/* A claim holds data, so it returns whatever becomes of its owners. */
-	if (!restore_is_claim(key) || is_ephemeral(key, object))
+	if (!restore_is_claim(key) || restore_is_ephemeral(key, object))
 		tree_set(item->identity, "ownerReferences",
 			 tree_copy(object, "metadata.ownerReferences"));
 	if (bytes_is(key_path_of(key).resource, "jobs") &&
@@ -184,7 +184,8 @@ static void read_item(const struct store *s, struct restore_item *item)
 		    "it is encrypted; give its key in --encryption-provider-config, or "
 		    "restore a snapshot";
 	else if (!object)
-		item->left_out = "it cannot be decoded; try an earlier --rev";
+		item->left_out = "it cannot be decoded as a Kubernetes object; EXAMPLES in "
+				 "etcdscope-open(1) shows how to put a stored value with etcdctl";
 	else if (note.n)
 		item->left_out =
 		    "a manifest would lose its unknown fields; `get KEY --rev=N -o yaml` "

@@ -69,6 +69,8 @@ cJSON *restore_read_object(const struct store *s, const struct change *c);
 bool restore_is_terminating(const struct store *s, const struct change *c);
 /* Returns true if the key is that of a PersistentVolumeClaim. */
 bool restore_is_claim(struct bytes key);
+/* Is `claim`, the object at `key`, the claim of a Pod's ephemeral volume?  False for NULL. */
+bool restore_is_ephemeral(struct bytes key, const cJSON *claim);
 /* Appends the key of the namespace of an object. */
 void restore_put_namespace_key(struct buf *out, struct bytes key);
 

@@ -228,7 +228,8 @@ static void tell_what_is_missing(struct query *q, const struct undelete *u)
 static void tell_what_is_skipped(struct query *q, const struct undelete *u)
 {
 	leased_keys_report(&u->leased, HOW_TO_SELECT_LEASED, q->message);
-	leased_keys_report_permanent(u->plan.leased, q->message);
+	if (q->result == INSPECT_OK)
+		leased_keys_report_permanent(u->plan.leased, q->message);
 	if (u->exists_again)
 		buf_puts(q->message, "deleted keys that exist again are left out: `deleted` marks "
 				     "them, and `history KEY` shows their values\n");
