@@ -204,6 +204,8 @@ static void errors_say_what_is_expected(void **state)
 	    {"serve --recrd=x",
 	     "unknown option --recrd: did you mean --record? see `etcdscope serve --help`"},
 	    {"serve --record --plain", "--record requires a value: --record=FILE"},
+	    {"serve --record -- true", "--record requires a value: --record=FILE"},
+	    {"serve --control -- a.scope", "--control requires a value: --control=PATH"},
 	    {"serve --record=", "--record requires a value: --record=FILE"},
 	    {"serve --kube-nodes=101",
 	     "invalid value --kube-nodes=101: expected a number from 1 to 100"},
@@ -212,7 +214,8 @@ static void errors_say_what_is_expected(void **state)
 	    {"connect --cluster=maybe", "invalid value --cluster=maybe: expected true or false"},
 	    {"connect --dial-timeout=0s",
 	     "invalid value --dial-timeout=0s: expected a duration such as 5s"},
-	    {"run --veri x", "unknown option --veri: did you mean --verify? see `etcdscope --help`"},
+	    {"run --veri x",
+	     "unknown option --veri: did you mean --verify? see `etcdscope --help`"},
 	    {"sim --seed=5", "--seed is not an option of sim: it applies to demo, repl, run, open, "
 			     "serve, theme; did you mean --seeds?"},
 	    {"run --check=end x", "invalid value --check=end: expected off or step"},

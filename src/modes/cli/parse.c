@@ -215,12 +215,13 @@ static bool is_option_of(enum mode mode, const char *word)
 	       (word[1] == '-' || word[2] == '\0') && find_in(MODE_BIT(mode), spelling_of(word));
 }
 
-/* In `--record --plain`, the value is missing. */
+/* In `--record --plain` and `--record --`, the value is missing. */
 static const char *take_next_word(struct parser *p)
 {
 	const char *word = *p->next;
 
-	if (!word || (strncmp(word, "--", 2) == 0 && is_option_of(p->a->mode, word)))
+	if (!word || strcmp(word, "--") == 0 ||
+	    (strncmp(word, "--", 2) == 0 && is_option_of(p->a->mode, word)))
 		return "";
 	p->next++;
 	return word;
