@@ -222,9 +222,16 @@ static enum session_result change(struct serving *sv, const struct command_line 
 				  struct buf *err)
 {
 	bool past = !player_is_at_end(sv->feed.player);
+	const char *pinned = script_overriding_version(sv, l);
 
 	if (!passwords_can_hide(l, err))
 		return SESSION_ERROR;
+	if (pinned) {
+		buf_printf(err,
+			   "--etcd=%s fixes the version: start serve without it to choose another",
+			   pinned);
+		return SESSION_ERROR;
+	}
 	if (selects_kine(l)) {
 		buf_puts(err, "clients cannot connect to the model of kine: use it without serve");
 		return SESSION_ERROR;

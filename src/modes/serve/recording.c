@@ -29,10 +29,10 @@ bool recording_open(struct recording *r, const char *near, struct buf *err)
 	buf_printf(&name, "%s%s", near ? near : folder, near ? "" : "/etcdscope");
 	*r = (struct recording){.fd = make_file(&name)};
 	if (r->fd < 0)
-		buf_printf(err,
-			   "the recording cannot be written to %s (%s): give a writable file with "
-			   "--record=FILE",
-			   near ? near : folder, strerror(errno));
+		buf_printf(err, "the recording cannot be written to %s (%s): %s",
+			   near ? near : folder, strerror(errno),
+			   near ? "give a writable file with --record=FILE"
+				: "set TMPDIR to a writable directory");
 	else
 		unlink(name.p);
 	buf_free(&name);
@@ -45,6 +45,17 @@ void recording_close(struct recording *r)
 		close(r->fd);
 	free(r->path);
 	buf_free(&r->unwritten);
+}
+
+void recording_remove(struct recording *r)
+{
+	char *real = realpath(r->path, NULL); /* a symbolic link stays */
+
+	if (real && recording_is_at(r, real))
+		unlink(real);
+	free(real);
+	free(r->path);
+	r->path = NULL;
 }
 
 void recording_add(struct recording *r, struct bytes lines)

@@ -36,6 +36,8 @@ struct recording {
  * Here and below, false: err names the file and the reason. */
 bool recording_open(struct recording *r, const char *near, struct buf *err);
 void recording_close(struct recording *r);
+/* Deletes the file at r->path, which must be set.  The recording continues without a name. */
+void recording_remove(struct recording *r);
 
 /* Adds whole lines; a last newline is added if it is missing. */
 void recording_add(struct recording *r, struct bytes lines);

@@ -44,8 +44,17 @@ static bool keep_edits(struct serving *sv, const char *path, struct buf *err)
 
 bool save_name_recording(struct serving *sv, const char *path, struct buf *err)
 {
-	return (!save_would_replace(path) || keep_edits(sv, path, err)) &&
+	sv->continues_recording = save_would_replace(path);
+	return (!sv->continues_recording || keep_edits(sv, path, err)) &&
 	       save_to(sv, path, true, err);
+}
+
+void save_remove_new_recording(struct serving *sv)
+{
+	struct recording *r = &sv->feed.recording;
+
+	if (r->path && !sv->continues_recording)
+		recording_remove(r);
 }
 
 /* Sets `name` to the first of PATH.1, PATH.2 ... that has no content. */

@@ -2,6 +2,7 @@
  * the recording stands alone. */
 #include <errno.h>
 
+#include "base/os/message.h"
 #include "base/split.h"
 #include "etcd/api/version.h"
 #include "session/script/from.h"
@@ -24,20 +25,39 @@ static const char *pinned_version(const struct serving *sv, struct bytes word)
 	return NULL;
 }
 
+/* Returns the version that argument i of `new` or `set` names, which ends the argument; or nothing. */
+static struct bytes version_in(const struct command_line *l, size_t i)
+{
+	struct bytes word = l->args[i], flag = BYTES("--etcd=");
+
+	if (l->row->sets && l->nargs == 2 && i == 1 && bytes_is(l->args[0], "etcd"))
+		return word;
+	if (l->row != &cmd_new)
+		return BYTES("");
+	if (bytes_starts(word, flag))
+		return (struct bytes){word.p + flag.n, word.n - flag.n};
+	return i && bytes_is(l->args[i - 1], "--etcd") ? word : BYTES("");
+}
+
+const char *script_overriding_version(const struct serving *sv, const struct command_line *l)
+{
+	const char *pinned = NULL;
+
+	for (size_t i = 0; !pinned && i < l->nargs; i++)
+		pinned = pinned_version(sv, version_in(l, i));
+	return pinned;
+}
+
 /* Appends argument i of `new`, after a space. */
 static void put_argument(const struct serving *sv, const struct command_line *l, size_t i,
 			 struct buf *out)
 {
-	struct bytes word = l->args[i], flag = BYTES("--etcd=");
-	size_t skipped = bytes_starts(word, flag) ? flag.n : 0;
-	bool is_version = skipped || (i && bytes_is(l->args[i - 1], "--etcd"));
-	const char *pinned =
-	    is_version ? pinned_version(sv, (struct bytes){word.p + skipped, word.n - skipped})
-		       : NULL;
+	struct bytes word = l->args[i], version = version_in(l, i);
+	const char *pinned = pinned_version(sv, version);
 
 	buf_putc(out, ' ');
 	if (pinned)
-		buf_printf(out, "%.*s%s", (int)skipped, word.p, pinned);
+		buf_printf(out, "%.*s%s", (int)(word.n - version.n), word.p, pinned);
 	else
 		spelling_put_word(out, word);
 }
@@ -57,8 +77,7 @@ static bool rewrite_new(const struct serving *sv, const struct command_line *l, 
 
 static bool rewrite_version(const struct serving *sv, const struct command_line *l, struct buf *out)
 {
-	bool sets_version = l->row->sets && l->nargs == 2 && bytes_is(l->args[0], "etcd");
-	const char *pinned = sets_version ? pinned_version(sv, l->args[1]) : NULL;
+	const char *pinned = script_overriding_version(sv, l);
 
 	if (pinned)
 		buf_printf(out, "set etcd %s", pinned);
@@ -96,13 +115,33 @@ static bool feed_parsed(struct serving *sv, const struct command_line *l, struct
 	return ok;
 }
 
-/* COMMAND must not run after a script that `etcdscope run` would fail.  Call it after each command;
- * `recorded` is the recorded output of its line. */
-static bool check_status(const struct serving *sv, struct line_reader *r, struct bytes recorded,
-			 struct buf *why)
+/* Returns the first line of the last command's error; it is empty if there is none. */
+static struct bytes error_of(const struct shell *sh)
+{
+	size_t at;
+	struct bytes error = output_find_error(shell_output(sh), &at).text;
+
+	return error.n ? bytes_take(&error, '\n') : error;
+}
+
+/* Nothing else shows the script's output. */
+static void report_unexpected_error(const struct line_reader *r, const struct scope_item *it,
+				    struct bytes error)
+{
+	bool is_expected = script_status_is_handled(r) ? script_status_is_ignored(r)
+						       : script_status_excuses(r, it->output);
+
+	if (error.n && !is_expected)
+		message_printf("%s:%zu: %.*s", r->path, it->line, (int)error.n, error.p);
+}
+
+/* COMMAND must not run after a script that `etcdscope run` would fail.  Call it after each command
+ * of the item. */
+static bool check_status(const struct serving *sv, struct line_reader *r,
+			 const struct scope_item *it, struct buf *why)
 {
 	const struct shell *sh = player_shell(sv->feed.player);
-	size_t at;
+	struct bytes error = error_of(sh);
 
 	if (!sv->options.command || !r->command.row)
 		return true;
@@ -110,15 +149,13 @@ static bool check_status(const struct serving *sv, struct line_reader *r, struct
 		return false;
 	script_status_ran(r, r->has_quit ? 0 : sh->exit_status, sh->is_usage_error,
 			  shell_output(sh));
-	script_status_recorded(&r->status, recorded);
-	if (r->status.exit) {
+	script_status_recorded(&r->status, it->output);
+	if (r->status.exit)
 		buf_printf(why, "the script exited with status %d", r->status.exit);
-	} else if (r->status.rejections) {
-		struct bytes error = output_find_error(shell_output(sh), &at).text;
-
-		buf_put_bytes(why, error.n ? bytes_take(&error, '\n')
-					   : BYTES("this command was rejected"));
-	}
+	else if (r->status.rejections)
+		buf_put_bytes(why, error.n ? error : BYTES("this command was rejected"));
+	else if (!r->has_quit && sh->exit_status)
+		report_unexpected_error(r, it, error);
 	return !script_status_of(&r->status);
 }
 
@@ -132,7 +169,7 @@ static bool feed_line(struct serving *sv, struct line_reader *r, const struct sc
 
 	while (ok && line_reader_next(r, player_shell(p)->exit_status == 0)) {
 		ok = line_reader_check_host(r, player_shell(p), why) &&
-		     feed_parsed(sv, &r->command, why) && check_status(sv, r, it->output, why);
+		     feed_parsed(sv, &r->command, why) && check_status(sv, r, it, why);
 		if (r->has_fronted)
 			buf_put_bytes(&output, buf_bytes(&player_shell(p)->out));
 	}

@@ -113,6 +113,7 @@ struct serving {
 	struct buf settings;	     /* `new --members=5`, of the program's options; may be empty */
 	struct buf asked;	     /* the command that does what it warned of if it comes again */
 	struct file_stamp saved;     /* of the file that `save` wrote last; zeroed: none */
+	bool continues_recording;    /* the file of --record had content before this run */
 	bool chose_lease_ids;	     /* a command has set lease-ids since the last `new` */
 	bool violated, was_violated; /* an invariant, in this cluster; in any so far */
 	struct buf told;	     /* lines for the person */
@@ -214,6 +215,8 @@ void status_report_cluster(const struct serving *sv, struct buf *out);
 /* script.c */
 /* Appends a command as a recording needs it; false: it is good as it is.  Updates chose_lease_ids. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out);
+/* Returns the version of --etcd if the command names another one, or else NULL. */
+const char *script_overriding_version(const struct serving *sv, const struct command_line *l);
 /* Runs and records a script.  False: err has "NAME:LINE: what is wrong". */
 bool script_feed(struct serving *sv, const char *path, struct buf *err);
 
@@ -221,6 +224,8 @@ bool script_feed(struct serving *sv, const char *path, struct buf *err);
 /* Moves the recording and its stand-ins to the file of --record.  A continued recording that would lose
  * one of its lines is copied first.  False: err says why not. */
 bool save_name_recording(struct serving *sv, const char *path, struct buf *err);
+/* Removes the file of --record, unless this run has continued it. */
+void save_remove_new_recording(struct serving *sv);
 /* Writes what is not in the files yet. */
 void save_flush(struct serving *sv);
 /* The last flush, down to the disk.  Prints the messages that nobody has seen; false: a file is incomplete. */

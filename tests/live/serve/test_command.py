@@ -79,9 +79,31 @@ class Process(WrappedCase):
             self.file("s.scope", "put a 1\n%s\n" % line)
             status, output, errors = self.sh("echo ran", "--record=r", "s.scope")
             self.assertEqual((status, output, os.path.exists(self.file("r"))), (2, "", False), line)
-            self.assertRegex(errors, r"^etcdscope: s.scope:2: .+\n$")
-        self.file("s.scope", "kill S9 || true\nkill S9\n| Error: unknown member\nget a --rev=9\nput a 1 || exit 1\nexit\nput a 2\n")
+            self.assertRegex(errors, r"^(etcdscope: s.scope:2: .+\n){%d}$" % (2 if line.startswith("get") else 1))
+        self.file("s.scope", "kill S9 || true\nkill S9\n| Error: unknown member\nput a 1 || exit 1\nexit\nput a 2\n")
         self.assertEqual(self.output("ctl get a", "s.scope"), "a\n1\n")
+
+    def test_unexpected_errors_of_the_set_up_are_printed(self):
+        put, error = "put a b --lease=123", "Error: etcdserver: requested lease not found"
+        self.file("s.scope", "\n".join([put + " || true", put + " 2>/dev/null", put, "| " + error, put, "exit", ""]))
+        self.assertEqual(self.sh("echo ran", "s.scope"), (0, "ran\n", "etcdscope: s.scope:5: %s\n" % error))
+
+    def test_a_command_that_never_ran_leaves_no_new_recording(self):
+        self.file("text", "")
+        for command, directory, status in ("./missing", self.temporary, 127), ("./text", self.temporary, 126), ("true", self.file("none"), 2):
+            serve = self.spawn(ETCDSCOPE, "serve", "--record=r", "--", command, env={**self.environment, "TMPDIR": directory})
+            self.assertEqual((self.finish(serve)[0], os.path.exists(self.file("r"))), (status, False), command)
+        self.assertEqual(self.sh("ctl put a 1; exit 127", "--record=r")[0], 127)
+        self.assertEqual(self.finish(self.spawn(ETCDSCOPE, "serve", "--record=r", "r", "--", "./missing"))[0], 127)
+        self.assertIn("put a 1", read(self.file("r")))
+
+    def test_missing_temporary_directory_is_named(self):
+        for options in [], ["--record=r"], ["--control=c"]:
+            status, _, errors = self.sh("true", *options, env={**self.environment, "TMPDIR": self.file("none")})
+            self.assertEqual((status, "set TMPDIR to a writable directory" in errors), (2, True), errors)
+
+    def test_resume_prints_like_pause(self):
+        self.assertEqual(self.output("ctl pause S2; ctl resume S2", "--clock=manual"), "S2 was paused\nS2 was resumed\n")
 
     def test_children_of_the_command_continue(self):
         os.mkfifo(self.file("go"))

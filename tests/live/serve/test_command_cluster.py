@@ -91,6 +91,12 @@ class Version(WrappedCase):
         server.stop()
         self.assertEqual(self.replayed_version(server.path), "3.5.16")
 
+    def test_ctl_rejects_another_version(self):
+        for line in "set etcd 3.4", "new --etcd=3.4", "new --members=5 --etcd 3.5":
+            status, output, errors = self.sh("ctl " + line, "--etcd=3.6")
+            self.assertEqual((status, output, "--etcd=3.6 fixes the version" in errors), (2, "", True), errors)
+        self.output("ctl set etcd 3.6; ctl new --etcd=3.6", "--etcd=3.6")
+
     def test_invalid_version_in_the_script_is_still_rejected(self):
         self.file("s.scope", "set etcd 3.9\n")
         self.assertEqual(self.sh("true", "--etcd=3.5", "s.scope")[0], 2)

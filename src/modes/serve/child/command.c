@@ -13,6 +13,8 @@
 #define DIRECTORY_NAME "/etcdscope-XXXXXX"
 #define SOCKET_NAME "/control"
 
+enum { STATUS_CANNOT_RUN = 126, STATUS_NOT_FOUND = 127 }; /* as in a shell */
+
 extern char **environ; // NOLINT(readability-redundant-declaration): macOS declares it nowhere
 
 /* ---- the control socket ---- */
@@ -131,8 +133,12 @@ static int run_child(struct serving *sv, const char *socket, struct buf *err)
 	int end = set_environment(sv, socket) ? child_start(argv, &sv->inheritance) : -1;
 
 	if (end < 0) {
-		buf_printf(err, "cannot start %s: %s", argv[0], strerror(errno));
-		return PROGRAM_USAGE;
+		int error = errno;
+
+		buf_printf(err,
+			   "cannot run %s (%s): expected a program after --, as in `-- sh test.sh`",
+			   argv[0], strerror(error));
+		return error == ENOENT ? STATUS_NOT_FOUND : STATUS_CANNOT_RUN;
 	}
 	for (; !child_has_ended(); print_messages(sv))
 		loop_serve(sv, end, -1);
@@ -150,6 +156,9 @@ int serve_command(struct serving *sv, bool narrate, struct buf *err)
 	child_hold_signals();
 	if (open_socket(sv, &s, err))
 		status = run_child(sv, s.path.n ? s.path.p : sv->options.control, err);
+	if (!child_has_ended())
+		save_remove_new_recording(
+		    sv); /* COMMAND never ran, and the file would block a retry */
 	close_socket(sv, &s);
 	bool is_recorded = serve_close(sv);
 

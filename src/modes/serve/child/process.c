@@ -2,15 +2,12 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <string.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/os/message.h"
-
-/* A shell's exit statuses. */
-enum { STATUS_CANNOT_RUN = 126, STATUS_NOT_FOUND = 127, STATUS_SIGNAL_BASE = 128 };
+enum { STATUS_SIGNAL_BASE = 128 }; /* as in a shell */
 
 static const int forwarded[] = {SIGTERM, SIGHUP, SIGINT, SIGQUIT};
 
@@ -109,7 +106,7 @@ struct inheritance child_read_inheritance(void)
 	return found;
 }
 
-[[noreturn]] static void execute(char *const *argv, const struct inheritance *found)
+[[noreturn]] static void execute(char *const *argv, const struct inheritance *found, int error_pipe)
 {
 	umask(found->umask);
 	setrlimit(RLIMIT_NOFILE, &found->files);
@@ -119,23 +116,42 @@ struct inheritance child_read_inheritance(void)
 	execvp(argv[0], argv);
 	int error = errno;
 
-	message_printf("cannot run %s (%s): expected a program after --, as in `-- sh test.sh`",
-		       argv[0], strerror(error));
-	_exit(error == ENOENT ? STATUS_NOT_FOUND : STATUS_CANNOT_RUN);
+	(void)!write(error_pipe, &error, sizeof error);
+	_exit(EXIT_FAILURE);
+}
+
+static bool open_pipe(int ends[static 2])
+{
+	return pipe(ends) == 0 && fcntl(ends[0], F_SETFD, FD_CLOEXEC) == 0 &&
+	       fcntl(ends[1], F_SETFD, FD_CLOEXEC) == 0;
+}
+
+/* Returns 0, or the errno of fork or exec.  A successful exec closes the pipe without a write. */
+static int spawn(char *const *argv, const struct inheritance *found)
+{
+	int error_pipe[2], error = 0;
+
+	if (!open_pipe(error_pipe))
+		return errno;
+	child.pid = fork();
+	if (child.pid == 0)
+		execute(argv, found, error_pipe[1]);
+	if (child.pid < 0)
+		error = errno;
+	close(error_pipe[1]);
+	(void)!read(error_pipe[0], &error, sizeof error);
+	close(error_pipe[0]);
+	return error;
 }
 
 int child_start(char *const *argv, const struct inheritance *found)
 {
-	if (pipe(child.end_pipe) != 0)
+	if (!open_pipe(child.end_pipe))
 		return -1;
-	fcntl(child.end_pipe[0], F_SETFD, FD_CLOEXEC);
-	fcntl(child.end_pipe[1], F_SETFD, FD_CLOEXEC);
 	begin_reaping();
-	child.pid = fork();
-	if (child.pid < 0)
+	errno = spawn(argv, found);
+	if (errno)
 		return -1;
-	if (child.pid == 0)
-		execute(argv, found);
 	begin_forwarding();
 	return child.end_pipe[0];
 }

@@ -19,8 +19,8 @@ struct inheritance child_read_inheritance(void);
 /* Delays the signals that child_start will forward, so that none ends serve before it can clean up. */
 void child_hold_signals(void);
 /* Starts argv, searching PATH, with the environment of this process.  Call child_hold_signals first.
- * If argv cannot be run, the child says so and exits with 126 or 127.  Returns a descriptor that
- * becomes readable when the child has ended, and that this module owns; -1 with errno on failure. */
+ * Returns a descriptor that becomes readable when the child has ended, and that this module owns; -1
+ * with errno if argv cannot be run. */
 [[nodiscard]] int child_start(char *const *argv, const struct inheritance *found);
 bool child_has_ended(void);
 /* Returns a flag for player_interrupt_on, which is set if the child has ended, or when it ends. */

@@ -28,12 +28,18 @@ static void move_messages(const struct serving *sv, struct result *r)
 	r->out = result;
 }
 
+/* `resume` is listed with the watchers, but also ends a member's pause. */
+static bool changes_faults(const struct command_line *l)
+{
+	return l->row->group == GROUP_FAULTS || l->row == &cmd_resume;
+}
+
 /* Faults print nothing themselves, but after `kill leader` a test needs to know who that was.  Of the
  * effects of `wait`, it must know the expiries: real clients cannot renew a lease in skipped time. */
 static bool is_effect(const struct activity_line *line, const struct command_line *l)
 {
 	return line->kind == ACTIVITY_EXPIRY ||
-	       (line->kind == ACTIVITY_NOTABLE && l->row->group == GROUP_FAULTS);
+	       (line->kind == ACTIVITY_NOTABLE && changes_faults(l));
 }
 
 static void put_effects(const struct activity *a, uint64_t since, const struct command_line *l,
@@ -96,7 +102,7 @@ static void run_line(struct serving *sv, const struct line_reader *reader, struc
 		move_messages(sv, r);
 	if (r->status)
 		return;
-	if (l->row->group == GROUP_FAULTS || (l->row == &cmd_wait && sv->options.has_manual_clock))
+	if (changes_faults(l) || (l->row == &cmd_wait && sv->options.has_manual_clock))
 		put_effects(&sv->activity, lines, l, &r->out);
 	else if (serving_world(sv)->cfg.stepping && l->row->group != GROUP_TIME &&
 		 serving_world(sv)->next_call > next_call)
