@@ -15,9 +15,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 	"\0\15grpc-encoding\4gzip"
 #define POST(route) "POST /v3/" route " HTTP/1.1\r\nHost: localhost\r\n"
 
-static bool echo_page(void *arg, struct stream *s, struct bytes path, struct bytes query)
+static bool echo_page(void *, struct stream *s, struct bytes path, struct bytes query)
 {
-	(void)arg;
 	if (query.n)
 		stream_send_page(s, HTTP_OK, TYPE_TEXT, path);
 	return query.n > 0;
@@ -30,9 +29,8 @@ static void check_failure(void *arg, const struct connection *c, const char *wha
 	check_that(what && strlen(reason) > 0);
 }
 
-static void check_name(void *arg, struct connection *c)
+static void check_name(void *, struct connection *c)
 {
-	(void)arg;
 	check_that(c->name[0] == 'c' && !strpbrk(c->name, " \n\"'"));
 }
 

@@ -30,9 +30,8 @@ static int next_key(void *arg, wchar_t *c)
 	return next_key(arg, c);
 }
 
-static void complete(void *arg, struct bytes line, size_t cursor, size_t *start, struct buf *out)
+static void complete(void *, struct bytes line, size_t cursor, size_t *start, struct buf *out)
 {
-	(void)arg;
 	check_that(cursor <= line.n);
 	*start = cursor;
 	buf_puts(out, "put\npartition\n");

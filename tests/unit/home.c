@@ -6,9 +6,8 @@
 
 char home[] = "/tmp/etcdscope-testXXXXXX";
 
-int home_make(void **state)
+int home_make(void **)
 {
-	(void)state;
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("XDG_CONFIG_HOME");
 	unsetenv("XDG_DATA_HOME");
@@ -20,11 +19,10 @@ int home_enter(void **state)
 	return home_make(state) || chdir(home);
 }
 
-int home_remove(void **state)
+int home_remove(void **)
 {
 	char command[100];
 
-	(void)state;
 	snprintf(command, sizeof command, "chmod -R u+w %s; rm -rf %s", home, home);
 	return system(command);
 }

@@ -20,13 +20,12 @@ static bool resolves_to(const char *spelling, const char *name)
 	return false;
 }
 
-static void released_abbreviations_keep_their_meaning(void **state)
+static void released_abbreviations_keep_their_meaning(void **)
 {
 	FILE *list = fopen("tests/fixtures/abbreviations-4b10b4f.txt", "r");
 	size_t size = 0, checked = 0, changed = 0;
 	char *line = NULL;
 
-	(void)state;
 	assert_non_null(list);
 	while (getline(&line, &size, list) > 0) {
 		if (line[0] == '#')

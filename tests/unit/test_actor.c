@@ -29,18 +29,16 @@ static void event(struct world *w, struct actor *a, const struct watch_note *n)
 	write_count(w, a);
 }
 
-static void answered(struct world *w, struct actor *a, const struct call *c)
+static void answered(struct world *, struct actor *a, const struct call *c)
 {
-	(void)w;
 	assert_int_equal(c->response->error, 0);
 	((struct counter *)a->state)->answers++;
 }
 
-static int64_t next_ms(const struct world *w, const void *state)
+static int64_t next_ms(const struct world *, const void *state)
 {
 	const struct counter *c = state;
 
-	(void)w;
 	return c->next_ms ? c->next_ms : INT64_MAX;
 }
 
@@ -74,11 +72,10 @@ static void begin(struct talk *k)
 	rest(k);
 }
 
-static void it_watches_writes_and_hears_the_answers(void **state)
+static void it_watches_writes_and_hears_the_answers(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	begin(&k);
 	put(&k, "/pods/a", "1", 0);
 	rest(&k);
@@ -90,11 +87,10 @@ static void it_watches_writes_and_hears_the_answers(void **state)
 	talk_end(&k);
 }
 
-static void it_acts_when_its_time_has_come(void **state)
+static void it_acts_when_its_time_has_come(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	begin(&k);
 	of(k.w)->next_ms = k.w->now_ms + 500;
 	wait_ms(&k, 2600);
@@ -102,11 +98,10 @@ static void it_acts_when_its_time_has_come(void **state)
 	talk_end(&k);
 }
 
-static void its_state_goes_back_with_the_world(void **state)
+static void its_state_goes_back_with_the_world(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	begin(&k);
 	struct world *past = world_copy(k.w);
 	put(&k, "/pods/a", "1", 0);
@@ -117,11 +112,10 @@ static void its_state_goes_back_with_the_world(void **state)
 	talk_end(&k);
 }
 
-static void one_that_is_killed_hears_no_more(void **state)
+static void one_that_is_killed_hears_no_more(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	begin(&k);
 	write_count(k.w, actor_numbered(k.w, 1));
 	actor_kill(k.w, actor_numbered(k.w, 1));

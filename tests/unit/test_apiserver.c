@@ -224,12 +224,11 @@ static void a_write_that_failed_at_a_paused_etcd_is_there_afterwards(void **stat
 	assert_string_equal(say(r->s, "kubectl get configmap late -o name"), "configmap/late\n");
 }
 
-static void a_real_encrypted_secret_is_read_and_written_again(void **state)
+static void a_real_encrypted_secret_is_read_and_written_again(void **)
 {
 	struct buf real = {0}, clear = {0}, again = {0};
 	struct encryption_key key = {.name = "key1", .secret_size = ENCRYPTION_SECRET_MAX};
 
-	(void)state;
 	assert_int_equal(buf_read_file(&real, "tests/conformance/kube/secret-aescbc.bin"), 0);
 	for (size_t i = 0; i < ENCRYPTION_SECRET_MAX; i++)
 		key.secret[i] = (uint8_t)i;
@@ -245,7 +244,7 @@ static void a_real_encrypted_secret_is_read_and_written_again(void **state)
 }
 
 /* FIPS 197, appendix C.  With a zero IV, the first block of CBC is plain AES. */
-static void all_key_sizes_match_the_standard(void **state)
+static void all_key_sizes_match_the_standard(void **)
 {
 	static const char *const expected[] = {
 	    "\x69\xc4\xe0\xd8\x6a\x7b\x04\x30\xd8\xcd\xb7\x80\x70\xb4\xc5\x5a",
@@ -253,7 +252,6 @@ static void all_key_sizes_match_the_standard(void **state)
 	    "\x8e\xa2\xb7\xca\x51\x67\x45\xbf\xea\xfc\x49\x90\x4b\x49\x60\x89"};
 	struct encryption_key key = {.name = "k"};
 
-	(void)state;
 	for (size_t i = 0; i < ENCRYPTION_SECRET_MAX; i++)
 		key.secret[i] = (uint8_t)i;
 	for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
@@ -268,11 +266,10 @@ static void all_key_sizes_match_the_standard(void **state)
 	}
 }
 
-static void every_kind_has_a_class(void **state)
+static void every_kind_has_a_class(void **)
 {
 	const struct resource *r;
 
-	(void)state;
 	for (size_t i = 0; (r = resource_served(i)); i++) {
 		assert_non_null(boundary_of(r));
 		if (kind_of(r) != OTHER_KIND)
@@ -281,7 +278,7 @@ static void every_kind_has_a_class(void **state)
 }
 
 /* The controller expects its Pod's event, which the restored etcd never sends. */
-static void a_restore_does_not_double_a_pod(void **state)
+static void a_restore_does_not_double_a_pod(void **)
 {
 	static const char *const lines[] = {"kube on --nodes=1",
 					    "snapshot save s.db",
@@ -296,7 +293,6 @@ static void a_restore_does_not_double_a_pod(void **state)
 					    "wait 5"};
 	struct shell *s = shell_with(1);
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		say(s, lines[i]);
 	assert_string_equal(say(s, "get /registry/pods/ --prefix --keys-only | grep -c one"),

@@ -63,12 +63,11 @@ static void check_fault(const char *disk, const char *fault)
 	assert_true(is_ever_stored);
 }
 
-static void no_fault_makes_a_put_write_twice(void **state)
+static void no_fault_makes_a_put_write_twice(void **)
 {
 	static const char *const faults[] = {"member remove S2", "kill S2", "kill S2 --power",
 					     "pause S2", "partition S2"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
 		check_fault("disk S2 --delay=0s", faults[i]);
 		check_fault("disk S2 --delay=2s", faults[i]);

@@ -223,19 +223,17 @@ static void play_randomly(struct student *t, const char *name, struct bytes line
 	end_attempt(t);
 }
 
-static void slow_a_solved_attempt_is_handed_in(void **state)
+static void slow_a_solved_attempt_is_handed_in(void **)
 {
 	struct prng g = {test_seed(1)};
 
-	(void)state;
 	for_each_script("demos/exercises/solutions/*.scope", play_randomly, &g);
 }
 
-static void a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution(void **state)
+static void a_timeout_that_is_left_in_its_middle_does_not_lose_the_solution(void **)
 {
 	struct student t = {0};
 
-	(void)state;
 	open_attempt(&t, "stale-read");
 	type(&t, BYTES("partition S3; put /color blue; get /color --endpoints=S3"));
 	press_up(&t, 1);
@@ -348,17 +346,16 @@ static void compare_variants(struct student *t, const char *name, struct bytes l
 	buf_free(&varied);
 }
 
-static void slow_stepping_changes_no_verdict(void **state)
+static void slow_stepping_changes_no_verdict(void **)
 {
 	struct prng g = {test_seed(1)};
 
-	(void)state;
 	for_each_script("demos/exercises/solutions/*.scope", compare_variants, &g);
 	for_each_script("tests/golden/exercises/attempts/*.scope", compare_variants, &g);
 }
 
 /* Two members lead from about 1 s to 2 s after the partition. */
-static void a_command_is_judged_where_it_ends_or_is_cut_short(void **state)
+static void a_command_is_judged_where_it_ends_or_is_cut_short(void **)
 {
 	static const struct {
 		const char *commands;
@@ -377,7 +374,6 @@ static void a_command_is_judged_where_it_ends_or_is_cut_short(void **state)
 	    {"step 1000", 0, "", true, true},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct student t = {0};
 		struct buf script = {0};
@@ -408,7 +404,7 @@ static void put_exported(struct buf *out, struct session *s)
 		     out);
 }
 
-static void a_reload_does_not_change_an_exported_page(void **state)
+static void a_reload_does_not_change_an_exported_page(void **)
 {
 	static const char worked[] =
 	    "# Worked\nexercise stale-read\n# Isolate S3.\npartition S3\n\n"
@@ -421,7 +417,6 @@ static void a_reload_does_not_change_an_exported_page(void **state)
 					    "next; kill S2; goto end",
 					    "goto end; kill S2; back; kill S1"};
 
-	(void)state;
 	for (size_t i = 0; i < 2 * sizeof typed / sizeof *typed; i++) {
 		struct student t = {.s = begin(false)};
 		struct buf before = {0}, later = {0}, commands = {0};

@@ -48,12 +48,11 @@ static enum error read_as_bob(const struct auth *a, struct bytes key, struct byt
 	return auth_check_range(a, BYTES("bob"), a->revision, (struct key_range){key, end});
 }
 
-static void permissions_side_by_side_cover_a_range(void **state)
+static void permissions_side_by_side_cover_a_range(void **)
 {
 	struct heap *h = heap_new();
 	struct auth a = with_bob(h);
 
-	(void)state;
 	grant(&a, h, PERMISSION_READ, "m", BYTES("p"));
 	grant(&a, h, PERMISSION_READ, "b", BYTES("f"));
 	grant(&a, h, PERMISSION_READWRITE, "d", BYTES("m"));
@@ -74,13 +73,12 @@ static void permissions_side_by_side_cover_a_range(void **state)
 	heap_free(h);
 }
 
-static void who_took_a_request_under_an_older_revision_is_told(void **state)
+static void who_took_a_request_under_an_older_revision_is_told(void **)
 {
 	struct heap *h = heap_new();
 	struct auth a = with_bob(h);
 	uint64_t old = a.revision;
 
-	(void)state;
 	grant(&a, h, PERMISSION_READ, "k", (struct bytes){0});
 	assert_int_equal(
 	    auth_check_range(&a, BYTES("bob"), old, (struct key_range){.key = BYTES("k")}),
@@ -93,11 +91,10 @@ static const char *do_as(struct talk *k, struct request r)
 	return outcome(k, ask(k, r, 0));
 }
 
-static void users_come_with_a_snapshot_and_with_a_copy_of_the_world(void **state)
+static void users_come_with_a_snapshot_and_with_a_copy_of_the_world(void **)
 {
 	struct talk k = TALK("snapshot-count 5", "snapshot-catchup-entries 2");
 
-	(void)state;
 	sim_kill(k.w, 3, KILL_PROCESS, KILL_NOW);
 	assert_string_equal(do_as(&k, about(REQ_USER_ADD, "root", "")), "");
 	assert_string_equal(do_as(&k, about(REQ_USER_GRANT_ROLE, "root", "root")), "");

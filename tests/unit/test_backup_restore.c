@@ -138,9 +138,8 @@ static void restore_and_grow(struct shell *s, unsigned first, enum order order, 
 		assert_string_equal(run(s, "get a --endpoints=S%u", member), "a\n1\n");
 }
 
-static void a_restored_member_grows_to_three(void **state)
+static void a_restored_member_grows_to_three(void **)
 {
-	(void)state;
 	for (enum order order = 0; order < ORDERS; order++)
 		for (int as_learner = 0; as_learner < 2; as_learner++) {
 			struct shell *s = backed_up(3);
@@ -152,11 +151,10 @@ static void a_restored_member_grows_to_three(void **state)
 		}
 }
 
-static void an_added_member_needs_a_wiped_disk(void **state)
+static void an_added_member_needs_a_wiped_disk(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 8");
 	assert_contains(add_member(s, 2, "--learner"), "Member 91bc3c398fb3c146 added");
@@ -166,11 +164,10 @@ static void an_added_member_needs_a_wiped_disk(void **state)
 	finish(s);
 }
 
-static void a_member_that_was_added_and_removed_takes_no_place(void **state)
+static void a_member_that_was_added_and_removed_takes_no_place(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 8");
 	add_member(s, 2, "--learner");
@@ -182,11 +179,10 @@ static void a_member_that_was_added_and_removed_takes_no_place(void **state)
 	finish(s);
 }
 
-static void a_member_that_never_started_frees_its_number(void **state)
+static void a_member_that_never_started_frees_its_number(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kill S2 S3");
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 8");
@@ -203,7 +199,7 @@ static void a_member_that_never_started_frees_its_number(void **state)
 }
 
 /* S1 leads the old cluster, and S3 follows it. */
-static void a_process_that_ends_late_gives_up_its_place(void **state)
+static void a_process_that_ends_late_gives_up_its_place(void **)
 {
 	static const struct {
 		unsigned member;
@@ -214,7 +210,6 @@ static void a_process_that_ends_late_gives_up_its_place(void **state)
 	    {3, {"pause S3", "kill S3 --term", "resume S3"}},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct shell *s = backed_up(3);
 
@@ -230,11 +225,10 @@ static void a_process_that_ends_late_gives_up_its_place(void **state)
 	}
 }
 
-static void a_voter_of_the_restore_takes_no_place(void **state)
+static void a_voter_of_the_restore_takes_no_place(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	restore_as_one_of_three(s, 1, "b.db");
 	say(s, "kill S2");
 	say(s, "restart S2");
@@ -250,9 +244,8 @@ static void wipe_and_restart(struct shell *s, unsigned member)
 	say(s, "wait 1");
 }
 
-static void a_wiped_member_that_restarts_adds_no_member(void **state)
+static void a_wiped_member_that_restarts_adds_no_member(void **)
 {
-	(void)state;
 	for (int was_wiped_before = 0; was_wiped_before < 2; was_wiped_before++) {
 		struct shell *s = backed_up(3);
 
@@ -273,12 +266,11 @@ static void a_wiped_member_that_restarts_adds_no_member(void **state)
 	}
 }
 
-static void a_removed_member_is_added_again_without_a_restore(void **state)
+static void a_removed_member_is_added_again_without_a_restore(void **)
 {
 	struct shell *s = backed_up(3);
 	uint64_t old_id = world_member(s->w, 2)->id;
 
-	(void)state;
 	say(s, "member remove S2");
 	say(s, "wait 6");
 	assert_contains(add_member(s, 2, ""), " to cluster ");
@@ -288,11 +280,10 @@ static void a_removed_member_is_added_again_without_a_restore(void **state)
 }
 
 /* The new S4 applies the entry that added the removed S4. */
-static void a_replayed_entry_adds_no_member(void **state)
+static void a_replayed_entry_adds_no_member(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	add_member(s, 4, "");
 	say(s, "start S4");
 	say(s, "wait 6");
@@ -309,11 +300,10 @@ static void a_replayed_entry_adds_no_member(void **state)
 
 /* ---- two clusters ---- */
 
-static void restores_with_the_same_flags_give_two_clusters(void **state)
+static void restores_with_the_same_flags_give_two_clusters(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "lease grant 10");
 	say(s, "put /l x --lease=1");
 	say(s, "snapshot save b.db");
@@ -332,12 +322,11 @@ static void restores_with_the_same_flags_give_two_clusters(void **state)
 }
 
 /* Real members with equal IDs talk to each other, and the restored one panics. */
-static void a_member_does_not_start_beside_old_peers_with_its_ids(void **state)
+static void a_member_does_not_start_beside_old_peers_with_its_ids(void **)
 {
 	const char *source = "b.db --initial-cluster-token=etcd-cluster-1";
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "put a 2");
 	say(s, "kill S1");
 	prepare_one_of_three(s, 1, source);
@@ -356,11 +345,10 @@ static void a_member_does_not_start_beside_old_peers_with_its_ids(void **state)
 }
 
 /* The power failure leaves the old leader replicating to S3's ID, which a second restore gives S3 again. */
-static void a_death_is_not_reported_across_a_restore(void **state)
+static void a_death_is_not_reported_across_a_restore(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	restore_all(s, "b.db", "b.db", "b.db");
 	const struct raft *leader = world_member(s->w, 2)->raft;
 	uint64_t old_id = world_member(s->w, 3)->id;
@@ -377,11 +365,10 @@ static void a_death_is_not_reported_across_a_restore(void **state)
 	finish(s);
 }
 
-static void an_entry_is_judged_by_its_own_log(void **state)
+static void an_entry_is_judged_by_its_own_log(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	restore_alone(s, 3, "b.db");
 	say(s, "wait 8");
 	say(s, "kill S3 S2");
@@ -415,11 +402,10 @@ static struct shell *with_another_backup_on_s2(void)
 	return s;
 }
 
-static void another_database_is_known_damage(void **state)
+static void another_database_is_known_damage(void **)
 {
 	struct shell *s = with_another_backup_on_s2();
 
-	(void)state;
 	assert_contains(say(s, "check"), "S2 is at revision 3");
 	say(s, "member remove S2");
 	assert_known_damage(s);
@@ -437,11 +423,10 @@ static void another_database_is_known_damage(void **state)
 	assert_known_damage(s);
 }
 
-static void a_snapshot_spreads_the_damage(void **state)
+static void a_snapshot_spreads_the_damage(void **)
 {
 	struct shell *s = with_another_backup_on_s2();
 
-	(void)state;
 	assert_int_equal(world_leader(s->w), 2);
 	add_member(s, 4, "");
 	say(s, "start S4");
@@ -450,12 +435,11 @@ static void a_snapshot_spreads_the_damage(void **state)
 	assert_known_damage(s);
 }
 
-static void one_database_is_no_damage(void **state)
+static void one_database_is_no_damage(void **)
 {
 	struct shell *s = backed_up(3);
 	const char *source = "b.db --bump-revision=1000 --mark-compacted";
 
-	(void)state;
 	restore_all(s, source, source, source);
 	assert_contains(say(s, "check"), "all rules hold");
 	for (unsigned member = 1; member <= 3; member++)
@@ -463,11 +447,10 @@ static void one_database_is_no_damage(void **state)
 	finish(s);
 }
 
-static void the_other_members_are_still_checked(void **state)
+static void the_other_members_are_still_checked(void **)
 {
 	struct shell *s = with_another_backup_on_s2();
 
-	(void)state;
 	say(s, "bug apply-twice");
 	say(s, "put x 1");
 	say(s, "put y 1");
@@ -483,11 +466,10 @@ static void the_other_members_are_still_checked(void **state)
 
 /* ---- advice ---- */
 
-static void a_wiped_member_that_panics_is_not_to_be_restarted(void **state)
+static void a_wiped_member_that_panics_is_not_to_be_restarted(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kill S3");
 	say(s, "disk S3 --wipe");
 	say(s, "restart S3 --initial-cluster-state=existing");
@@ -499,11 +481,10 @@ static void a_wiped_member_that_panics_is_not_to_be_restarted(void **state)
 	finish(s);
 }
 
-static void a_replaced_cluster_is_not_to_be_restarted(void **state)
+static void a_replaced_cluster_is_not_to_be_restarted(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kill S2 S3");
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 8");
@@ -513,11 +494,10 @@ static void a_replaced_cluster_is_not_to_be_restarted(void **state)
 	finish(s);
 }
 
-static void a_member_that_is_added_too_early_needs_only_a_wait(void **state)
+static void a_member_that_is_added_too_early_needs_only_a_wait(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kill S1 S2 S3");
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 5");
@@ -539,11 +519,10 @@ static void a_member_that_is_added_too_early_needs_only_a_wait(void **state)
 	finish(s);
 }
 
-static void a_wait_is_not_advised_under_a_fault(void **state)
+static void a_wait_is_not_advised_under_a_fault(void **)
 {
 	struct shell *s = backed_up(1);
 
-	(void)state;
 	add_member(s, 2, "");
 	say(s, "start S2");
 	say(s, "wait 8");
@@ -553,11 +532,10 @@ static void a_wait_is_not_advised_under_a_fault(void **state)
 	finish(s);
 }
 
-static void an_old_process_at_an_added_url_is_no_remedy(void **state)
+static void an_old_process_at_an_added_url_is_no_remedy(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	restore_alone(s, 1, "b.db");
 	say(s, "wait 8");
 	add_member(s, 2, "");
@@ -569,11 +547,10 @@ static void an_old_process_at_an_added_url_is_no_remedy(void **state)
 	finish(s);
 }
 
-static void a_restored_directory_is_to_be_started(void **state)
+static void a_restored_directory_is_to_be_started(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "put b 2");
 	say(s, "kill S1 S2 S3");
 	for (int attempt = 0; attempt < 2; attempt++) /* the first is never used */
@@ -597,11 +574,10 @@ static void a_restored_directory_is_to_be_started(void **state)
 }
 
 /* Starting such a directory would split the cluster, or discard what was written after the backup. */
-static void a_restore_that_has_not_begun_is_not_advised(void **state)
+static void a_restore_that_has_not_begun_is_not_advised(void **)
 {
 	static const char *const killed[] = {"S2 S3", "S1 S2 S3"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof killed / sizeof *killed; i++) {
 		struct shell *s = backed_up(3);
 
@@ -616,12 +592,11 @@ static void a_restore_that_has_not_begun_is_not_advised(void **state)
 	}
 }
 
-static void a_restore_and_start_both_name_the_data_dir(void **state)
+static void a_restore_and_start_both_name_the_data_dir(void **)
 {
 	static const char *const names[] = {"",
 					    "--name=m1 --initial-cluster=m1=http://localhost:2380"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		struct shell *s = backed_up(3);
 		struct buf story = {0};
@@ -641,11 +616,10 @@ static void a_restore_and_start_both_name_the_data_dir(void **state)
 }
 
 /* Starting from it would lose `new`. */
-static void a_spare_directory_is_not_advised(void **state)
+static void a_spare_directory_is_not_advised(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kill S1 S2 S3");
 	say(s, "etcdutl snapshot restore b.db --data-dir=spare");
 	restore_alone(s, 1, "b.db");
@@ -662,11 +636,10 @@ static void a_spare_directory_is_not_advised(void **state)
 	finish(s);
 }
 
-static void a_member_that_was_not_restored_is_to_be_added(void **state)
+static void a_member_that_was_not_restored_is_to_be_added(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kill S1 S2 S3");
 	restore_alone(s, 1, "b.db");
 	assert_contains(say(s, "start S2"),
@@ -687,11 +660,10 @@ static void a_member_that_was_not_restored_is_to_be_added(void **state)
 	finish(s);
 }
 
-static void restart_is_still_advised_beside_a_test_restore(void **state)
+static void restart_is_still_advised_beside_a_test_restore(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "put late 1");
 	run(s,
 	    "etcdutl snapshot restore b.db --name=S4 --initial-cluster=S4=" PEER_URL
@@ -734,11 +706,10 @@ static unsigned follow_stale_notes(struct shell *s)
 	return count;
 }
 
-static void a_cache_is_stale_until_it_lists_again(void **state)
+static void a_cache_is_stale_until_it_lists_again(void **)
 {
 	struct shell *s = backed_up(1);
 
-	(void)state;
 	say(s, "kube on --nodes=1");
 	say(s, "kubectl create deployment blue --image=nginx");
 	say(s, "wait 5");
@@ -760,9 +731,8 @@ static void a_cache_is_stale_until_it_lists_again(void **state)
 	finish(s);
 }
 
-static void the_first_wrong_list_has_a_warning(void **state)
+static void the_first_wrong_list_has_a_warning(void **)
 {
-	(void)state;
 	for (int bumps = 0; bumps < 2; bumps++) {
 		struct shell *s = backed_up(3);
 
@@ -785,11 +755,10 @@ static void the_first_wrong_list_has_a_warning(void **state)
 }
 
 /* The crash takes the store back by its open batch, but the WAL has those writes. */
-static void a_restore_that_loses_no_write_leaves_no_stale_cache(void **state)
+static void a_restore_that_loses_no_write_leaves_no_stale_cache(void **)
 {
 	struct shell *s = backed_up(1);
 
-	(void)state;
 	say(s, "set backend-batch-interval 100ms");
 	say(s, "kube on --nodes=1");
 	say(s, "snapshot save b.db");
@@ -806,11 +775,10 @@ static void a_restore_that_loses_no_write_leaves_no_stale_cache(void **state)
 	finish(s);
 }
 
-static void why_names_a_component_that_an_outage_has_ended(void **state)
+static void why_names_a_component_that_an_outage_has_ended(void **)
 {
 	struct shell *s = backed_up(3);
 
-	(void)state;
 	say(s, "kube on");
 	say(s, "kill S1 S2");
 	say(s, "wait 60");
@@ -828,9 +796,8 @@ static void why_names_a_component_that_an_outage_has_ended(void **state)
 	finish(s);
 }
 
-static void a_cache_is_stale_when_a_new_cluster_has_lost_data(void **state)
+static void a_cache_is_stale_when_a_new_cluster_has_lost_data(void **)
 {
-	(void)state;
 	for (int wipes = 0; wipes < 2; wipes++) {
 		struct shell *s = backed_up(3);
 
@@ -853,11 +820,10 @@ static void a_cache_is_stale_when_a_new_cluster_has_lost_data(void **state)
 	}
 }
 
-static void an_informer_stays_stale_when_only_its_server_restarts(void **state)
+static void an_informer_stays_stale_when_only_its_server_restarts(void **)
 {
 	struct shell *s = backed_up(1);
 
-	(void)state;
 	say(s, "kube on --nodes=1");
 	say(s, "snapshot save b.db");
 	say(s, "wait 60");
@@ -873,9 +839,8 @@ static void an_informer_stays_stale_when_only_its_server_restarts(void **state)
 	finish(s);
 }
 
-static void a_cache_is_stale_only_if_its_server_uses_the_restored_cluster(void **state)
+static void a_cache_is_stale_only_if_its_server_uses_the_restored_cluster(void **)
 {
-	(void)state;
 	for (int stays = 0; stays < 2; stays++) {
 		struct shell *s = backed_up(3);
 
@@ -928,11 +893,10 @@ static void make_random_move(struct shell *s, struct prng *prng)
 	run(s, "wait %u", 1 + (unsigned)prng_below(prng, 6));
 }
 
-static void random_partial_restores_raise_no_alarm(void **state)
+static void random_partial_restores_raise_no_alarm(void **)
 {
 	enum { SEEDS = 40, MOVES = 10 };
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
 		struct shell *s = backed_up(3);
 		struct prng prng = {test_seed(seed)};

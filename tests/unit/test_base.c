@@ -18,9 +18,8 @@
 
 /* ---- bytes ---- */
 
-static void bytes_are_ordered_like_keys_in_etcd(void **state)
+static void bytes_are_ordered_like_keys_in_etcd(void **)
 {
-	(void)state;
 	assert_true(bytes_cmp(BYTES("a"), BYTES("b")) < 0);
 	assert_true(bytes_cmp(BYTES("a"), BYTES("aa")) < 0);
 	assert_true(bytes_cmp(BYTES("a\xff"), BYTES("b")) < 0);
@@ -31,22 +30,20 @@ static void bytes_are_ordered_like_keys_in_etcd(void **state)
 	assert_false(bytes_starts(BYTES("/reg"), BYTES("/registry")));
 }
 
-static void equal_bytes_hash_alike(void **state)
+static void equal_bytes_hash_alike(void **)
 {
 	char a[] = "xx/registry/pods/web-1", b[] = "/registry/pods/web-1";
 
-	(void)state;
 	assert_true(bytes_hash(bytes_of(a + 2)) == bytes_hash(bytes_of(b)));
 	assert_false(bytes_hash(BYTES("a")) == bytes_hash(BYTES("a\0")));
 }
 
 /* ---- vec, buf ---- */
 
-static void a_vec_grows_copies_and_removes(void **state)
+static void a_vec_grows_copies_and_removes(void **)
 {
 	VEC(int) v = {0}, copy;
 
-	(void)state;
 	for (int i = 0; i < 100; i++)
 		vec_push(&v, i);
 	vec_copy(&copy, &v);
@@ -62,11 +59,10 @@ static void a_vec_grows_copies_and_removes(void **state)
 	assert_null(copy.v);
 }
 
-static void a_buf_is_text_at_every_moment(void **state)
+static void a_buf_is_text_at_every_moment(void **)
 {
 	struct buf b = {0};
 
-	(void)state;
 	assert_string_equal(buf_str(&b), "");
 	buf_puts(&b, "n ");
 	buf_put_u64(&b, UINT64_MAX);
@@ -85,7 +81,7 @@ static void a_buf_is_text_at_every_moment(void **state)
 
 /* ---- numbers that others have published ---- */
 
-static void crc32c_gives_the_published_values(void **state)
+static void crc32c_gives_the_published_values(void **)
 {
 	static const unsigned char zeros[32],
 	    ones[32] = {255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255,
@@ -93,7 +89,6 @@ static void crc32c_gives_the_published_values(void **state)
 			255, 255, 255, 255, 255, 255, 255, 255, 255, 255};
 	unsigned char up[32];
 
-	(void)state;
 	for (int i = 0; i < 32; i++)
 		up[i] = (unsigned char)i;
 	assert_int_equal(crc32c(0, "123456789", 9), 0xe3069283u);
@@ -103,11 +98,10 @@ static void crc32c_gives_the_published_values(void **state)
 	assert_int_equal(crc32c(0, up, 32), 0x46dd794eu);
 }
 
-static void crc32c_goes_on_where_it_stopped(void **state)
+static void crc32c_goes_on_where_it_stopped(void **)
 {
 	char text[300];
 
-	(void)state;
 	for (size_t i = 0; i < sizeof text; i++)
 		text[i] = (char)(i * 7);
 	uint32_t whole = crc32c(0, text, sizeof text);
@@ -117,14 +111,13 @@ static void crc32c_goes_on_where_it_stopped(void **state)
 }
 
 /* The outputs of splitmix64 for the seed 1234567, as the algorithm's tests list them. */
-static void the_generator_is_splitmix64(void **state)
+static void the_generator_is_splitmix64(void **)
 {
 	static const uint64_t expected[] = {6457827717110365317u, 3203168211198807973u,
 					    9817491932198370423u, 4593380528125082431u,
 					    16408922859458223821u};
 	struct prng g = {1234567};
 
-	(void)state;
 	for (size_t i = 0; i < 5; i++)
 		assert_true(prng_next(&g) == expected[i]);
 	for (int i = 0; i < 1000; i++)
@@ -132,12 +125,11 @@ static void the_generator_is_splitmix64(void **state)
 }
 
 /* On a 64-bit target, the compiler's 128-bit product is the reference. */
-static void the_product_for_32_bit_targets_is_exact(void **state)
+static void the_product_for_32_bit_targets_is_exact(void **)
 {
 	struct prng g = {test_seed(1)};
 	uint64_t low;
 
-	(void)state;
 	assert_true(multiply_high_portable(UINT64_MAX, UINT64_MAX) == UINT64_MAX - 1);
 	for (int i = 0; i < 10000; i++) {
 		uint64_t a = prng_next(&g), b = prng_next(&g) >> i % 64;
@@ -147,12 +139,11 @@ static void the_product_for_32_bit_targets_is_exact(void **state)
 
 /* ---- heap ---- */
 
-static void the_heap_hands_out_aligned_pieces_that_stay(void **state)
+static void the_heap_hands_out_aligned_pieces_that_stay(void **)
 {
 	struct heap *h = heap_new();
 	char *pieces[2000];
 
-	(void)state;
 	for (size_t i = 1; i < 2000; i++) {
 		pieces[i] = heap_alloc(h, i);
 		assert_int_equal((uintptr_t)pieces[i] % 8, 0);
@@ -194,13 +185,12 @@ static void pvec_step(struct branch *b, struct heap *h, struct prng *g)
 	}
 }
 
-static void a_pvec_is_an_array_whose_copies_are_independent(void **state)
+static void a_pvec_is_an_array_whose_copies_are_independent(void **)
 {
 	struct heap *h = heap_new();
 	struct branch *all = xcalloc(BRANCHES, sizeof *all);
 	struct prng g = {test_seed(3)};
 
-	(void)state;
 	for (int i = 0; i < BRANCHES; i++)
 		pvec_init(&all[i].v, 0);
 	for (int step = 0; step < PVEC_STEPS; step++) {
@@ -231,9 +221,8 @@ static void assert_safe(struct bytes s, bool keep_lines, const char *expected)
 }
 
 /* Values come from anywhere: what they hold must not act as an escape sequence. */
-static void nothing_in_a_value_can_act_on_a_terminal(void **state)
+static void nothing_in_a_value_can_act_on_a_terminal(void **)
 {
-	(void)state;
 	assert_safe(BYTES("plain, ümlaut, 日本"), false, "plain, ümlaut, 日本");
 	assert_safe(BYTES("\x1b[2J\x7f\r"), true, "\\x1b[2J\\x7f\\x0d");
 	assert_safe(BYTES("a\tb\nc"), true, "a\tb\nc");
@@ -245,9 +234,8 @@ static void nothing_in_a_value_can_act_on_a_terminal(void **state)
 	assert_safe(BYTES("a\0b"), true, "a\\x00b");
 }
 
-static void only_shortest_utf8_of_real_characters_is_valid(void **state)
+static void only_shortest_utf8_of_real_characters_is_valid(void **)
 {
-	(void)state;
 	assert_true(utf8_valid(BYTES("aé€😀")));
 	assert_false(utf8_valid(BYTES("\xc0\x80")));	     /* too long */
 	assert_false(utf8_valid(BYTES("\xed\xa0\x80")));     /* a surrogate */
@@ -255,9 +243,8 @@ static void only_shortest_utf8_of_real_characters_is_valid(void **state)
 	assert_false(utf8_valid(BYTES("\xe2\x82")));	     /* cut */
 }
 
-static void every_character_survives_encoding(void **state)
+static void every_character_survives_encoding(void **)
 {
-	(void)state;
 	for (uint32_t c = 0; c < 0x110000; c++) {
 		char s[4];
 		uint32_t back;
@@ -269,9 +256,8 @@ static void every_character_survives_encoding(void **state)
 	}
 }
 
-static void columns_are_counted_as_terminals_do(void **state)
+static void columns_are_counted_as_terminals_do(void **)
 {
-	(void)state;
 	assert_int_equal(text_columns(BYTES("abc")), 3);
 	assert_int_equal(text_columns(BYTES("日本")), 4);
 	assert_int_equal(text_columns(BYTES("e\xcc\x81")), 1); /* e, combining acute */
@@ -279,11 +265,10 @@ static void columns_are_counted_as_terminals_do(void **state)
 }
 
 /* Keys and values in a watcher's line (tests/conformance/README.md). */
-static void quoting_is_that_of_the_watch_lines(void **state)
+static void quoting_is_that_of_the_watch_lines(void **)
 {
 	struct buf b = {0};
 
-	(void)state;
 	text_quote(&b, BYTES("a \"b\" \\ \n\t\r \x01 \xc3\xbc"));
 	assert_string_equal(buf_str(&b), "\"a \\\"b\\\" \\\\ \\n\\t\\r \\x01 \\xc3\\xbc\"");
 	buf_free(&b);

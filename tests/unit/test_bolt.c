@@ -45,9 +45,8 @@ static size_t list_buckets(struct buf *out, const struct bolt *b, struct bolt_re
 	return all;
 }
 
-static void test_what_the_descriptions_say(void **state)
+static void test_what_the_descriptions_say(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof fixtures / sizeof *fixtures; i++) {
 		struct buf file = {0}, about = {0}, got = {0}, why = {0};
 		struct bolt_reach reach = {0};
@@ -86,13 +85,12 @@ static size_t rows_left(struct bytes file, struct bolt_fault *fault)
 	return n;
 }
 
-static void test_one_broken_page_costs_its_rows_alone(void **state)
+static void test_one_broken_page_costs_its_rows_alone(void **)
 {
 	struct buf file = {0};
 	struct bolt_fault fault;
 	size_t some = 0;
 
-	(void)state;
 	read_fixture(&file, "kubernetes", ".db");
 	size_t all = rows_left(buf_bytes(&file), &fault);
 	assert_null(fault.what);
@@ -112,12 +110,11 @@ static void test_one_broken_page_costs_its_rows_alone(void **state)
 	buf_free(&file);
 }
 
-static void test_the_other_meta_page_is_used(void **state)
+static void test_the_other_meta_page_is_used(void **)
 {
 	struct buf file = {0};
 	struct bolt_fault fault;
 
-	(void)state;
 	read_fixture(&file, "history", ".db");
 	for (uint64_t page = 0; page < 2; page++) {
 		file.p[page * PAGE + 40] ^= 1;
@@ -129,11 +126,10 @@ static void test_the_other_meta_page_is_used(void **state)
 	buf_free(&file);
 }
 
-static void test_any_length_is_read_or_refused(void **state)
+static void test_any_length_is_read_or_refused(void **)
 {
 	struct buf file = {0}, why = {0}, out = {0};
 
-	(void)state;
 	read_fixture(&file, "leases", ".db");
 	for (size_t n = 0; n < file.n - DIGEST; n += 61) {
 		struct bolt_reach reach = {0};
@@ -156,7 +152,7 @@ static void test_any_length_is_read_or_refused(void **state)
 	buf_free(&out);
 }
 
-static void test_a_tree_that_leads_to_itself_ends(void **state)
+static void test_a_tree_that_leads_to_itself_ends(void **)
 {
 	struct buf file = {0};
 	struct bolt_fault fault;
@@ -164,7 +160,6 @@ static void test_a_tree_that_leads_to_itself_ends(void **state)
 	struct buf why = {0};
 	struct bolt b;
 
-	(void)state;
 	read_fixture(&file, "history", ".db");
 	assert_true(bolt_open(&b, buf_bytes(&file), &reach, &why));
 	char *root = file.p + b.root * PAGE;

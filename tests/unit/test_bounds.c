@@ -8,11 +8,10 @@
 
 #include "shell_help.h"
 
-static void ask_again(struct world *w, const struct call *c)
+static void ask_again(struct world *w, const struct call *)
 {
 	static const struct request status = {.kind = REQ_STATUS};
 
-	(void)c;
 	sim_call(w, &status, &(struct call_options){.timeout_ms = 5000, .answered = ask_again});
 }
 
@@ -30,11 +29,10 @@ static struct shell *endless(const char *command)
 	return s;
 }
 
-static void an_endless_instant_ends_its_command(void **state)
+static void an_endless_instant_ends_its_command(void **)
 {
 	struct shell *s = endless("wait 1");
 
-	(void)state;
 	s->instant_events = s->instant_bound - 100; /* spares the test some millions */
 	for (int i = 0; i < 200 && shell_busy(s); i++)
 		shell_step(s);
@@ -44,11 +42,10 @@ static void an_endless_instant_ends_its_command(void **state)
 	shell_free(s);
 }
 
-static void ctrl_c_reaches_a_command_that_has_its_answer(void **state)
+static void ctrl_c_reaches_a_command_that_has_its_answer(void **)
 {
 	struct shell *s = endless("put a 1");
 
-	(void)state;
 	shell_interrupt(s);
 	assert_false(shell_busy(s));
 	assert_string_equal(buf_str(&s->out), "OK\n");
@@ -78,14 +75,13 @@ static enum error answer_to(struct request first, struct request second)
 	return e;
 }
 
-static void inner_transactions_share_the_limits(void **state)
+static void inner_transactions_share_the_limits(void **)
 {
 	struct request put = {.kind = REQ_PUT, .put = {.key = BYTES("a")}};
 	struct request del = {.kind = REQ_DELETE_RANGE, .del = {.range = {.key = BYTES("a")}}};
 	struct request get = {.kind = REQ_RANGE, .range = {.range = {.key = BYTES("a")}}};
 	struct request gets[] = {get, get};
 
-	(void)state;
 	assert_int_equal(answer_to(get, txn(gets, 2, NULL)), ERR_TOO_MANY_OPS);
 	assert_int_equal(answer_to(get, txn(&put, 1, &put)), ERR_NONE);
 	assert_int_equal(answer_to(put, txn(&get, 1, &put)), ERR_DUPLICATE_KEY);

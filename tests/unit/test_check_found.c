@@ -87,9 +87,8 @@ static void run_to_answer(struct world *w, uint64_t id)
 
 /* A read that comes while an older one's ReadIndex is under way must not take its index: at every
  * moment of the older one a write is confirmed before the newer one begins. */
-static void a_read_sees_what_was_confirmed_before_it(void **state)
+static void a_read_sees_what_was_confirmed_before_it(void **)
 {
-	(void)state;
 	for (int moment = 0; moment < 40; moment++) {
 		struct world *w = three();
 		get(w, "a", 2);
@@ -114,11 +113,10 @@ static uint32_t watch(struct world *w, int64_t rev)
 
 /* A watcher that has seen nothing comes back where it was asked to begin, not at the beginning of
  * history. */
-static void a_watcher_resumes_where_it_was_asked_to_begin(void **state)
+static void a_watcher_resumes_where_it_was_asked_to_begin(void **)
 {
 	struct world *w = three();
 
-	(void)state;
 	for (int i = 0; i < 3; i++) /* revisions 2, 3, 4 */
 		run_to_answer(w, put(w, "a", 1));
 	uint32_t number = watch(w, 6);
@@ -137,11 +135,10 @@ static void a_watcher_resumes_where_it_was_asked_to_begin(void **state)
 }
 
 /* Dropped and resumed before its first request has arrived: that request is void. */
-static void a_watcher_has_one_connection(void **state)
+static void a_watcher_has_one_connection(void **)
 {
 	struct world *w = three();
 
-	(void)state;
 	uint32_t number = watch(w, 0);
 	sim_drop(w, number);
 	sim_resume(w, number);
@@ -155,11 +152,10 @@ static void a_watcher_has_one_connection(void **state)
 
 /* The lease's time is up and its revocation cannot be committed yet: a keep-alive waits, and learns
  * that it is too late. */
-static void a_lease_that_runs_out_is_not_renewed(void **state)
+static void a_lease_that_runs_out_is_not_renewed(void **)
 {
 	struct world *w = three();
 
-	(void)state;
 	run_to_answer(w, about_lease(w, REQ_LEASE_GRANT, 0, 2));
 	wait_until(w, 1950);
 	sim_partition(w, (const uint8_t[MEMBERS_MAX]){0, 1, 1});
@@ -177,11 +173,10 @@ static void a_lease_that_runs_out_is_not_renewed(void **state)
 
 /* A leader that was asked to stop and cannot hand over is killed at a point it never reaches: it
  * stops when its patience ends, and can be started again. */
-static void who_was_asked_to_stop_may_come_back(void **state)
+static void who_was_asked_to_stop_may_come_back(void **)
 {
 	struct world *w = three();
 
-	(void)state;
 	sim_cut(w, 1, 2, true);
 	sim_cut(w, 1, 3, true);
 	sim_kill(w, 1, KILL_TERM, KILL_NOW);

@@ -9,16 +9,14 @@
 
 static struct heap *heap;
 
-static int make_heap(void **state)
+static int make_heap(void **)
 {
-	(void)state;
 	heap = heap_new();
 	return 0;
 }
 
-static int free_heap(void **state)
+static int free_heap(void **)
 {
-	(void)state;
 	heap_free(heap);
 	return 0;
 }
@@ -54,11 +52,10 @@ static struct outcome grant(struct model *m, int64_t id)
 }
 
 /* In one future the tombstone is dropped by a compaction; in the other one it never was. */
-static void a_compaction_loses_tombstones_of_its_own_future_only(void **state)
+static void a_compaction_loses_tombstones_of_its_own_future_only(void **)
 {
 	struct model a, b;
 
-	(void)state;
 	model_init(&a, heap, 1);
 	put(&a, "k", 0);
 	int64_t rev = del(&a, "k").rev;
@@ -75,11 +72,10 @@ static void a_compaction_loses_tombstones_of_its_own_future_only(void **state)
 	model_free(&b);
 }
 
-static void a_kept_tombstone_is_not_lost(void **state)
+static void a_kept_tombstone_is_not_lost(void **)
 {
 	struct model m;
 
-	(void)state;
 	model_init(&m, heap, 1);
 	m.keep_tombstone_at_compact = true;
 	put(&m, "k", 0);
@@ -112,19 +108,17 @@ static void assert_lost_changes_of_a_txn(bool keeps_tombstones)
 	model_free(&m);
 }
 
-static void a_compacted_put_is_lost_only_if_its_own_txn_deleted_the_key(void **state)
+static void a_compacted_put_is_lost_only_if_its_own_txn_deleted_the_key(void **)
 {
-	(void)state;
 	assert_lost_changes_of_a_txn(false);
 	assert_lost_changes_of_a_txn(true);
 }
 
 /* A lock that is renewed for hours: one key, attached again each time. */
-static void a_key_that_is_attached_again_is_noted_once(void **state)
+static void a_key_that_is_attached_again_is_noted_once(void **)
 {
 	struct model m;
 
-	(void)state;
 	model_init(&m, heap, 1);
 	grant(&m, 7);
 	for (int i = 0; i < 10000; i++)
@@ -138,12 +132,11 @@ static void a_key_that_is_attached_again_is_noted_once(void **state)
 	model_free(&m);
 }
 
-static void a_revocation_takes_what_is_attached_in_order(void **state)
+static void a_revocation_takes_what_is_attached_in_order(void **)
 {
 	static const char *const keys[] = {"e", "b", "d", "a", "c", "b"};
 	struct model m;
 
-	(void)state;
 	model_init(&m, heap, 1);
 	grant(&m, 7);
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)

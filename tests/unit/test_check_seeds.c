@@ -25,9 +25,8 @@ static struct seed_result run(uint64_t number, bool check, struct buf *story)
 	return r;
 }
 
-static void three_hundred_seeds_break_no_rule(void **state)
+static void three_hundred_seeds_break_no_rule(void **)
 {
-	(void)state;
 	for (uint64_t i = 1; i <= 300; i++) {
 		struct seed_result r = run(i, true, NULL);
 		if (r.broken)
@@ -36,11 +35,10 @@ static void three_hundred_seeds_break_no_rule(void **state)
 	}
 }
 
-static void a_seed_is_one_run(void **state)
+static void a_seed_is_one_run(void **)
 {
 	struct buf a = {0}, b = {0};
 
-	(void)state;
 	for (uint64_t i = 1; i <= 20; i++) {
 		struct seed_result first = run(i, true, &a), again = run(i, true, &b);
 		assert_int_equal(first.hash, again.hash);
@@ -54,9 +52,8 @@ static void a_seed_is_one_run(void **state)
 }
 
 /* Whoever watches changes nothing. */
-static void watching_changes_nothing(void **state)
+static void watching_changes_nothing(void **)
 {
-	(void)state;
 	for (uint64_t i = 1; i <= 50; i++)
 		assert_int_equal(run(i, true, NULL).hash, run(i, false, NULL).hash);
 }
@@ -81,9 +78,8 @@ static void go_on(struct world *w, struct checker *c, errand_list *e, const stru
 }
 
 /* With a window of a few entries, members, requests and watchers often lag behind it. */
-static void a_checker_that_forgets_reports_no_false_violation(void **state)
+static void a_checker_that_forgets_reports_no_false_violation(void **)
 {
-	(void)state;
 	for (uint64_t i = 1; i <= 300; i++) {
 		struct seed s;
 		errand_list errands = {0};
@@ -100,9 +96,8 @@ static void a_checker_that_forgets_reports_no_false_violation(void **state)
 }
 
 /* A world and its checker go back together, and both futures are watched. */
-static void a_checker_goes_back_with_its_world(void **state)
+static void a_checker_goes_back_with_its_world(void **)
 {
-	(void)state;
 	for (uint64_t i = 1; i <= 30; i++) {
 		struct seed s;
 		seed_draw(&s, test_seed(i), &options);
@@ -162,11 +157,10 @@ static bool script_repeats(struct seed *s)
 }
 
 /* Settling starts members again and again; the script says when. */
-static void a_seed_is_repeated_by_its_script(void **state)
+static void a_seed_is_repeated_by_its_script(void **)
 {
 	size_t settled = 0, started = 0;
 
-	(void)state;
 	for (uint64_t i = 1; i <= 300; i++) {
 		struct seed s;
 		seed_draw(&s, test_seed(i), &options);

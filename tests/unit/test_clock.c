@@ -3,13 +3,12 @@
 #include "talk.h"
 #include "kube/components/kube.h"
 
-static void clocks_and_the_world_agree(void **state)
+static void clocks_and_the_world_agree(void **)
 {
 	static const int64_t rates[] = {100000, 333333, 950000, CLOCK_RIGHT, 1100000, 10000000};
 	struct clock c = {0};
 	int64_t now = 0, before = 0;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof rates / sizeof *rates; i++) {
 		clock_set_rate(&c, now, rates[i]);
 		assert_int_equal(clock_own_ms(&c, now), before); /* it does not jump */
@@ -39,11 +38,10 @@ static int ticks(const struct talk *k, unsigned member)
 	return n;
 }
 
-static void members_tick_by_their_clocks(void **state)
+static void members_tick_by_their_clocks(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	k.t->level = TRACE_ALL;
 	sim_skew(k.w, 2, 1100000);
 	sim_skew(k.w, 3, 500000);
@@ -133,7 +131,7 @@ static void step(struct world *w)
 	}
 }
 
-static void slow_a_copy_goes_on_as_its_original_does(void **state)
+static void slow_a_copy_goes_on_as_its_original_does(void **)
 {
 	static uint64_t hash[EVENTS];
 	struct config c;
@@ -141,7 +139,6 @@ static void slow_a_copy_goes_on_as_its_original_does(void **state)
 	struct world *w = world_new(&c, NULL, actor_kinds), *copies[EVENTS / EVERY + 1];
 	size_t n = 0;
 
-	(void)state;
 	for (size_t i = 0; i < EVENTS; i++) {
 		if (i % EVERY == 0)
 			copies[n++] = world_copy(w);

@@ -109,14 +109,13 @@ static struct world *fresh(void)
 	return world_new(&c, NULL, actor_kinds);
 }
 
-static void slow_a_copy_goes_on_as_its_original_does(void **state)
+static void slow_a_copy_goes_on_as_its_original_does(void **)
 {
 	static uint64_t hash[EVENTS + 1];
 	struct world *w = fresh();
 	struct world *copies[EVENTS / EVERY + 1];
 	size_t n = 0;
 
-	(void)state;
 	for (uint64_t i = 0; i < EVENTS; i++) {
 		if (i % EVERY == 0)
 			copies[n++] = world_copy(w);
@@ -142,11 +141,10 @@ static void slow_a_copy_goes_on_as_its_original_does(void **state)
 	}
 }
 
-static void the_same_again_gives_the_same(void **state)
+static void the_same_again_gives_the_same(void **)
 {
 	struct world *a = fresh(), *b = fresh();
 
-	(void)state;
 	for (uint64_t i = 0; i < EVENTS; i++) {
 		step(a);
 		step(b);

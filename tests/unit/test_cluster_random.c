@@ -262,11 +262,10 @@ static void run(uint64_t seed, bool links, struct tally *t)
 	world_free(s.w);
 }
 
-static void no_promise_is_broken_whoever_comes_and_goes(void **state)
+static void no_promise_is_broken_whoever_comes_and_goes(void **)
 {
 	struct tally t = {0};
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++)
 		run(seed, false, &t);
 	if (!test_seed_is_default())
@@ -278,11 +277,10 @@ static void no_promise_is_broken_whoever_comes_and_goes(void **state)
 	assert_true(t.led > SEEDS * 8 / 10);
 }
 
-static void no_promise_is_broken_over_bad_links(void **state)
+static void no_promise_is_broken_over_bad_links(void **)
 {
 	struct tally t = {0};
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++)
 		run(seed, true, &t);
 	if (test_seed_is_default())

@@ -29,13 +29,12 @@ static const char *run(struct shell *s, const char *line)
 	return buf_str(&s->out);
 }
 
-static void check_says_how_many_events_were_watched(void **state)
+static void check_says_how_many_events_were_watched(void **)
 {
 	struct shell *s = shell_with(CHECK_STEP), *copy;
 	struct violation v;
 	char want[80];
 
-	(void)state;
 	assert_string_equal(run(s, "put a 1"), "OK\n");
 	snprintf(want, sizeof want, "all rules hold (%llu events checked)\n",
 		 (unsigned long long)s->w->events);
@@ -50,12 +49,11 @@ static void check_says_how_many_events_were_watched(void **state)
 }
 
 /* A write that was synced is not on the disk any more. */
-static void the_shell_stops_at_the_event(void **state)
+static void the_shell_stops_at_the_event(void **)
 {
 	struct shell *s = shell_with(CHECK_STEP);
 	struct violation v;
 
-	(void)state;
 	run(s, "put a 1");
 	s->w->members[1]->wal.synced--;
 	s->w->members[1]->touched++;
@@ -72,12 +70,11 @@ static void the_shell_stops_at_the_event(void **state)
 	shell_free(s);
 }
 
-static void without_watching_it_is_not_seen(void **state)
+static void without_watching_it_is_not_seen(void **)
 {
 	struct shell *s = shell_with(CHECK_OFF);
 	struct violation v;
 
-	(void)state;
 	run(s, "put a 1");
 	s->w->members[1]->applied += 9;
 	assert_string_equal(run(s, "get a"), "a\n1\n");
@@ -86,11 +83,10 @@ static void without_watching_it_is_not_seen(void **state)
 }
 
 /* Each of these is a state that no etcd is ever in. */
-static void a_state_alone_tells(void **state)
+static void a_state_alone_tells(void **)
 {
 	struct violation v;
 
-	(void)state;
 	for (int i = 0; i < 4; i++) {
 		struct shell *s = shell_with(CHECK_OFF);
 		run(s, "put a 1");

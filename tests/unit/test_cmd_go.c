@@ -22,9 +22,8 @@ static void check_int(const char *text, int base, bool ok, int64_t want, const c
 	buf_free(&err);
 }
 
-static void decimal_numbers(void **state)
+static void decimal_numbers(void **)
 {
-	(void)state;
 	check_int("0", 10, true, 0, "");
 	check_int("-1", 10, true, -1, "");
 	check_int("+7", 10, true, 7, "");
@@ -41,9 +40,8 @@ static void decimal_numbers(void **state)
 	check_int("a\"b", 10, false, 0, "strconv.ParseInt: parsing \"a\\\"b\": invalid syntax");
 }
 
-static void numbers_of_any_base(void **state)
+static void numbers_of_any_base(void **)
 {
-	(void)state;
 	check_int("0x1F", 0, true, 31, "");
 	check_int("0b101", 0, true, 5, "");
 	check_int("0o17", 0, true, 15, "");
@@ -58,9 +56,8 @@ static void numbers_of_any_base(void **state)
 	check_int("0x", 0, false, 0, "strconv.ParseInt: parsing \"0x\": invalid syntax");
 }
 
-static void hexadecimal_ids(void **state)
+static void hexadecimal_ids(void **)
 {
-	(void)state;
 	check_int("694d77aa9e38260f", 16, true, 0x694d77aa9e38260f, "");
 	check_int("FF", 16, true, 255, "");
 	check_int("0x1", 16, false, 0, "strconv.ParseInt: parsing \"0x1\": invalid syntax");
@@ -68,12 +65,11 @@ static void hexadecimal_ids(void **state)
 		  "strconv.ParseInt: parsing \"ffffffffffffffff\": value out of range");
 }
 
-static void booleans(void **state)
+static void booleans(void **)
 {
 	struct buf err = {0};
 	bool v = false;
 
-	(void)state;
 	assert_true(go_parse_bool(bytes_of("T"), &v, NULL) && v);
 	assert_true(go_parse_bool(bytes_of("False"), &v, NULL) && !v);
 	assert_false(go_parse_bool(bytes_of("yes"), &v, &err));
@@ -81,7 +77,7 @@ static void booleans(void **state)
 	buf_free(&err);
 }
 
-static void durations(void **state)
+static void durations(void **)
 {
 	static const struct {
 		const char *text;
@@ -97,7 +93,6 @@ static void durations(void **state)
 	static const char *const bad[] = {"", "5", "s", "5x", "1 s", ".s", "5s "};
 	int64_t ms;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
 		struct buf out = {0};
 		assert_true(go_parse_duration(bytes_of(good[i].text), &ms, NULL));
@@ -117,11 +112,10 @@ static const char *quoted(struct buf *out, struct bytes s)
 	return buf_str(out);
 }
 
-static void quoting(void **state)
+static void quoting(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	assert_string_equal(quoted(&out, BYTES("a\"b\\\n\t\a\v")), "\"a\\\"b\\\\\\n\\t\\a\\v\"");
 	assert_string_equal(quoted(&out, BYTES("\x01\x7f\x80")), "\"\\x01\\x7f\\x80\"");
 	assert_string_equal(quoted(&out, BYTES("größe 世界")), "\"größe 世界\"");
@@ -136,12 +130,11 @@ static void quoting(void **state)
 	buf_free(&out);
 }
 
-static void unquoting(void **state)
+static void unquoting(void **)
 {
 	struct buf out = {0};
 	size_t used;
 
-	(void)state;
 	assert_true(go_unquote(BYTES("\"a\\tb\\x41\\u00e9\\101\\\"\" rest"), &used, &out));
 	assert_int_equal(used, 22);
 	assert_string_equal(buf_str(&out), "a\tbAéA\"");
@@ -160,13 +153,12 @@ static void unquoting(void **state)
 }
 
 /* RFC 4648, section 10. */
-static void base64(void **state)
+static void base64(void **)
 {
 	static const char *const pairs[][2] = {
 	    {"", ""},	     {"f", "Zg=="},	   {"fo", "Zm8="},
 	    {"foo", "Zm9v"}, {"foob", "Zm9vYg=="}, {"foobar", "Zm9vYmFy"}};
 
-	(void)state;
 	for (size_t i = 0; i < 6; i++) {
 		struct buf out = {0};
 		go_put_base64(&out, bytes_of(pairs[i][0]));
@@ -175,22 +167,20 @@ static void base64(void **state)
 	}
 }
 
-static void json_strings(void **state)
+static void json_strings(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	go_put_json_string(&out, BYTES("<a> & \"b\"\n\x01\u2028\xff"));
 	assert_string_equal(buf_str(&out),
 			    "\"\\u003ca\\u003e \\u0026 \\\"b\\\"\\n\\u0001\\u2028\\ufffd\"");
 	buf_free(&out);
 }
 
-static void sixteen_places(void **state)
+static void sixteen_places(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	go_put_hex16(&out, 0x1a);
 	go_put_hex16(&out, -1);
 	assert_string_equal(buf_str(&out), "000000000000001a-000000000000001");

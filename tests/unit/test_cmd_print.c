@@ -48,7 +48,7 @@ static const char status_table[] =
     "+-----------------------+------------------+---------+---------+-----------+------------+-----"
     "------+------------+--------------------+--------+\n";
 
-static void endpoint_status(void **state)
+static void endpoint_status(void **)
 {
 	struct member_status sa, sb;
 	struct response a = status_of(&sa, 10268681336603011099u, 10268681336603011099u);
@@ -59,7 +59,6 @@ static void endpoint_status(void **state)
 	struct endpoint_answers all = {.n = 2, .names = names, .r = both};
 	struct buf out = {0};
 
-	(void)state;
 	print_endpoint_status(&out, &all, FORMAT_SIMPLE);
 	assert_string_equal(
 	    buf_str(&out),
@@ -85,7 +84,7 @@ static void endpoint_status(void **state)
 	buf_free(&out);
 }
 
-static void endpoint_status_without_a_leader(void **state)
+static void endpoint_status_without_a_leader(void **)
 {
 	struct member_status s;
 	struct response a = status_of(&s, 10268681336603011099u, 0);
@@ -94,7 +93,6 @@ static void endpoint_status_without_a_leader(void **state)
 	struct endpoint_answers all = {.n = 2, .names = names, .r = answers};
 	struct buf out = {0};
 
-	(void)state;
 	print_endpoint_status(&out, &all, FORMAT_SIMPLE);
 	assert_string_equal(buf_str(&out), "http://10.20.0.1:2379, 8e81af4513e7e81b, 3.5.16, 29 "
 					   "kB, false, false, 3, 10, 10, etcdserver: no leader\n");
@@ -115,7 +113,7 @@ static void endpoint_status_without_a_leader(void **state)
 	buf_free(&out);
 }
 
-static void members(void **state)
+static void members(void **)
 {
 	const struct member_info list[] = {
 	    {.id = 0x41b1a949432d5a46,
@@ -132,7 +130,6 @@ static void members(void **state)
 	struct print_options o = {.flags.format = FORMAT_SIMPLE};
 	struct buf out = {0};
 
-	(void)state;
 	r.header.revision = 0;
 	r.member_list.members = list;
 	r.member_list.n = 2;
@@ -175,7 +172,7 @@ static void members(void **state)
 	buf_free(&out);
 }
 
-static void health(void **state)
+static void health(void **)
 {
 	const struct bytes names[] = {BYTES("S1"), BYTES("S3")};
 	const int64_t took[] = {0, 5000};
@@ -183,7 +180,6 @@ static void health(void **state)
 	struct endpoint_answers all = {.n = 2, .names = names, .took_ms = took};
 	struct buf out = {0};
 
-	(void)state;
 	print_endpoint_health(&out, &all, errors, FORMAT_SIMPLE);
 	assert_string_equal(
 	    buf_str(&out),
@@ -199,7 +195,7 @@ static void health(void **state)
 }
 
 /* go-humanize's own examples and its rounding. */
-static void sizes(void **state)
+static void sizes(void **)
 {
 	static const struct {
 		int64_t n;
@@ -210,7 +206,6 @@ static void sizes(void **state)
 		     {28672, "29 kB"},	  {9949, "9.9 kB"},
 		     {82854982, "83 MB"}, {2147483648, "2.1 GB"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
 		struct buf out = {0};
 		print_size(&out, pairs[i].n);
@@ -219,13 +214,12 @@ static void sizes(void **state)
 	}
 }
 
-static void formats(void **state)
+static void formats(void **)
 {
 	struct response r = {.kind = REQ_PUT, .header = header};
 	struct print_options o = {.flags.format = FORMAT_TABLE};
 	struct buf out = {0};
 
-	(void)state;
 	assert_int_equal(print_format_of(BYTES("json")), FORMAT_JSON);
 	assert_int_equal(print_format_of(BYTES("JSON")), FORMAT_UNKNOWN);
 	assert_int_equal(print_format_of(BYTES("")), FORMAT_UNKNOWN);

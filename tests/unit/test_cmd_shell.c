@@ -15,12 +15,11 @@ static void count_notes(void *arg, const struct world *w)
 }
 
 /* An observer sees every note before it is forgotten: here w1 created, and its two events. */
-static void notes_are_shown_to_an_observer(void **state)
+static void notes_are_shown_to_an_observer(void **)
 {
 	struct shell *s = shell_with(3);
 	size_t seen = 0;
 
-	(void)state;
 	s->hooks.notes = count_notes;
 	s->hooks.notes_arg = &seen;
 	say(s, "watch a --endpoints=S1");
@@ -33,12 +32,11 @@ static void notes_are_shown_to_an_observer(void **state)
 }
 
 /* A copy goes on as the original does, also from the middle of a command. */
-static void copies(void **state)
+static void copies(void **)
 {
 	struct shell *s = shell_with(3);
 	struct buf err = {0};
 
-	(void)state;
 	say(s, "watch a --endpoints=S1");
 	say(s, "kill S2 S3");
 	say(s, "put x 1 --command-timeout=7s &");
@@ -67,12 +65,11 @@ static void copies(void **state)
 	shell_free(c);
 }
 
-static void ctrl_c(void **state)
+static void ctrl_c(void **)
 {
 	struct shell *s = shell_with(3);
 	struct buf err = {0};
 
-	(void)state;
 	say(s, "kill S2 S3");
 	shell_begin(s, BYTES("put a 1"), &err);
 	for (int i = 0; i < 10; i++)
@@ -88,13 +85,12 @@ static void ctrl_c(void **state)
 }
 
 /* The real bound takes millions of events, so it is lowered once the load has begun. */
-static void a_finite_load_is_not_a_livelock(void **state)
+static void a_finite_load_is_not_a_livelock(void **)
 {
 	enum { EVENTS_BEFORE = 5000, EVENTS_LEFT = 20000 };
 	struct shell *s = shell_with(3);
 	struct buf err = {0};
 
-	(void)state;
 	assert_int_equal(shell_begin(s, BYTES("check datascale"), &err), SHELL_OK);
 	for (int i = 0; i < EVENTS_BEFORE; i++)
 		shell_step(s);

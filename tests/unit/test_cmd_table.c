@@ -41,7 +41,7 @@ static const char *found(struct buf *out, const char *line)
 	return buf_str(out);
 }
 
-static void names_and_short_names(void **state)
+static void names_and_short_names(void **)
 {
 	static const char *const pairs[][2] = {
 	    {"put", "put 1"},
@@ -66,14 +66,13 @@ static void names_and_short_names(void **state)
 	};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
 		assert_string_equal(found(&out, pairs[i][0]), pairs[i][1]);
 	buf_free(&out);
 }
 
 /* etcdctl has make-mirror, member, migrate and move-leader; defrag and del; endpoint and elect. */
-static void ambiguous_and_unknown_names(void **state)
+static void ambiguous_and_unknown_names(void **)
 {
 	static const char *const lines[][2] = {
 	    {"m", "ambiguous"},
@@ -104,7 +103,6 @@ static void ambiguous_and_unknown_names(void **state)
 	};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		const char *got = found(&out, lines[i][0]);
 		assert_memory_equal(got, "! ", 2);
@@ -154,7 +152,7 @@ static const char *parsed(struct buf *out, const char *line)
 	return buf_str(out);
 }
 
-static void flags(void **state)
+static void flags(void **)
 {
 	static const char *const pairs[][2] = {
 	    {"get k --rev=3", "[k] rev=3"},
@@ -185,7 +183,6 @@ static void flags(void **state)
 	};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
 		assert_string_equal(parsed(&out, pairs[i][0]), pairs[i][1]);
 	buf_free(&out);
@@ -203,9 +200,8 @@ static void unwrap(struct buf *text)
 	*text = joined;
 }
 
-static void every_row_is_complete(void **state)
+static void every_row_is_complete(void **)
 {
-	(void)state;
 	assert_int_equal(global_flag_count(), GLOBAL_COUNT);
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command_row *r = command_at(i);
@@ -227,9 +223,8 @@ static void every_row_is_complete(void **state)
 }
 
 /* Examples work on a cluster in the start state (or say so with etcd's own words). */
-static void examples_run(void **state)
+static void examples_run(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command_row *r = command_at(i);
 		struct shell *s = shell_with(3);
@@ -255,12 +250,11 @@ static const char *complete(struct buf *out, struct shell *s, const char *line)
 	return buf_str(out);
 }
 
-static void completion(void **state)
+static void completion(void **)
 {
 	struct shell *s = shell_with(3);
 	struct buf out = {0};
 
-	(void)state;
 	say(s, "put /registry/a 1");
 	say(s, "put /registry/b 1");
 	say(s, "put '/registry/with space' 1");
@@ -350,11 +344,10 @@ static void complete_setting(struct shell *s, const char *name, const char *valu
 	buf_free(&out);
 }
 
-static void completion_after_every_setting(void **state)
+static void completion_after_every_setting(void **)
 {
 	struct shell *s = shell_with(3);
 
-	(void)state;
 	for (const struct screen_setting *row = screen_settings; row->name; row++)
 		complete_setting(s, row->name, row->offered ? row->offered : row->values);
 	for (size_t i = 0; i < config_nlisted(); i++)
@@ -363,14 +356,13 @@ static void completion_after_every_setting(void **state)
 }
 
 /* Only migrated recordings of `serve` need this setting. */
-static void fault_model_is_accepted_but_not_shown(void **state)
+static void fault_model_is_accepted_but_not_shown(void **)
 {
 	static const char *const completed[] = {"set ", "new --", "help fa"};
 	static const char *const typed[] = {"set", "help set", "help migrated", "set fault-mode"};
 	struct shell *s = shell_with(3);
 	struct buf out = {0};
 
-	(void)state;
 	say(s, "set fault-model simple");
 	assert_true(s->w->cfg.simple_faults);
 	for (size_t i = 0; i < sizeof completed / sizeof *completed; i++)
@@ -381,7 +373,7 @@ static void fault_model_is_accepted_but_not_shown(void **state)
 	buf_free(&out);
 }
 
-static void hints(void **state)
+static void hints(void **)
 {
 	static const char *const pairs[][2] = {
 	    {"put", " [options] <key> <value>"},
@@ -399,7 +391,6 @@ static void hints(void **state)
 	    {"cut S1 S2", " [--oneway]"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
 		struct buf out = {0};
 		command_hint(bytes_of(pairs[i][0]), &out);
@@ -408,9 +399,8 @@ static void hints(void **state)
 	}
 }
 
-static void every_key_action_can_be_typed(void **state)
+static void every_key_action_can_be_typed(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < key_count(); i++) {
 		if (!key_table[i].command)
 			continue;
@@ -425,12 +415,11 @@ static void every_key_action_can_be_typed(void **state)
 			assert_int_equal(row_of(s->command)->layer, LAYER_SCREEN);
 }
 
-static void a_mode_hides_the_commands_of_others(void **state)
+static void a_mode_hides_the_commands_of_others(void **)
 {
 	struct shell *s = shell_with(3);
 	struct buf out = {0};
 
-	(void)state;
 	command_set_mode(IN_CONNECT);
 	assert_non_null(strstr(say(s, "k S1"), "kill is not available"));
 	assert_string_equal(complete(&out, s, "kil"), "");
@@ -442,11 +431,10 @@ static void a_mode_hides_the_commands_of_others(void **state)
 	shell_free(s);
 }
 
-static void settings_take_the_durations_that_wait_takes(void **state)
+static void settings_take_the_durations_that_wait_takes(void **)
 {
 	struct shell *s = shell_with(3);
 
-	(void)state;
 	assert_string_equal(say(s, "set watch-progress-notify-interval 1.5s"), "");
 	assert_string_equal(say(s, "set watch-progress-notify-interval"), "1s500ms\n");
 	shell_free(s);

@@ -24,7 +24,7 @@ static const char *cut(struct buf *out, const char *line)
 	return buf_str(out);
 }
 
-static void words_of_an_operation(void **state)
+static void words_of_an_operation(void **)
 {
 	static const char *const lines[][2] = {
 	    {"put a b", "[put][a][b]"},
@@ -42,13 +42,12 @@ static void words_of_an_operation(void **state)
 	};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		assert_string_equal(cut(&out, lines[i][0]), lines[i][1]);
 	buf_free(&out);
 }
 
-static void compares(void **state)
+static void compares(void **)
 {
 	static const char *const lines[][2] = {
 	    {"txn if 'val( \"k\")   =   \"v\" trailing' then 'put a 1'", "SUCCESS\n\nOK\n"},
@@ -71,18 +70,16 @@ static void compares(void **state)
 	};
 	struct shell *s = shell_with(1);
 
-	(void)state;
 	say(s, "put k v");
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		assert_string_equal(say(s, lines[i][0]), lines[i][1]);
 	shell_free(s);
 }
 
-static void operations(void **state)
+static void operations(void **)
 {
 	struct shell *s = shell_with(1);
 
-	(void)state;
 	assert_string_equal(say(s, "txn then 'put a 1' 'p b 2' 'g a' 'd c'"),
 			    "SUCCESS\n\nOK\n\nOK\n\na\n1\n\n0\n");
 	assert_string_equal(
@@ -97,11 +94,10 @@ static void operations(void **state)
 	shell_free(s);
 }
 
-static void blocks(void **state)
+static void blocks(void **)
 {
 	struct shell *s = shell_with(1);
 
-	(void)state;
 	assert_true(shell_opens_block(BYTES("txn")));
 	assert_true(shell_opens_block(BYTES("as x txn -w json")));
 	assert_true(shell_opens_block(BYTES("etcdctl --endpoints S1 t -i")));

@@ -25,7 +25,7 @@ static const char *cut(struct buf *out, const char *text)
 	return buf_str(out);
 }
 
-static void words_and_quotes(void **state)
+static void words_and_quotes(void **)
 {
 	static const char *const lines[][2] = {
 	    {"put a b", "[put][a][b]"},
@@ -43,18 +43,16 @@ static void words_and_quotes(void **state)
 	};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		assert_string_equal(cut(&out, lines[i][0]), lines[i][1]);
 	buf_free(&out);
 }
 
-static void zero_bytes_and_newlines(void **state)
+static void zero_bytes_and_newlines(void **)
 {
 	struct words l = {0};
 	struct buf err = {0};
 
-	(void)state;
 	assert_true(words_cut(&l, BYTES("put \"a\\x00b\" \"\\n\\t\\r\""), &err));
 	assert_int_equal(l.words.n, 3);
 	assert_true(bytes_eq(l.words.v[1], BYTES("a\0b")));
@@ -63,7 +61,7 @@ static void zero_bytes_and_newlines(void **state)
 	buf_free(&err);
 }
 
-static void bad_lines(void **state)
+static void bad_lines(void **)
 {
 	static const char *const lines[] = {
 	    "put 'a",	  "put \"a",	     "put \"a\\q\"",	    "put \"\\x4\"",
@@ -72,7 +70,6 @@ static void bad_lines(void **state)
 	};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		assert_memory_equal(cut(&out, lines[i]), "! ", 2);
 	assert_non_null(strstr(cut(&out, "get a | sort -u"), "\"sort\""));
@@ -80,11 +77,10 @@ static void bad_lines(void **state)
 	buf_free(&out);
 }
 
-static void repeats(void **state)
+static void repeats(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	assert_string_equal(cut(&out, "put @repeat(3,ab) x"), "[put][ababab][x]");
 	assert_string_equal(cut(&out, "put @repeat(0,ab) @repeat(2,)"), "[put][][]");
 	assert_string_equal(cut(&out, "put \"@repeat(3,ab)\" x@repeat(2,a)"),
@@ -99,11 +95,10 @@ static void repeats(void **state)
 	buf_free(&out);
 }
 
-static void pasted_lines(void **state)
+static void pasted_lines(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	assert_string_equal(cut(&out, "ETCDCTL_API=3 etcdctl get a"), "[get][a]");
 	assert_string_equal(cut(&out, "$ etcdctl put a b"), "[put][a][b]");
 	assert_string_equal(cut(&out, "A=1 B_2=x get a"), "[get][a]");
@@ -117,12 +112,11 @@ static void pasted_lines(void **state)
 	buf_free(&out);
 }
 
-static void filters_and_background(void **state)
+static void filters_and_background(void **)
 {
 	struct words l = {0};
 	struct buf err = {0};
 
-	(void)state;
 	assert_true(
 	    words_cut(&l,
 		      BYTES("get a --prefix | grep -v 'x y' | head -3 | tail -n 2 | wc -l | cat"),
@@ -148,12 +142,11 @@ static void filters_and_background(void **state)
 	buf_free(&err);
 }
 
-static void rest_of_a_block(void **state)
+static void rest_of_a_block(void **)
 {
 	struct words l = {0};
 	struct buf err = {0};
 
-	(void)state;
 	assert_true(words_cut(&l, BYTES("txn -i\nver(\"a\") = \"0\"\n\nend"), &err));
 	assert_int_equal(l.words.n, 2);
 	assert_true(bytes_is(l.rest, "\nver(\"a\") = \"0\"\n\nend"));

@@ -19,12 +19,11 @@ static uint64_t draw(uint64_t round, uint64_t which, uint64_t below)
 	return hash_mix(hash_mix(test_seed(round), which), round) % below;
 }
 
-static void an_agenda_knows_what_is_first(void **state)
+static void an_agenda_knows_what_is_first(void **)
 {
 	struct agenda a = {0}, copy;
 	int64_t plain[IDS] = {0}; /* 0: not there */
 
-	(void)state;
 	for (uint64_t i = 0; i < ROUNDS; i++) {
 		uint64_t id = i % 3 ? draw(i, 0, IDS) : agenda_first(&a).id;
 		plain[id] = draw(i, 1, 3) ? 1 + (int64_t)draw(i, 2, 50) : 0;
@@ -47,13 +46,12 @@ static void an_agenda_knows_what_is_first(void **state)
 	agenda_free(&a);
 }
 
-static void a_queue_keeps_its_order(void **state)
+static void a_queue_keeps_its_order(void **)
 {
 	QUEUE(uint64_t) q = {0};
 	uint64_t plain[IDS];
 	size_t n = 0;
 
-	(void)state;
 	for (uint64_t i = 0; i < ROUNDS; i++) {
 		size_t at = draw(i, 0, n + 1);
 		if (at < n && draw(i, 1, IDS - 1) < n) {
@@ -70,13 +68,12 @@ static void a_queue_keeps_its_order(void **state)
 	queue_free(&q);
 }
 
-static void a_reader_learns_that_it_has_missed_ids(void **state)
+static void a_reader_learns_that_it_has_missed_ids(void **)
 {
 	struct latest_ids l = {0};
 	id_list got = {0};
 	uint64_t read = 0, late = 0;
 
-	(void)state;
 	for (uint64_t i = 0; i < LATEST_IDS; i++)
 		latest_add(&l, 9 - i % 2);
 	assert_true(latest_read(&l, &read, &got));
@@ -111,12 +108,11 @@ static void expect_matches(const struct ranges *r, struct bytes key)
 	vec_free(&got);
 }
 
-static void a_tree_and_its_past_find_their_ranges(void **state)
+static void a_tree_and_its_past_find_their_ranges(void **)
 {
 	struct heap *h = heap_new();
 	struct ranges now = {0}, past = now;
 
-	(void)state;
 	for (uint64_t i = 0; i < ROUNDS; i++) {
 		uint64_t id = draw(i, 0, IDS);
 		struct key_range *r = &now.plain[id];

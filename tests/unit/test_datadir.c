@@ -52,9 +52,8 @@ static void must_say(const struct opened *o, const struct buf *line)
 		fail_msg("not in the description: %s", buf_str(line));
 }
 
-static void test_status_is_that_of_etcdctl(void **state)
+static void test_status_is_that_of_etcdctl(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof fixtures / sizeof *fixtures; i++) {
 		struct opened o;
 		struct buf line = {0};
@@ -97,9 +96,8 @@ static void describe(struct buf *out, const struct row *r)
 	}
 }
 
-static void test_every_row_is_read(void **state)
+static void test_every_row_is_read(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof fixtures / sizeof *fixtures; i++) {
 		struct opened o;
 		struct buf line = {0};
@@ -118,12 +116,11 @@ static void test_every_row_is_read(void **state)
 	}
 }
 
-static void test_leases_and_members(void **state)
+static void test_leases_and_members(void **)
 {
 	struct opened o;
 	struct buf line = {0};
 
-	(void)state;
 	begin(&o, "leases");
 	assert_int_equal(o.image.nleases, 3);
 	assert_int_equal(o.image.membership.n, 3);
@@ -145,12 +142,11 @@ static void test_leases_and_members(void **state)
 	end(&o);
 }
 
-static void test_the_past_can_be_read(void **state)
+static void test_the_past_can_be_read(void **)
 {
 	struct opened o;
 	struct row_list rows = {0};
 
-	(void)state;
 	begin(&o, "history");
 	const struct mvcc *m = &o.image.store;
 	const struct key_range all = {.end = {"\0", 1}};
@@ -166,9 +162,8 @@ static void test_the_past_can_be_read(void **state)
 	end(&o);
 }
 
-static void test_a_written_snapshot_has_the_real_hash(void **state)
+static void test_a_written_snapshot_has_the_real_hash(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof fixtures / sizeof *fixtures; i++) {
 		struct source *again = source_new("memory", NULL);
 		struct buf file = {0}, why = {0};
@@ -189,7 +184,7 @@ static void test_a_written_snapshot_has_the_real_hash(void **state)
 	}
 }
 
-static void test_what_cannot_be_opened(void **state)
+static void test_what_cannot_be_opened(void **)
 {
 	static const struct {
 		const char *path, *says;
@@ -201,7 +196,6 @@ static void test_what_cannot_be_opened(void **state)
 	    {"/dev/null", "is not a regular file"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
 		struct heap *h = heap_new();
 		struct buf why = {0};

@@ -19,11 +19,10 @@ static void change(struct talk *k, unsigned member, struct disk_change c)
 	assert_true(sim_disk(k->w, member, &c, &why));
 }
 
-static void an_fsync_takes_its_time(void **state)
+static void an_fsync_takes_its_time(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	change(&k, 1, (struct disk_change){.set_delay = true, .delay_ms = 20, .delay_most_ms = 20});
 	change(&k, 2, (struct disk_change){.set_delay = true, .delay_ms = 7, .delay_most_ms = 7});
 	change(&k, 3, (struct disk_change){.set_delay = true, .delay_ms = 50, .delay_most_ms = 50});
@@ -43,13 +42,12 @@ static void an_fsync_takes_its_time(void **state)
 	talk_end(&k);
 }
 
-static void a_range_is_drawn(void **state)
+static void a_range_is_drawn(void **)
 {
 	struct talk k = TALK("members 1");
 	bool seen[32] = {0};
 	int kinds = 0;
 
-	(void)state;
 	change(&k, 1, (struct disk_change){.set_delay = true, .delay_ms = 5, .delay_most_ms = 9});
 	for (int i = 0; i < 100; i++) {
 		int64_t from = k.w->now_ms;
@@ -94,12 +92,11 @@ static uint64_t last_after_crash(enum lose_unsynced lose, bool *torn, uint64_t s
 	return n;
 }
 
-static void a_crash_leaves_all_none_or_some(void **state)
+static void a_crash_leaves_all_none_or_some(void **)
 {
 	int torn = 0, whole = 0;
 	bool is_torn;
 
-	(void)state;
 	assert_int_equal(last_after_crash(LOSE_ALL, &is_torn, 1), 2);
 	assert_false(is_torn);
 	assert_int_equal(last_after_crash(LOSE_NONE, &is_torn, 1), 3);
@@ -115,11 +112,10 @@ static void a_crash_leaves_all_none_or_some(void **state)
 		assert_true(torn > 100 && whole > 0);
 }
 
-static void the_same_damage_is_drawn_again(void **state)
+static void the_same_damage_is_drawn_again(void **)
 {
 	struct talk k = TALK("members 1");
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	change(&k, 1,
@@ -145,7 +141,7 @@ static void the_same_damage_is_drawn_again(void **state)
 	talk_end(&k);
 }
 
-static void what_is_done_to_a_disk_is_in_the_hash(void **state)
+static void what_is_done_to_a_disk_is_in_the_hash(void **)
 {
 	const struct disk_change changes[] = {
 	    {.set_delay = true, .delay_ms = 1, .delay_most_ms = 1},
@@ -159,7 +155,6 @@ static void what_is_done_to_a_disk_is_in_the_hash(void **state)
 	};
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	sim_kill(k.w, 3, KILL_PROCESS, KILL_NOW);
@@ -175,12 +170,11 @@ static void what_is_done_to_a_disk_is_in_the_hash(void **state)
 	talk_end(&k);
 }
 
-static void a_flipped_bit_keeps_a_member_down(void **state)
+static void a_flipped_bit_keeps_a_member_down(void **)
 {
 	struct talk k = TALK("members 3");
 	const char *why;
 
-	(void)state;
 	for (int i = 0; i < 20; i++)
 		put(&k, "a", "1", 0);
 	rest(&k);
@@ -203,11 +197,10 @@ static void a_flipped_bit_keeps_a_member_down(void **state)
 }
 
 /* Two flips of one record are two bits, and a torn end does not hide what comes before it. */
-static void damage_adds_up(void **state)
+static void damage_adds_up(void **)
 {
 	struct talk k = TALK("members 1");
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	change(&k, 1, (struct disk_change){.flip_wal = true});
@@ -222,11 +215,10 @@ static void damage_adds_up(void **state)
 }
 
 /* A snapshot makes the records before it superfluous: etcd deletes the files that hold them. */
-static void a_snapshot_takes_damage_away(void **state)
+static void a_snapshot_takes_damage_away(void **)
 {
 	struct talk k = TALK("members 1", "snapshot-count 5", "snapshot-catchup-entries 2");
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	change(&k, 1, (struct disk_change){.flip_wal = true});
@@ -248,12 +240,11 @@ static void kill_and_wipe(struct talk *k, unsigned member)
 	change(k, member, (struct disk_change){.wipe = true});
 }
 
-static void a_whole_cluster_that_was_wiped_is_a_new_one(void **state)
+static void a_whole_cluster_that_was_wiped_is_a_new_one(void **)
 {
 	struct talk k = TALK("members 3");
 	struct buf b = {0};
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	for (unsigned i = 1; i <= 3; i++)
@@ -281,11 +272,10 @@ static void a_whole_cluster_that_was_wiped_is_a_new_one(void **state)
 }
 
 /* Whom nobody knows is not refused as new: the others turn it away when it comes to them. */
-static void one_that_was_removed_and_wiped_is_turned_away(void **state)
+static void one_that_was_removed_and_wiped_is_turned_away(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	kill_and_wipe(&k, 3);
 	assert_string_equal(outcome(&k, member(&k, REQ_MEMBER_REMOVE, member_ids[2], 1)), "");
 	sim_restart_existing(k.w, 3);
@@ -300,13 +290,12 @@ static void one_that_was_removed_and_wiped_is_turned_away(void **state)
 }
 
 /* It has lost its data, not its power, its mistakes, or its slowness. */
-static void a_wipe_takes_the_data_and_nothing_else(void **state)
+static void a_wipe_takes_the_data_and_nothing_else(void **)
 {
 	struct talk k = TALK("members 3");
 	const struct disk_change slow = {
 	    .set_delay = true, .delay_ms = 3, .delay_most_ms = 4, .set_full = true, .full = true};
 
-	(void)state;
 	struct config cfg = k.w->cfg;
 	cfg.bugs = 1u << BUG_APPLY_TWICE;
 	sim_configure(k.w, &cfg);
@@ -331,11 +320,10 @@ static void a_wipe_takes_the_data_and_nothing_else(void **state)
 	talk_end(&k);
 }
 
-static void a_number_that_is_used_again_has_its_machine(void **state)
+static void a_number_that_is_used_again_has_its_machine(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	wait_ms(&k, 6000);
 	change(&k, 3, (struct disk_change){.set_delay = true, .delay_ms = 3, .delay_most_ms = 4});
 	change(&k, 3, (struct disk_change){.set_lose = true, .lose = LOSE_PART});
@@ -358,14 +346,13 @@ static void a_number_that_is_used_again_has_its_machine(void **state)
 }
 
 /* The log's head has the cluster's id: a small one is shorter. */
-static void a_log_names_its_cluster(void **state)
+static void a_log_names_its_cluster(void **)
 {
 	struct heap *h = heap_new();
 	struct member *known = server_new_added(1, member_ids[0], h, &(struct origin){0});
 	struct member *other =
 	    server_new_added(1, member_ids[0], h, &(struct origin){.cluster_id = 1});
 
-	(void)state;
 	assert_int_equal(server_wal_size(known) - server_wal_size(other), 8);
 	server_free(known);
 	server_free(other);
@@ -487,11 +474,10 @@ static void storm(uint64_t seed, unsigned *full, unsigned *torn)
 	world_free(w);
 }
 
-static void nothing_that_was_acknowledged_is_lost(void **state)
+static void nothing_that_was_acknowledged_is_lost(void **)
 {
 	unsigned full = 0, torn = 0;
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++)
 		storm(seed, &full, &torn);
 	if (test_seed_is_default())

@@ -171,26 +171,23 @@ static void check_random_session(uint64_t seed)
 	buf_free(&log);
 }
 
-static void a_link_has_the_commands_that_save_writes(void **state)
+static void a_link_has_the_commands_that_save_writes(void **)
 {
-	(void)state;
 	for (uint32_t i = 0; i < 3; i++)
 		check_random_session(test_seed(i));
 }
 
-static void slow_a_link_has_the_commands_that_save_writes(void **state)
+static void slow_a_link_has_the_commands_that_save_writes(void **)
 {
-	(void)state;
 	for (uint32_t i = 3; i < 100; i++)
 		check_random_session(test_seed(i));
 }
 
-static void only_the_storage_keeps_what_was_undone(void **state)
+static void only_the_storage_keeps_what_was_undone(void **)
 {
 	struct session *s = begin(NULL);
 	struct buf linked = {0}, stored = {0};
 
-	(void)state;
 	type(s, "put a 1; user add root:pw");
 	assert_true(player_excerpt_has(s->player, command_has_password));
 	type(s, "undo; put b 2");
@@ -209,11 +206,10 @@ static void only_the_storage_keeps_what_was_undone(void **state)
 	buf_free(&stored);
 }
 
-static void a_link_from_a_detour_leads_back_to_the_lesson(void **state)
+static void a_link_from_a_detour_leads_back_to_the_lesson(void **)
 {
 	struct session *s = begin(lesson);
 
-	(void)state;
 	type(s, "goto 1; put x 1; put y 1; undo");
 	struct session *link = reopen(s, LESSON_CURRENT);
 
@@ -225,11 +221,10 @@ static void a_link_from_a_detour_leads_back_to_the_lesson(void **state)
 	session_free(link);
 }
 
-static void commands_after_a_run_do_not_join_its_last_step(void **state)
+static void commands_after_a_run_do_not_join_its_last_step(void **)
 {
 	struct session *s = begin(NULL);
 
-	(void)state;
 	type(s, "put a 1; whatif --open=1,1 put k v");
 	type(s, "goto end; del k");
 	struct session *link = reopen(s, LESSON_CURRENT);
@@ -243,9 +238,8 @@ static void commands_after_a_run_do_not_join_its_last_step(void **state)
 	session_free(link);
 }
 
-static void a_command_after_quit_is_kept(void **state)
+static void a_command_after_quit_is_kept(void **)
 {
-	(void)state;
 	for (enum lesson_content c = LESSON_ALL_BRANCHES; c <= LESSON_CURRENT; c++) {
 		struct session *s = begin("put a 1\nquit\n");
 		struct buf commands = {0};
@@ -262,7 +256,7 @@ static void a_command_after_quit_is_kept(void **state)
 	}
 }
 
-static void a_page_without_answers_opens_after_the_set_up(void **state)
+static void a_page_without_answers_opens_after_the_set_up(void **)
 {
 	static const struct {
 		const char *typed;
@@ -272,7 +266,6 @@ static void a_page_without_answers_opens_after_the_set_up(void **state)
 		     {"goto end", 3},	   {"goto 2; put x Secret; undo", 3},
 		     {"goto end; undo", 2}};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct session *teacher = begin(lesson);
 		struct buf all = {0};
@@ -293,7 +286,7 @@ static void a_page_without_answers_opens_after_the_set_up(void **state)
 	}
 }
 
-static void an_exercise_without_answers_has_no_output_or_comment(void **state)
+static void an_exercise_without_answers_has_no_output_or_comment(void **)
 {
 	static const char *const cases[][2] = {
 	    {"# T\n#! exercise t predict\nput /a 1; put /b '#' # Secret\n| Secret\n#? Q\n"
@@ -313,7 +306,6 @@ static void an_exercise_without_answers_has_no_output_or_comment(void **state)
 	    {"# T\n#! exercise t make\n#? Q\n#! goal G\n#!   probe put k #fff -> OK\n", NULL},
 	    {"# T\n#! exercise t make\nput /a 1\n#? Q\n#! goal G\n#!   response get *\n", NULL}};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct exercise *e = exercise_load("t", bytes_of(cases[i][0]));
 		struct buf text = {0};
@@ -343,7 +335,7 @@ static void assert_same_without_answers(const struct exercise *e)
 	buf_free(&text);
 }
 
-static void a_comment_after_any_command_is_removed(void **state)
+static void a_comment_after_any_command_is_removed(void **)
 {
 	static const char *const lines[] = {
 	    "rival get /a;# Secret",
@@ -356,7 +348,6 @@ static void a_comment_after_any_command_is_removed(void **state)
 	    "or probe get /a | grep 1 # Secret -> 1",
 	    "or not probe kill S2;\twait 1\t# Secret # Secret -> *"};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(lines); i++) {
 		struct buf source = {0}, text = {0};
 
@@ -374,24 +365,22 @@ static void a_comment_after_any_command_is_removed(void **state)
 	}
 }
 
-static void every_shipped_exercise_keeps_its_commands_without_answers(void **state)
+static void every_shipped_exercise_keeps_its_commands_without_answers(void **)
 {
 	struct session *s = begin(NULL);
 
-	(void)state;
 	assert_true(catalog_count(&s->exercises) > 0);
 	for (size_t i = 0; i < s->exercises.all.n; i++)
 		assert_same_without_answers(s->exercises.all.v[i]);
 	session_free(s);
 }
 
-static void a_line_of_a_value_does_not_become_a_directive(void **state)
+static void a_line_of_a_value_does_not_become_a_directive(void **)
 {
 	static const char *const set_ups[] = {"put /s <<EOF\n#!/bin/sh\necho hi\nEOF",
 					      "put /s '\n#!/bin/sh\n# A comment\n'",
 					      "put /s \"a\n#? b\nc\""};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(set_ups); i++) {
 		struct buf text = {0};
 
@@ -406,14 +395,13 @@ static void a_line_of_a_value_does_not_become_a_directive(void **state)
 	}
 }
 
-static void an_undone_line_stays_undone(void **state)
+static void an_undone_line_stays_undone(void **)
 {
 	static const char *const cases[][2] = {
 	    {"demo e4; get /n; put /n 6; put /other oops; undo", "submit"},
 	    {"put a 1; put /other oops; undo", "whatif --open=1,1"},
 	    {"put a 1; put /other oops; undo; back event 2", "whatif --open=1,1 put k v"}};
 
-	(void)state;
 	for (size_t i = 0; i < 2 * COUNT(cases); i++) {
 		struct session *s = begin(NULL);
 		struct buf before = {0}, after = {0};
@@ -439,7 +427,7 @@ static void an_undone_line_stays_undone(void **state)
 	}
 }
 
-static void a_stored_run_only_drives_the_simulation(void **state)
+static void a_stored_run_only_drives_the_simulation(void **)
 {
 	/* The second script is "#? Q\nsave x\n". */
 	static const char stored[] = "{\"format\": 2, \"title\": \"t\", \"branches\": ["
@@ -447,7 +435,6 @@ static void a_stored_run_only_drives_the_simulation(void **state)
 	struct session *s = begin(NULL);
 	struct buf err = {0};
 
-	(void)state;
 	assert_false(lesson_open(s, bytes_of(stored), &err));
 	assert_contains(err.p, "expected a run of commands that act on the cluster");
 	session_free(s);

@@ -18,7 +18,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-static void patterns_match_words(void **state)
+static void patterns_match_words(void **)
 {
 	static const struct {
 		const char *pattern, *text;
@@ -42,7 +42,6 @@ static void patterns_match_words(void **state)
 	    {"$ANSWER", "3", false},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++)
 		if (pattern_matches(bytes_of(cases[i].pattern), bytes_of(cases[i].text),
 				    BYTES("*")) != cases[i].matches)
@@ -52,7 +51,7 @@ static void patterns_match_words(void **state)
 #define MAKE "# T\n#! exercise t make\n"
 #define GOAL "#! goal G\n#!   probe get /a -> /a 1\n"
 
-static void a_mistake_is_reported_with_its_line(void **state)
+static void a_mistake_is_reported_with_its_line(void **)
 {
 	static const char *const cases[][2] = {
 	    {"\n#! exercise t make\n#? Q\n" GOAL, "t:1: missing title"},
@@ -82,7 +81,6 @@ static void a_mistake_is_reported_with_its_line(void **state)
 	     "t:3: this task has no goal"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct exercise *e = exercise_load("t", bytes_of(cases[i][0]));
 		assert_contains(e->error ? e->error : "no error", cases[i][1]);
@@ -102,7 +100,7 @@ static struct exercise *load_with_line(const char *line)
 	return e;
 }
 
-static void a_stored_copy_keeps_its_slips(void **state)
+static void a_stored_copy_keeps_its_slips(void **)
 {
 	static const char *const slips[] = {"allow gte",
 					    "response put /a",
@@ -116,7 +114,6 @@ static void a_stored_copy_keeps_its_slips(void **state)
 					    "probe get -> *"};
 	struct buf text = {0};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(slips); i++) {
 		buf_clear(&text);
 		buf_printf(&text, MAKE "#? Q\n" GOAL "#! %s\n#! %s\n", i ? "tip T" : "par 1",
@@ -134,7 +131,7 @@ static void a_stored_copy_keeps_its_slips(void **state)
 	buf_free(&text);
 }
 
-static void operators_are_checked_by_the_kind_of_exercise(void **state)
+static void operators_are_checked_by_the_kind_of_exercise(void **)
 {
 	static const char *const cases[][2] = {
 	    {"safe\n#! setup N=1\n#? Q\n#! goal G\n#! probe get /a -> /a >=$N\n", NULL},
@@ -146,7 +143,6 @@ static void operators_are_checked_by_the_kind_of_exercise(void **state)
 	    {"predict\n#? Q\n#! goal G\n#! answer >5\n", NULL},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct buf text = {0};
 
@@ -160,7 +156,7 @@ static void operators_are_checked_by_the_kind_of_exercise(void **state)
 	}
 }
 
-static void a_pattern_that_cannot_match_is_rejected(void **state)
+static void a_pattern_that_cannot_match_is_rejected(void **)
 {
 	static const char *const cases[][2] = {
 	    {"response del --prefix /", "arguments before flags"},
@@ -288,7 +284,6 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	    {"probe wait soon; get /a -> *", "wait needs a duration"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct exercise *e = load_with_line(cases[i][0]);
 
@@ -298,7 +293,7 @@ static void a_pattern_that_cannot_match_is_rejected(void **state)
 	}
 }
 
-static void an_unusual_pattern_that_can_match_is_accepted(void **state)
+static void an_unusual_pattern_that_can_match_is_accepted(void **)
 {
 	static const char *const lines[] = {
 	    "response del * --prefix *",
@@ -377,7 +372,6 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 	    "trace S? commit >=2",
 	};
 
-	(void)state;
 	for (size_t i = 0; i < COUNT(lines); i++) {
 		struct exercise *e = load_with_line(lines[i]);
 
@@ -387,11 +381,10 @@ static void an_unusual_pattern_that_can_match_is_accepted(void **state)
 }
 
 /* Each command's example is valid, so its spelling is a pattern that can match. */
-static void the_spelling_of_each_example_has_enough_arguments(void **state)
+static void the_spelling_of_each_example_has_enough_arguments(void **)
 {
 	struct config cfg;
 
-	(void)state;
 	config_init(&cfg);
 	struct shell *sh = shell_new(&cfg, NULL);
 
@@ -438,7 +431,7 @@ static void check_gradings(const char *exercise, const struct grading *cases, si
 
 #define STALE "exercise stale-read\npartition S3\nput /color blue\n"
 
-static void every_spelling_of_a_solution_passes(void **state)
+static void every_spelling_of_a_solution_passes(void **)
 {
 	static const struct grading cases[] = {
 	    {STALE "g /color --consistency s --endpoints localhost:32379 -w json", VERDICT_PASS,
@@ -464,11 +457,10 @@ static void every_spelling_of_a_solution_passes(void **state)
 	     VERDICT_PASS, ""},
 	};
 
-	(void)state;
 	check_gradings(NULL, cases, COUNT(cases));
 }
 
-static void no_spelling_evades_a_rule(void **state)
+static void no_spelling_evades_a_rule(void **)
 {
 	static const struct grading cases[] = {
 	    {STALE "etcdctl get --rev 0x2 /color -w json", VERDICT_FAIL, "A read with --rev"},
@@ -500,11 +492,10 @@ static void no_spelling_evades_a_rule(void **state)
 	    {"# nothing", VERDICT_REJECTED, "no command"},
 	};
 
-	(void)state;
 	check_gradings(NULL, cases, COUNT(cases));
 }
 
-static void some_commands_are_denied_whatever_allow_says(void **state)
+static void some_commands_are_denied_whatever_allow_says(void **)
 {
 	static const struct grading cases[] = {
 	    {"exercise t\nlock l -- put /a 1", VERDICT_PASS, ""},
@@ -515,24 +506,22 @@ static void some_commands_are_denied_whatever_allow_says(void **state)
 	    {"exercise t\nkubectl apply -f README.md", VERDICT_REJECTED, "not allowed"},
 	};
 
-	(void)state;
 	check_gradings(MAKE "#? Q\n#! allow *\n" GOAL, cases, COUNT(cases));
 }
 
-static void a_pattern_matches_the_undoing_of_a_full_disk(void **state)
+static void a_pattern_matches_the_undoing_of_a_full_disk(void **)
 {
 	static const struct grading cases[] = {
 	    {"exercise t\ndisk S1 --full\ndisk S1 --full=0", VERDICT_PASS, ""},
 	    {"exercise t\ndisk S1 --full", VERDICT_FAIL, "Not met: G"},
 	};
 
-	(void)state;
 	check_gradings(MAKE "#? Q\n#! allow disk\n#! goal G\n#! response disk S1 --full=false\n",
 		       cases, COUNT(cases));
 }
 
 /* The goal is (a then b) or (c and not (d then d)). */
-static void then_binds_before_not_and_or(void **state)
+static void then_binds_before_not_and_or(void **)
 {
 	static const struct grading cases[] = {
 	    {"exercise t\nget a\nget x\nget b", VERDICT_PASS, ""},
@@ -542,7 +531,6 @@ static void then_binds_before_not_and_or(void **state)
 	    {"exercise t\nget d\nget d\nget a\nget b", VERDICT_PASS, ""},
 	};
 
-	(void)state;
 	check_gradings(MAKE
 		       "#? Q\n#! allow get\n#! goal G\n#! response get a\n#! then response get b\n"
 		       "#! or response get c\n#! and not response get d\n#! then response get d\n",
@@ -560,9 +548,8 @@ static void check_repeated(const char *start, const char *line, size_t times, co
 	buf_free(&text);
 }
 
-static void work_is_limited(void **state)
+static void work_is_limited(void **)
 {
-	(void)state;
 	check_repeated("exercise swap\n", "# comment\n", 27000, "256 KiB");
 	check_repeated("exercise two-leaders\n", "step\n", 10001, "10,000 commands");
 	check_repeated("exercise counter\n", "remove all\n", 201, "too many edits");
@@ -580,12 +567,11 @@ static void take_last_message(void *message, const struct grade *g)
 	buf_put_bytes(message, buf_bytes(&g->message));
 }
 
-static void the_commands_of_a_file_are_limited(void **state)
+static void the_commands_of_a_file_are_limited(void **)
 {
 	struct catalog c = {.fill = exercises_add_builtin};
 	struct buf text = {0}, message = {0};
 
-	(void)state;
 	for (int i = 0; i < 21000; i++)
 		buf_puts(&text, i % 7000 ? "step\n" : "exercise two-leaders\n");
 	grade_each_solution(&c, buf_bytes(&text),
@@ -597,7 +583,7 @@ static void the_commands_of_a_file_are_limited(void **state)
 }
 
 /* A leader drops writes while it hands over, and a probe sees a put before its response. */
-static void a_never_is_judged_at_the_end_of_the_instant(void **state)
+static void a_never_is_judged_at_the_end_of_the_instant(void **)
 {
 	static const struct grading cases[] = {
 	    {"exercise t\nstepping on\nmove-leader S2\nstep\nstep\nstep\nstep command\nput /a 1",
@@ -608,7 +594,6 @@ static void a_never_is_judged_at_the_end_of_the_instant(void **state)
 	    {"exercise t\nstepping on\nput /a 1 --prev-kv\nstep command", VERDICT_FAIL, "No flag"},
 	};
 
-	(void)state;
 	check_gradings(MAKE "#? Q\n#! allow put, move-leader, kill\n" GOAL "#! never No leader\n"
 			    "#! probe put /p x --command-timeout=500ms -> Error: *\n"
 			    "#! never No flag\n#! response put * --prev-kv\n",

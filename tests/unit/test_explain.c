@@ -65,12 +65,11 @@ static size_t count_wrong_lines(const char *path)
 	return wrong;
 }
 
-static void pasted_lines_find_their_error(void **state)
+static void pasted_lines_find_their_error(void **)
 {
 	glob_t files;
 	size_t wrong = 0;
 
-	(void)state;
 	assert_int_equal(glob("tests/fixtures/explain/*.txt", 0, NULL, &files), 0);
 	for (size_t i = 0; i < files.gl_pathc; i++)
 		wrong += count_wrong_lines(files.gl_pathv[i]);
@@ -95,7 +94,7 @@ static void put_example(struct buf *out, const char *says)
 	}
 }
 
-static void every_text_finds_its_own_row(void **state)
+static void every_text_finds_its_own_row(void **)
 {
 	const struct known_error *e;
 	struct pattern_index *index = pattern_index_new();
@@ -103,7 +102,6 @@ static void every_text_finds_its_own_row(void **state)
 	const char *pattern;
 	size_t n, i, hidden = 0;
 
-	(void)state;
 	for (i = 0; (pattern = pattern_index_at(index, i, &e)); i++) {
 		struct buf line = {0};
 		put_example(&line, pattern);
@@ -131,9 +129,8 @@ static void assert_report(const char *log, const char *pattern)
 	buf_free(&out);
 }
 
-static void a_log_lists_fatal_causes_first(void **state)
+static void a_log_lists_fatal_causes_first(void **)
 {
-	(void)state;
 	assert_report(
 	    "Mar  4 09:15:20 n etcd[1]: slow fdatasync\n"
 	    "2026-03-04 09:15:21.1 W | etcdserver: no leader\n"
@@ -148,9 +145,8 @@ static void a_log_lists_fatal_causes_first(void **state)
 		      "*Time: 2026-03-04 09:15:21 to 0304 09:15:22 (line 2)\n*why rescue-data*");
 }
 
-static void a_warning_about_data_precedes_slow_requests(void **state)
+static void a_warning_about_data_precedes_slow_requests(void **)
 {
-	(void)state;
 	assert_report("apply request took too long\nrepaired WAL error (unexpected EOF)\n",
 		      "*\nWARNING: the last WAL record was torn*\nWARNING: apply request*");
 }
@@ -158,17 +154,15 @@ static void a_warning_about_data_precedes_slow_requests(void **state)
 #define ELECTION "a is starting a new election at term 2\n"
 #define WON ELECTION "raft.node: a elected leader a at term 3\n"
 
-static void only_failed_or_frequent_elections_are_a_problem(void **state)
+static void only_failed_or_frequent_elections_are_a_problem(void **)
 {
-	(void)state;
 	assert_report(WON, "2 lines: no known problem*resolved in line 2\n");
 	assert_report(WON ELECTION, "*WARNING: *new election*");
 	assert_report(WON WON WON WON WON, "*WARNING: *new election*");
 }
 
-static void repeated_elections_without_a_leader_are_a_lost_quorum(void **state)
+static void repeated_elections_without_a_leader_are_a_lost_quorum(void **)
 {
-	(void)state;
 	assert_report(
 	    ELECTION ELECTION ELECTION,
 	    "*1 error*ERROR: etcdserver: no leader*Possible causes*why 'etcdserver: no leader'*");
@@ -176,34 +170,30 @@ static void repeated_elections_without_a_leader_are_a_lost_quorum(void **state)
 	assert_report(ELECTION WON ELECTION ELECTION, "*0 errors*");
 }
 
-static void a_panic_in_a_server_log_is_etcds(void **state)
+static void a_panic_in_a_server_log_is_etcds(void **)
 {
-	(void)state;
 	assert_report("I | etcdmain: etcd Version: 3.4.23\nunexpected fault address 0x1\n",
 		      "*fault address\"\n  The process touched*");
 	assert_report("installing etcd\nunexpected fault address 0x1\n", "*does not mention etcd*");
 }
 
-static void an_empty_kubernetes_store_is_a_warning(void **state)
+static void an_empty_kubernetes_store_is_a_warning(void **)
 {
-	(void)state;
 	assert_report("\nwhile syncing ConfigMap a: namespaces \"kube-system\" not found",
 		      "*1 warning*");
 }
 
 #define STOP "received signal; shutting down\n"
 
-static void warnings_of_a_requested_shutdown_are_left_out(void **state)
+static void warnings_of_a_requested_shutdown_are_left_out(void **)
 {
-	(void)state;
 	assert_report(STOP "peer a became inactive\n", "2 lines: no known problem*");
 	assert_report(STOP "etcd Version: 3.4.23\npeer a became inactive\n", "*1 warning*");
 	assert_report(STOP "wal: crc mismatch\n", "*1 fatal*");
 }
 
-static void a_wrapper_names_the_reason_that_is_not_recognised(void **state)
+static void a_wrapper_names_the_reason_that_is_not_recognised(void **)
 {
-	(void)state;
 	assert_report("{\"msg\":\"failed to open WAL\",\"error\":\"odd \\\"x\\\" yz\",\"a\":\"b\"}",
 		      "*Not explained: \"odd \"x\" yz\"\n*");
 	assert_report("read wal error (a: odd) and cannot be repaired",
@@ -213,9 +203,8 @@ static void a_wrapper_names_the_reason_that_is_not_recognised(void **state)
 		      "read-only file system\n*Matched: \"read-only file system\"*");
 }
 
-static void a_line_with_another_error_is_not_harmless(void **state)
+static void a_line_with_another_error_is_not_harmless(void **)
 {
-	(void)state;
 	assert_report("skipped leadership transfer error=\"server stopped\"",
 		      "*(usually harmless)*");
 	assert_report("skipped leadership transfer error=\"odd\"", "not known*");
@@ -224,9 +213,8 @@ static void a_line_with_another_error_is_not_harmless(void **state)
 		      "the WAL is corrupt\n*");
 }
 
-static void a_general_error_counts_in_a_log_only_if_it_names_etcd(void **state)
+static void a_general_error_counts_in_a_log_only_if_it_names_etcd(void **)
 {
-	(void)state;
 	assert_report("a: too many open files", "too many open files\n*does not mention etcd*");
 	assert_report("Mar  4 09:15:20 a: too many open files\netcd: too many open files\n",
 		      "*too many open files (line 2)*");
@@ -236,16 +224,14 @@ static void a_general_error_counts_in_a_log_only_if_it_names_etcd(void **state)
 		      "*ERROR: dial tcp*refused*");
 }
 
-static void angle_brackets_escaped_by_go_are_decoded(void **state)
+static void angle_brackets_escaped_by_go_are_decoded(void **)
 {
-	(void)state;
 	assert_report("{\"msg\":\"discovery failed\",\"error\":\"odd \\u003cx\\u003e one\"}",
 		      "*odd <x>*");
 }
 
-static void docker_records_are_unwrapped(void **state)
+static void docker_records_are_unwrapped(void **)
 {
-	(void)state;
 	assert_report("\n{\"log\":\"{\\\"level\\\":\\\"fatal\\\"} etcdserver:\\u0009\\u001b[1mno "
 		      "leader\\n\",\"stream\":\"stderr\"}",
 		      "*FATAL: etcdserver: no leader*");
@@ -253,9 +239,8 @@ static void docker_records_are_unwrapped(void **state)
 		      "*Not explained: \"odd\"\n*");
 }
 
-static void log_records_are_not_joined(void **state)
+static void log_records_are_not_joined(void **)
 {
-	(void)state;
 	assert_report("Mar  4 09:15:20 etcd: ready\nMar  4 09:15:21 a: too many open files",
 		      "not known*");
 	assert_report(
@@ -263,18 +248,16 @@ static void log_records_are_not_joined(void **state)
 	    "*Time: 2026-03-04 09:15:21; last on line 2\n*");
 }
 
-static void a_short_gap_ends_at_a_colon(void **state)
+static void a_short_gap_ends_at_a_colon(void **)
 {
-	(void)state;
 	assert_report("page a: b: reachable freed", "not known*");
 	assert_report("page a: page 7: reachable freed", "the database file is corrupt*");
 }
 
-static void advice_needs_no_quorum_and_discards_nothing(void **state)
+static void advice_needs_no_quorum_and_discards_nothing(void **)
 {
 	const struct known_error *e;
 
-	(void)state;
 	for (size_t i = 0; (e = error_at(i)); i++) {
 		for (size_t k = 0; k < ERROR_COMMANDS && e->commands[k]; k++) {
 			assert_lacks(e->commands[k], "--cluster");
@@ -287,7 +270,7 @@ static void advice_needs_no_quorum_and_discards_nothing(void **state)
 	}
 }
 
-static void only_a_whole_match_gives_a_fix(void **state)
+static void only_a_whole_match_gives_a_fix(void **)
 {
 	static const char *const fragments[] = {
 	    "cannot open database at /var/lib/etcd/member/snap/db (mmap too large)",
@@ -300,7 +283,6 @@ static void only_a_whole_match_gives_a_fix(void **state)
 	    "etcdserver: invalid auth token when revoking a lease"};
 	struct buf out = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof fragments / sizeof *fragments; i++) {
 		assert_report(fragments[i], "*Matched: *Not explained: *Possible causes*Check *");
 		error_text_explain(bytes_of(fragments[i]), &out, "");
@@ -327,13 +309,12 @@ static void only_a_whole_match_gives_a_fix(void **state)
 		      "*Either the lease expired*got no response*  Fix *");
 }
 
-static void every_topic_has_the_rules_and_fits_a_screen(void **state)
+static void every_topic_has_the_rules_and_fits_a_screen(void **)
 {
 	static const char *const names[] = {
 	    "reclaim-space",	"replace-member", "reconcile-members", "rescue-data",
 	    "restore-snapshot", "repair-object",  "copy-keys"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		struct buf out = {0};
 		size_t lines = 0;
@@ -349,9 +330,8 @@ static void every_topic_has_the_rules_and_fits_a_screen(void **state)
 }
 
 /* Old etcdctl prints a granted TTL of 0 for a lease that is gone (etcd issue 9006). */
-static void a_lease_without_a_granted_ttl_is_gone(void **state)
+static void a_lease_without_a_granted_ttl_is_gone(void **)
 {
-	(void)state;
 	assert_report("granted with TTL(0s), remaining(-1s)", "*No lease has this ID*");
 	assert_report(
 	    "lease 694d604f1cc13e0f granted with TTL(0s), remaining(-1s), attached keys([])",
@@ -360,7 +340,7 @@ static void a_lease_without_a_granted_ttl_is_gone(void **state)
 		      "an expired lease is not revoked*");
 }
 
-static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **state)
+static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **)
 {
 	static const char *const messages[] = {
 	    "{\"msg\":\"rejected connection on client endpoint\",\"error\":\"tls: failed to verify "
@@ -389,16 +369,14 @@ static void the_details_in_a_message_of_etcd_do_not_withhold_its_fix(void **stat
 	    "etcd on unsupported platform without ETCD_UNSUPPORTED_ARCH=arm64 set",
 	    "127.0.0.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof messages / sizeof *messages; i++)
 		assert_report(messages[i], "*  Fix *");
 }
 
-static void a_start_without_a_wal_is_noticed(void **state)
+static void a_start_without_a_wal_is_noticed(void **)
 {
 	struct buf log = {0}, out = {0};
 
-	(void)state;
 	assert_int_equal(buf_read_file(&log, "tests/fixtures/explain/no-wal.log"), 0);
 	assert_report(log.p, "*\nERROR: a WAL file*Check    etcdscope open DATA_DIR verify*");
 	error_text_explain(buf_bytes(&log), &out, "");
@@ -431,14 +409,13 @@ static void assert_fits(struct pattern_index *index, const struct buf *log)
 
 #define ALSO "\nMar 04 09:15:21 node-1 etcd[1123]: slow fdatasync\nE0304 09:15:22 a.go:3] odd\n"
 
-static void every_answer_fits_a_screen(void **state)
+static void every_answer_fits_a_screen(void **)
 {
 	struct pattern_index *index = pattern_index_new();
 	const struct known_error *e, *previous = NULL;
 	struct buf log = {0}, all = {0}, harmless = {0};
 	const char *pattern;
 
-	(void)state;
 	for (size_t i = 0; (pattern = pattern_index_at(index, i, &e)); i++, previous = e) {
 		if (e == previous)
 			continue;
@@ -457,14 +434,13 @@ static void every_answer_fits_a_screen(void **state)
 	pattern_index_free(index);
 }
 
-static void no_general_pattern_gives_a_fix_beside_other_words(void **state)
+static void no_general_pattern_gives_a_fix_beside_other_words(void **)
 {
 	struct pattern_index *index = pattern_index_new();
 	struct buf line = {0}, out = {0};
 	const struct known_error *e;
 	const char *pattern;
 
-	(void)state;
 	for (size_t i = 0; (pattern = pattern_index_at(index, i, &e)); i++) {
 		if (error_is_etcds_own(e) && !e->needs_context && e->rank >= RANK_ORDINARY)
 			continue;
@@ -481,7 +457,7 @@ static void no_general_pattern_gives_a_fix_beside_other_words(void **state)
 	pattern_index_free(index);
 }
 
-static void an_error_of_etcd_gives_its_fix_in_any_wrapper(void **state)
+static void an_error_of_etcd_gives_its_fix_in_any_wrapper(void **)
 {
 	static const char *const lines[] = {
 	    "Unable to setup kvstore: Unable to contact etcd: etcdserver: mvcc: database space "
@@ -493,7 +469,6 @@ static void an_error_of_etcd_gives_its_fix_in_any_wrapper(void **state)
 	    "cannot save state (etcdserver: request is too large), giving up",
 	    "lease 694d granted with TTL(15s), remaining(-1928s)"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		assert_report(lines[i], "*\n  Fix *");
 	assert_report("etcd backup failed: x509: certificate has expired",
@@ -516,13 +491,12 @@ static size_t follow_why(struct pattern_index *index, const char *answer)
 	return n;
 }
 
-static void every_why_that_an_answer_names_gives_a_fix(void **state)
+static void every_why_that_an_answer_names_gives_a_fix(void **)
 {
 	struct pattern_index *index = pattern_index_new();
 	const struct known_error *e;
 	size_t named = 0;
 
-	(void)state;
 	for (size_t i = 0; (e = error_at(i)); i++) {
 		struct buf out = {0};
 		say_error(&out, e, &(struct evidence){.is_abbreviated = true}, "");
@@ -534,9 +508,8 @@ static void every_why_that_an_answer_names_gives_a_fix(void **state)
 	pattern_index_free(index);
 }
 
-static void a_cause_precedes_the_report_of_the_other_side(void **state)
+static void a_cause_precedes_the_report_of_the_other_side(void **)
 {
-	(void)state;
 	assert_report(
 	    "embed: rejected connection from a (error \"remote error: tls: bad certificate\")\n"
 	    "rafthttp: health check for peer a could not connect: x509: certificate has expired\n",
@@ -544,9 +517,8 @@ static void a_cause_precedes_the_report_of_the_other_side(void **state)
 }
 
 /* A fragment of any row may have several causes. */
-static void every_error_of_etcd_has_a_check(void **state)
+static void every_error_of_etcd_has_a_check(void **)
 {
-	(void)state;
 	for (const struct error_table *const *table = etcd_error_tables; *table; table++)
 		for (const struct known_error *e = (*table)->rows; e < (*table)->rows + (*table)->n;
 		     e++)
@@ -554,11 +526,10 @@ static void every_error_of_etcd_has_a_check(void **state)
 				fail_msg("%s has no check", error_title(e));
 }
 
-static void a_broken_line_is_put_together(void **state)
+static void a_broken_line_is_put_together(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	assert_true(error_text_explain(BYTES("Error: etcdserver: mvcc: database\n"
 					     "  space exceeded"),
 				       &out, ""));
@@ -567,11 +538,10 @@ static void a_broken_line_is_put_together(void **state)
 	buf_free(&out);
 }
 
-static void no_bytes_of_a_log_reach_the_terminal(void **state)
+static void no_bytes_of_a_log_reach_the_terminal(void **)
 {
 	struct buf out = {0};
 
-	(void)state;
 	error_text_explain(BYTES("publish error: \033]0;x\a etcdserver: \x1b[2J \x9b nothing"),
 			   &out, "");
 	assert_null(strchr(buf_str(&out), '\033'));

@@ -25,7 +25,7 @@ static void expect_printed(const char *name, const char *given, const char *prin
 	buf_free(&text);
 }
 
-static void every_switch_accepts_the_values_of_etcds_flags(void **state)
+static void every_switch_accepts_the_values_of_etcds_flags(void **)
 {
 	static const char *const on[] = {"on", "1", "t", "T", "true", "TRUE", "True"};
 	static const char *const off[] = {"off", "0", "f", "F", "false", "FALSE", "False"};
@@ -33,7 +33,6 @@ static void every_switch_accepts_the_values_of_etcds_flags(void **state)
 	struct config cfg;
 	size_t switches = 0;
 
-	(void)state;
 	config_init(&cfg);
 	for (size_t i = 0; i < config_nsettings(); i++) {
 		const struct setting *s = config_setting(i);
@@ -51,12 +50,11 @@ static void every_switch_accepts_the_values_of_etcds_flags(void **state)
 	buf_free(&err);
 }
 
-static void new_and_set_accept_true_and_false(void **state)
+static void new_and_set_accept_true_and_false(void **)
 {
 	struct buf err = {0};
 	struct config cfg;
 
-	(void)state;
 	config_init(&cfg);
 	struct player *p = player_new(&cfg);
 
@@ -68,7 +66,7 @@ static void new_and_set_accept_true_and_false(void **state)
 	buf_free(&err);
 }
 
-static void help_knows_the_names_of_the_raft_paper(void **state)
+static void help_knows_the_names_of_the_raft_paper(void **)
 {
 	static const struct {
 		const char *paper, *entry;
@@ -81,7 +79,6 @@ static void help_knows_the_names_of_the_raft_paper(void **state)
 	struct shell *s = shell_with(3);
 	struct buf entry = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 		buf_clear(&entry);
 		buf_puts(&entry, say(s, commands[i].entry));
@@ -92,13 +89,12 @@ static void help_knows_the_names_of_the_raft_paper(void **state)
 	shell_free(s);
 }
 
-static void a_job_number_leads_to_the_names_of_jobs(void **state)
+static void a_job_number_leads_to_the_names_of_jobs(void **)
 {
 	static const char *const commands[] = {"kill %1", "kill %1 %2", "kill %%", "kill S1 %1",
 					       "pause-member %1"};
 	struct shell *s = shell_with(3);
 
-	(void)state;
 	say(s, "lease grant 9");
 	say(s, "lease keep-alive 1 &");
 	say(s, "watch a &");

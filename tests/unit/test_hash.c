@@ -14,11 +14,10 @@
 		world_free(w);                                                                     \
 	} while (0)
 
-static void the_world(void **state)
+static void the_world(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	TELLS(&k, w->prng.state++);
 	TELLS(&k, w->next_stream++);
 	TELLS(&k, w->calls_ended.n++);
@@ -34,11 +33,10 @@ static void the_world(void **state)
 	talk_end(&k);
 }
 
-static void a_member(void **state)
+static void a_member(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	TELLS(&k, w->members[1]->silent = true);
@@ -98,12 +96,11 @@ static const struct request *put_request(struct world *w, const char *value)
 
 /* Two worlds that differ in what is put, or in the client's limit, at each event until the
  * answer is there. */
-static void a_request_on_its_way(void **state)
+static void a_request_on_its_way(void **)
 {
 	struct talk k = TALK("members 3");
 	int events = 0;
 
-	(void)state;
 	set_link(k.w, 50);
 	struct world *x = world_copy(k.w), *y = world_copy(k.w), *z = world_copy(k.w);
 	struct call_options five = {.timeout_ms = 5000}, three = {.timeout_ms = 3000};
@@ -126,14 +123,13 @@ static void a_request_on_its_way(void **state)
 }
 
 /* The content of work, wherever it stands: what the call says is made equal. */
-static void what_work_is_about(void **state)
+static void what_work_is_about(void **)
 {
 	struct talk k = TALK("members 3");
 	const char *const values[] = {"x", "y"};
 	uint64_t hash[2][200];
 	size_t n[2] = {0};
 
-	(void)state;
 	set_link(k.w, 50);
 	for (int i = 0; i < 2; i++) {
 		struct world *w = world_copy(k.w);
@@ -165,11 +161,10 @@ static void what_work_is_about(void **state)
 	talk_end(&k);
 }
 
-static void a_call(void **state)
+static void a_call(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	set_link(k.w, 50);
 	put(&k, "a", "1", 0);
 	rest(&k);
@@ -190,13 +185,12 @@ static struct watch_options watch_all(void)
 }
 
 /* Worlds in which one watcher was begun in one way or another. */
-static void a_watcher(void **state)
+static void a_watcher(void **)
 {
 	struct talk k = TALK("members 3");
 	struct watch_options o[9];
 	uint64_t hash[9];
 
-	(void)state;
 	for (int i = 0; i < 9; i++)
 		o[i] = watch_all();
 	o[1].fragment = true;
@@ -218,12 +212,11 @@ static void a_watcher(void **state)
 	talk_end(&k);
 }
 
-static void what_a_watcher_has_got(void **state)
+static void what_a_watcher_has_got(void **)
 {
 	struct talk k = TALK("members 3");
 	struct watch_options o = watch_all();
 
-	(void)state;
 	sim_watch(k.w, &o);
 	rest(&k);
 	put(&k, "a", "1", 0);
@@ -248,13 +241,12 @@ static void what_a_watcher_has_got(void **state)
 }
 
 /* Each part of an image that a file or a directory has. */
-static void a_file(void **state)
+static void a_file(void **)
 {
 	struct talk k = TALK("members 3");
 	struct store_image image = {.store = k.w->members[0]->store};
 	struct store_image other[9];
 
-	(void)state;
 	for (int i = 0; i < 9; i++)
 		other[i] = image;
 	other[0].membership.version = 35;

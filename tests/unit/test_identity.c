@@ -9,9 +9,8 @@
 #include "etcd/server/cluster/identity.h"
 
 /* Peers of a cluster with the token "tok", and a member added at a known second. */
-static void ids_are_those_that_etcd_gave(void **state)
+static void ids_are_those_that_etcd_gave(void **)
 {
-	(void)state;
 	assert_true(identity_of(BYTES("http://10.10.0.1:2380tok")) == 0x8e81af4513e7e81b);
 	assert_true(identity_of(BYTES("http://10.10.0.2:2380tok")) == 0x41b1a949432d5a46);
 	assert_true(identity_of(BYTES("http://10.10.0.3:2380tok")) == 0xf97b3f24e526ebab);

@@ -216,13 +216,12 @@ static void test_the_digest_is_libmds(void **state)
 	assert_memory_equal(digest, s->file.p + s->file.n - sizeof digest, sizeof digest);
 }
 
-static void test_a_wrong_clock_does_not_date_revisions(void **state)
+static void test_a_wrong_clock_does_not_date_revisions(void **)
 {
 	static const struct renewal renewals[] = {
 	    {10, 1000}, {15, 999999}, {20, 2000}, {25, 1}, {30, 3000}};
 	struct dates d = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof renewals / sizeof *renewals; i++)
 		dates_add(&d, renewals[i]);
 	dates_settle(&d);

@@ -116,9 +116,8 @@ static void run_round(uint64_t random)
 	heap_free(heap);
 }
 
-static void counts_are_right_while_keys_change_and_are_listed(void **state)
+static void counts_are_right_while_keys_change_and_are_listed(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= ROUNDS; seed++)
 		run_round(test_seed(seed));
 }

@@ -202,12 +202,11 @@ static unsigned count_differences(const char *path)
 	return r.wrong;
 }
 
-static void etcd_gets_the_recorded_requests(void **state)
+static void etcd_gets_the_recorded_requests(void **)
 {
 	unsigned wrong = 0;
 	glob_t found;
 
-	(void)state;
 	assert_int_equal(glob("tests/conformance/kube/requests/*.txt", 0, NULL, &found), 0);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		wrong += count_differences(found.gl_pathv[i]);

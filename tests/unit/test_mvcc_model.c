@@ -360,9 +360,8 @@ static void random_step(struct test *t)
 	check_reads(t, w);
 }
 
-static void store_and_model_agree(void **state)
+static void store_and_model_agree(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
 		struct test *t = xcalloc(1, sizeof *t);
 		t->heap = heap_new();
@@ -396,7 +395,7 @@ static struct bytes numbered_key(char *text, int64_t i)
 			      (size_t)snprintf(text, 40, "/registry/events/%08lld", (long long)i)};
 }
 
-static void many_keys_come_and_go(void **state)
+static void many_keys_come_and_go(void **)
 {
 	enum { MANY = 20000, LEFT = 200 };
 	struct heap *h = heap_new();
@@ -405,7 +404,6 @@ static void many_keys_come_and_go(void **state)
 	struct key_index_view v;
 	char text[40];
 
-	(void)state;
 	mvcc_init(&m, h);
 	for (int64_t i = 0; i < MANY; i++) {
 		mvcc_txn_begin(&txn, &m, NULL);

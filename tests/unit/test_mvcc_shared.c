@@ -111,9 +111,8 @@ static void live(uint64_t seed)
 	free(lives);
 }
 
-static void shared_stores_hold_what_they_would_alone(void **state)
+static void shared_stores_hold_what_they_would_alone(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= 12; seed++)
 		live(test_seed(seed));
 }
@@ -146,9 +145,8 @@ static size_t bytes_a_row(size_t members, unsigned checkpoints, size_t value)
 	return bytes;
 }
 
-static void members_and_checkpoints_cost_little(void **state)
+static void members_and_checkpoints_cost_little(void **)
 {
-	(void)state;
 	assert_in_range(bytes_a_row(1, 0, 64), 75, 130);
 	assert_in_range(bytes_a_row(3, 0, 64), 75, 165);
 	assert_in_range(bytes_a_row(3, 250, 64), 75, 240);

@@ -37,11 +37,10 @@ static uint32_t watch_all(struct talk *k, unsigned pinned)
 
 /* ---- between members ---- */
 
-static void an_answer_takes_the_way_to_the_nearer_follower_and_back(void **state)
+static void an_answer_takes_the_way_to_the_nearer_follower_and_back(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, 1, 2, false, DELAY(50));
 	link_set(&k, 1, 3, true, DELAY(20));
 	uint64_t c = put(&k, "a", "1", 0);
@@ -87,12 +86,11 @@ static bool is_rising(const uint64_t *v, size_t n)
 	return true;
 }
 
-static void without_reorder_nothing_overtakes(void **state)
+static void without_reorder_nothing_overtakes(void **)
 {
 	struct talk k = TALK("seed 3");
 	uint64_t got[64];
 
-	(void)state;
 	link_set(&k, 1, 2, false, (struct link){.delay_ms = 1, .delay_max_ms = 90});
 	put_one_every(&k, 30, 7);
 	assert_int_equal(received(&k, 2, got, 64), 30);
@@ -100,12 +98,11 @@ static void without_reorder_nothing_overtakes(void **state)
 	talk_end(&k);
 }
 
-static void with_reorder_some_do_and_all_ends_well(void **state)
+static void with_reorder_some_do_and_all_ends_well(void **)
 {
 	struct talk k = TALK("seed 3");
 	uint64_t got[64];
 
-	(void)state;
 	link_set(&k, 1, 2, false, (struct link){.delay_ms = 1, .delay_max_ms = 90, .reorder = 40});
 	put_one_every(&k, 30, 7);
 	size_t n = received(&k, 2, got, 64);
@@ -115,12 +112,11 @@ static void with_reorder_some_do_and_all_ends_well(void **state)
 	talk_end(&k);
 }
 
-static void copies_change_nothing(void **state)
+static void copies_change_nothing(void **)
 {
 	struct talk k = TALK("seed 1");
 	uint64_t got[16];
 
-	(void)state;
 	link_set(&k, LINK_MEMBERS, LINK_MEMBERS, false, (struct link){.duplicate = 100});
 	assert_string_equal(outcome(&k, put(&k, "a", "1", 0)), "");
 	assert_string_equal(outcome(&k, put(&k, "a", "2", 2)), ""); /* forwarded, but once */
@@ -131,11 +127,10 @@ static void copies_change_nothing(void **state)
 	talk_end(&k);
 }
 
-static void what_is_lost_is_sent_again(void **state)
+static void what_is_lost_is_sent_again(void **)
 {
 	struct talk k = TALK("seed 9");
 
-	(void)state;
 	link_set(&k, LINK_MEMBERS, LINK_MEMBERS, false, LOSS(30));
 	put_one_every(&k, 30, 20);
 	assert_true(told(&k, "lost MsgApp"));
@@ -146,11 +141,10 @@ static void what_is_lost_is_sent_again(void **state)
 	talk_end(&k);
 }
 
-static void what_was_sent_arrives_though_its_sender_has_died(void **state)
+static void what_was_sent_arrives_though_its_sender_has_died(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_MEMBERS, LINK_MEMBERS, false, DELAY(50));
 	put(&k, "a", "1", 0);
 	wait_ms(&k, 10);
@@ -161,11 +155,10 @@ static void what_was_sent_arrives_though_its_sender_has_died(void **state)
 	talk_end(&k);
 }
 
-static void a_cut_loses_what_is_under_way(void **state)
+static void a_cut_loses_what_is_under_way(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_MEMBERS, LINK_MEMBERS, false, DELAY(50));
 	put(&k, "a", "1", 0);
 	wait_ms(&k, 10);
@@ -176,11 +169,10 @@ static void a_cut_loses_what_is_under_way(void **state)
 	talk_end(&k);
 }
 
-static void heal_leaves_delays_alone(void **state)
+static void heal_leaves_delays_alone(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_MEMBERS, LINK_MEMBERS, false, DELAY(50));
 	sim_cut(k.w, 1, 2, false);
 	sim_heal(k.w);
@@ -190,11 +182,10 @@ static void heal_leaves_delays_alone(void **state)
 	talk_end(&k);
 }
 
-static void keep_alives_at_a_follower_go_there_and_back(void **state)
+static void keep_alives_at_a_follower_go_there_and_back(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	answer(&k, ask(&k, (struct request){.kind = REQ_LEASE_GRANT, .grant = {.id = 7, .ttl = 60}},
 		       0));
 	link_set(&k, 1, 2, false, DELAY(30));
@@ -216,12 +207,11 @@ static void keep_alives_at_a_follower_go_there_and_back(void **state)
 	talk_end(&k);
 }
 
-static void a_snapshot_takes_its_time_too(void **state)
+static void a_snapshot_takes_its_time_too(void **)
 {
 	struct talk k = TALK("snapshot-count 5", "snapshot-catchup-entries 0");
 	uint8_t groups[MEMBERS_MAX] = {0, 0, 1};
 
-	(void)state;
 	sim_partition(k.w, groups);
 	put_one_every(&k, 12, 10);
 	sim_heal(k.w);
@@ -236,11 +226,10 @@ static void a_snapshot_takes_its_time_too(void **state)
 
 /* ---- between clients and members ---- */
 
-static void a_clients_request_goes_there_and_back(void **state)
+static void a_clients_request_goes_there_and_back(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_CLIENT, LINK_MEMBERS, false, DELAY(10));
 	uint64_t c = put(&k, "a", "1", 0);
 	wait_ms(&k, 9);
@@ -252,11 +241,10 @@ static void a_clients_request_goes_there_and_back(void **state)
 	talk_end(&k);
 }
 
-static void a_lost_request_is_never_done_and_a_lost_reply_is_unknown(void **state)
+static void a_lost_request_is_never_done_and_a_lost_reply_is_unknown(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_CLIENT, 1, true, LOSS(100));
 	uint64_t c = put(&k, "a", "1", 0);
 	wait_ms(&k, 5000);
@@ -274,11 +262,10 @@ static void a_lost_request_is_never_done_and_a_lost_reply_is_unknown(void **stat
 	talk_end(&k);
 }
 
-static void a_write_that_has_left_is_done_though_its_client_gave_up(void **state)
+static void a_write_that_has_left_is_done_though_its_client_gave_up(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_CLIENT, LINK_MEMBERS, false, DELAY(6000));
 	uint64_t c = put(&k, "a", "1", 0);
 	wait_ms(&k, 5000);
@@ -290,11 +277,10 @@ static void a_write_that_has_left_is_done_though_its_client_gave_up(void **state
 }
 
 /* Where the client has no limit of its own its connection is given up after 16 s of silence. */
-static void silence_is_noticed(void **state)
+static void silence_is_noticed(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	sim_cut(k.w, 1, LINK_CLIENT, true);
 	uint64_t write = ask_for(&k, (struct request){.kind = REQ_PUT, .put = {.key = BYTES("a")}},
 				 1, INT64_MAX);
@@ -307,11 +293,10 @@ static void silence_is_noticed(void **state)
 }
 
 /* A request that is not acknowledged ends 6 s after its first retransmission. */
-static void an_unacknowledged_request_is_noticed_sooner(void **state)
+static void an_unacknowledged_request_is_noticed_sooner(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	sim_cut(k.w, LINK_CLIENT, 1, false);
 	uint64_t write = ask_for(&k, (struct request){.kind = REQ_PUT, .put = {.key = BYTES("a")}},
 				 1, INT64_MAX);
@@ -329,11 +314,10 @@ static void an_unacknowledged_request_is_noticed_sooner(void **state)
 	talk_end(&k);
 }
 
-static void a_reply_on_its_way_comes_though_its_member_has_died(void **state)
+static void a_reply_on_its_way_comes_though_its_member_has_died(void **)
 {
 	struct talk k = TALK("seed 1");
 
-	(void)state;
 	link_set(&k, LINK_CLIENT, 1, false, DELAY(10));
 	uint64_t c = put(&k, "a", "1", 0);
 	wait_ms(&k, 15);
@@ -343,13 +327,12 @@ static void a_reply_on_its_way_comes_though_its_member_has_died(void **state)
 	talk_end(&k);
 }
 
-static void a_watcher_misses_nothing(void **state)
+static void a_watcher_misses_nothing(void **)
 {
 	struct talk k = TALK("seed 5");
 	uint32_t n = watch_all(&k, 0);
 	int64_t want = 2;
 
-	(void)state;
 	link_set(&k, LINK_CLIENT, LINK_MEMBERS, false,
 		 (struct link){.delay_ms = 5, .delay_max_ms = 60, .loss = 40});
 	for (int i = 0; i < 40; i++) {
@@ -367,12 +350,11 @@ static void a_watcher_misses_nothing(void **state)
 	talk_end(&k);
 }
 
-static void a_watcher_of_a_member_that_is_out_of_reach(void **state)
+static void a_watcher_of_a_member_that_is_out_of_reach(void **)
 {
 	struct talk k = TALK("seed 1");
 	uint32_t free_one = watch_all(&k, 0), bound = watch_all(&k, 1);
 
-	(void)state;
 	sim_cut(k.w, LINK_CLIENT, 1, false);
 	assert_string_equal(outcome(&k, put(&k, "a", "1", 2)), "");
 	assert_int_equal(world_watch(k.w, free_one)->seen, 1);
@@ -386,12 +368,11 @@ static void a_watcher_of_a_member_that_is_out_of_reach(void **state)
 	talk_end(&k);
 }
 
-static void a_short_cut_breaks_no_stream(void **state)
+static void a_short_cut_breaks_no_stream(void **)
 {
 	struct talk k = TALK("seed 1");
 	uint32_t n = watch_all(&k, 1);
 
-	(void)state;
 	uint64_t stream = world_watch(k.w, n)->stream;
 	sim_cut(k.w, LINK_CLIENT, 1, false);
 	wait_ms(&k, 1000);
@@ -405,11 +386,10 @@ static void a_short_cut_breaks_no_stream(void **state)
 
 /* ---- worlds as values ---- */
 
-static void where_nothing_is_set_nothing_is_drawn(void **state)
+static void where_nothing_is_set_nothing_is_drawn(void **)
 {
 	struct talk k = TALK("seed 7");
 
-	(void)state;
 	put_one_every(&k, 3, 10);
 	link_set(&k, 1, 2, false, DELAY(10));
 	put_one_every(&k, 3, 10);
@@ -420,11 +400,10 @@ static void where_nothing_is_set_nothing_is_drawn(void **state)
 	talk_end(&k);
 }
 
-static void a_copy_made_in_the_middle_goes_on_alike(void **state)
+static void a_copy_made_in_the_middle_goes_on_alike(void **)
 {
 	struct talk k = TALK("seed 11");
 
-	(void)state;
 	watch_all(&k, 0);
 	link_set(
 	    &k, LINK_MEMBERS, LINK_MEMBERS, false,

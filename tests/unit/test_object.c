@@ -55,11 +55,10 @@ static void check_value(const char *path)
 	buf_free(&again);
 }
 
-static void real_values_give_kubectls_yaml_and_the_same_bytes_again(void **state)
+static void real_values_give_kubectls_yaml_and_the_same_bytes_again(void **)
 {
 	glob_t found;
 
-	(void)state;
 	assert_int_equal(glob(VALUES "*.yaml", 0, NULL, &found), 0);
 	assert_true(found.gl_pathc >= 15);
 	for (size_t i = 0; i < found.gl_pathc; i++)
@@ -67,11 +66,10 @@ static void real_values_give_kubectls_yaml_and_the_same_bytes_again(void **state
 	globfree(&found);
 }
 
-static void what_cannot_be_shown_is_named(void **state)
+static void what_cannot_be_shown_is_named(void **)
 {
 	struct buf secret = read_value(VALUES "secret-aescbc"), pod = read_value(VALUES "pod");
 
-	(void)state;
 	expect_shown(buf_bytes(&secret), 0,
 		     "# encrypted at rest (aescbc, key key1): etcd does not have the key\n");
 	expect_shown((struct bytes){pod.p, 100}, 0,
@@ -99,9 +97,8 @@ static void expect_part_shown(struct bytes value, const char *part)
 	buf_free(&out);
 }
 
-static void a_field_of_another_release_is_shown_only_if_it_is_stored(void **state)
+static void a_field_of_another_release_is_shown_only_if_it_is_stored(void **)
 {
-	(void)state;
 	expect_part_shown(
 	    BYTES("k8s\0\12\11\12\2v1\22\3Pod\22\16\22\14\272\2\3\12\1a\332\2\3\12\1g"),
 	    "  - name: a\n  schedulingGroup:\n");
@@ -109,9 +106,8 @@ static void a_field_of_another_release_is_shown_only_if_it_is_stored(void **stat
 			  "  - name: a\n    source:\n      resourceClaimName: b\n");
 }
 
-static void custom_resources_lose_nothing(void **state)
+static void custom_resources_lose_nothing(void **)
 {
-	(void)state;
 	expect_shown(
 	    BYTES(
 		"{\"apiVersion\":\"a/"
@@ -121,14 +117,13 @@ static void custom_resources_lose_nothing(void **state)
 	    "\"a\\0b\"\n");
 }
 
-static void a_lease_dates_its_revision(void **state)
+static void a_lease_dates_its_revision(void **)
 {
 	struct buf value = read_value(VALUES "lease");
 	cJSON *lease = object_decode(buf_bytes(&value), 0, NULL);
 	char text[DATE_SIZE];
 	int64_t us;
 
-	(void)state;
 	assert_true(object_renew_time(buf_bytes(&value), &us));
 	assert_string_equal(date_format(text, us, true), tree_text(lease, "spec.renewTime"));
 	assert_true(date_parse("2024-03-01T00:30:00.5+01:00", &us));
@@ -138,12 +133,11 @@ static void a_lease_dates_its_revision(void **state)
 	buf_free(&value);
 }
 
-static void paths_make_what_is_on_their_way(void **state)
+static void paths_make_what_is_on_their_way(void **)
 {
 	cJSON *tree = cJSON_CreateObject(),
 	      *want = json_read(BYTES("{\"l\":[{\"n\":2}],\"a\":{\"b.c\":{\"d\":\"e\"}}}"));
 
-	(void)state;
 	tree_set_text(tree, "a[b.c].d", "e");
 	tree_set_int(tree, "l.0.n", 1);
 	assert_false(tree_equal(tree, want));
@@ -154,11 +148,10 @@ static void paths_make_what_is_on_their_way(void **state)
 	cJSON_Delete(want);
 }
 
-static void aliases_cannot_fill_the_memory(void **state)
+static void aliases_cannot_fill_the_memory(void **)
 {
 	struct buf text = {0}, err = {0};
 
-	(void)state;
 	buf_puts(&text, "- &0 a\n");
 	for (int i = 0; i < 60; i++)
 		buf_printf(&text, "- &%d [*%d, *%d]\n", i + 1, i, i);

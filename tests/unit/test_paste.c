@@ -40,9 +40,8 @@ static void check(const char *line, const char *want)
 	assert_string_equal(read((const char *const[]){line, NULL}), want);
 }
 
-static void what_stands_in_front(void **state)
+static void what_stands_in_front(void **)
 {
-	(void)state;
 	check("$ etcdctl get a", "get a");
 	check("S1> get a", "get a");
 	check("[root@cp ~]# /usr/bin/etcdctl get a", "get a");
@@ -60,9 +59,8 @@ static void what_stands_in_front(void **state)
 	check("docker ps", "cannot run the host program docker: expected an etcdctl command");
 }
 
-static void quotes_of_a_shell(void **state)
+static void quotes_of_a_shell(void **)
 {
-	(void)state;
 	check("etcdctl put path \"C:\\new\\table\"", "put path 'C:\\new\\table'");
 	check("etcdctl put price \"5\\$\"", "put price '5$'");
 	check("etcdctl put name a\\ b", "put name 'a b'");
@@ -74,9 +72,8 @@ static void quotes_of_a_shell(void **state)
 	      "brace expansion {...,...} is not supported: quote it, or type each word");
 }
 
-static void several_commands(void **state)
+static void several_commands(void **)
 {
-	(void)state;
 	check("etcdctl put a 1; etcdctl get a", "put a 1 / get a");
 	check("put a 1 && get a || get b", "put a 1 / ?get a / !get b");
 	check("put a red;get a", "put a red / get a");
@@ -90,7 +87,7 @@ static void several_commands(void **state)
 				   "the output of etcdscope itself");
 }
 
-static void variables(void **state)
+static void variables(void **)
 {
 	static const char *const exported[] = {"export ETCDCTL_ENDPOINTS=S2", "get a", NULL};
 	static const char *const set[] = {"H=127.0.0.1", "E=$H:2379,${H}:22379",
@@ -99,7 +96,6 @@ static void variables(void **state)
 	static const char *const twice[] = {"export ETCDCTL_USER=a:b", "etcdctl --user=c:d get a",
 					    NULL};
 
-	(void)state;
 	assert_string_equal(read(exported), "get --endpoints=S2 a");
 	assert_string_equal(read(set), "get --endpoints=127.0.0.1:2379,127.0.0.1:22379 a");
 	assert_string_equal(read(words), "get -w json '-w json'");
@@ -112,9 +108,8 @@ static void variables(void **state)
 	check("export plan.txt", "export plan.txt"); /* the program's own command */
 }
 
-static void what_a_command_reads(void **state)
+static void what_a_command_reads(void **)
 {
-	(void)state;
 	check("etcdctl txn <<< 'mod(\"a\") = \"0\"\n\nput a 1\n\n'",
 	      "txn\nmod(\"a\") = \"0\"\n\nput a 1\n\nend");
 	check("cat <<EOF | etcdctl txn\nmod(\"a\") = \"0\"\n\nput a 1\n\n\nEOF",
@@ -126,7 +121,7 @@ static void what_a_command_reads(void **state)
 	      "txn -i\nmod(\"a\") = \"0\"\n\nput a 1\n\nget a\nend");
 }
 
-static void where_a_command_ends(void **state)
+static void where_a_command_ends(void **)
 {
 	static const struct {
 		const char *text;
@@ -138,7 +133,6 @@ static void where_a_command_ends(void **state)
 		     {"for i in 1; do\nput a $i\n", 24, true},
 		     {"etcdctl txn <<E\nx\nE\nget a", 19, false}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		bool open;
 		assert_int_equal(pasted_line(bytes_of(cases[i].text), &open), cases[i].n);

@@ -232,19 +232,17 @@ static const char lesson[] = "# A lesson\n"
 			     "#? eighth: records that no event of the world makes\n"
 			     "partition S3\nwait 5\nheal\nwait 300ms\n";
 
-static void slow_random_moves_through_a_lesson(void **state)
+static void slow_random_moves_through_a_lesson(void **)
 {
-	(void)state;
 	wander(lesson, 1500, 1);
 }
 
 /* Some hundred commands, so that there are checkpoints to begin from. */
-static void slow_random_moves_through_a_long_script(void **state)
+static void slow_random_moves_through_a_long_script(void **)
 {
 	struct buf text = {0};
 	struct prng r = {test_seed(3)};
 
-	(void)state;
 	for (int i = 0; i < 300; i++) {
 		int key = (int)prng_below(&r, 20);
 		switch (prng_below(&r, 6)) {
@@ -268,20 +266,18 @@ static void slow_random_moves_through_a_long_script(void **state)
 enum { COLLECT_EVERY = 2000 }; /* events */
 
 /* Distant checkpoints are dropped, and what only they held is overwritten. */
-static void slow_random_moves_in_little_memory(void **state)
+static void slow_random_moves_in_little_memory(void **)
 {
-	(void)state;
 	collector_stress(COLLECT_EVERY);
 	wander_within(lesson, 1500, 8, 1);
 	wander_within("put a 1\nnew --members=5\nput b 1\nwait 30\nput b 2\n", 1500, 9, 1);
 	collector_stress(0);
 }
 
-static void a_step_is_reached_after_its_checkpoints_were_dropped(void **state)
+static void a_step_is_reached_after_its_checkpoints_were_dropped(void **)
 {
 	struct player *p = free_play();
 
-	(void)state;
 	player_limit_memory(p, 1);
 	type(p, "wait 10m");
 	type(p, "put a early");
@@ -295,13 +291,12 @@ static void a_step_is_reached_after_its_checkpoints_were_dropped(void **state)
 }
 
 /* The log and the store have dropped the values, so only checkpoints hold them. */
-static void large_values_count_against_the_budget(void **state)
+static void large_values_count_against_the_budget(void **)
 {
 	enum { PUTS = 8000, COMPACT_EVERY = 100 };
 	struct player *p = free_play();
 	char compact[32];
 
-	(void)state;
 	player_limit_memory(p, 4 << 20);
 	type(p, "new --snapshot-count=20 --snapshot-catchup-entries=10");
 	for (int i = 1; i <= PUTS; i++) {
@@ -314,13 +309,12 @@ static void large_values_count_against_the_budget(void **state)
 	player_free(p);
 }
 
-static void slow_memory_is_given_back(void **state)
+static void slow_memory_is_given_back(void **)
 {
 	struct player *p = free_play();
 	struct prng r = {test_seed(2)};
 	size_t most = 0;
 
-	(void)state;
 	for (int i = 0; i < 400; i++)
 		type(p, "put a 1");
 	player_back(p);
@@ -340,17 +334,15 @@ static void slow_memory_is_given_back(void **state)
 	player_free(p);
 }
 
-static void slow_random_moves_through_a_new_world(void **state)
+static void slow_random_moves_through_a_new_world(void **)
 {
-	(void)state;
 	wander(
 	    "put a 1\nput a 2\nnew --members=5\nput b 1\nwait 30\nput b 2\nnew\nget b\nput c 1\n",
 	    600, 5);
 }
 
-static void slow_a_long_wait_has_checkpoints_inside(void **state)
+static void slow_a_long_wait_has_checkpoints_inside(void **)
 {
-	(void)state;
 	wander("put a 1\nwait 300\nput a 2\n", 150, 6);
 }
 
@@ -387,18 +379,16 @@ static void wander_in_steps(const char *script, size_t lines, int moves, uint64_
 	buf_free(&text);
 }
 
-static void slow_random_moves_through_faults(void **state)
+static void slow_random_moves_through_faults(void **)
 {
-	(void)state;
 	wander_in_steps(faults, 1, 200, 13);
 }
 
 /* What `etcdscope sim` would run, as scripts. */
-static void slow_random_moves_through_random_scripts(void **state)
+static void slow_random_moves_through_random_scripts(void **)
 {
 	const struct seed_options options = {.events = 200, .classes = CLASSES_ALL};
 
-	(void)state;
 	for (uint64_t i = 1; i <= 20; i++) {
 		struct buf text = {0};
 		struct seed s;
@@ -412,11 +402,10 @@ static void slow_random_moves_through_random_scripts(void **state)
 	}
 }
 
-static void steps_are_counted_as_the_design_says(void **state)
+static void steps_are_counted_as_the_design_says(void **)
 {
 	struct player *p = load(lesson);
 
-	(void)state;
 	assert_int_equal(player_steps(p), 8);
 	assert_int_equal(player_step_number(p), 0);
 	assert_string_equal(player_next_question(p), "first");
@@ -448,12 +437,11 @@ static void steps_are_counted_as_the_design_says(void **state)
 	player_free(p);
 }
 
-static void goto_finds_steps_and_events(void **state)
+static void goto_finds_steps_and_events(void **)
 {
 	struct player *p = load(lesson);
 	uint64_t before = hash_now(p);
 
-	(void)state;
 	assert_true(player_goto(p, 1, 3));
 	assert_int_equal(player_step_number(p), 1);
 	uint64_t third = hash_now(p);
@@ -469,11 +457,10 @@ static void goto_finds_steps_and_events(void **state)
 	player_free(p);
 }
 
-static void in_free_play_each_command_is_a_step(void **state)
+static void in_free_play_each_command_is_a_step(void **)
 {
 	struct player *p = free_play();
 
-	(void)state;
 	assert_int_equal(player_steps(p), 0);
 	type(p, "put a 1");
 	uint64_t one = hash_now(p);
@@ -489,12 +476,11 @@ static void in_free_play_each_command_is_a_step(void **state)
 	player_free(p);
 }
 
-static void at_the_end_of_free_play_time_goes_on(void **state)
+static void at_the_end_of_free_play_time_goes_on(void **)
 {
 	struct player *p = free_play();
 	int64_t now = player_world(p)->now_ms;
 
-	(void)state;
 	assert_true(player_step(p));
 	assert_true(player_world(p)->now_ms > now);
 	assert_true(player_back(p));
@@ -502,11 +488,10 @@ static void at_the_end_of_free_play_time_goes_on(void **state)
 	player_free(p);
 }
 
-static void typing_in_the_past_begins_a_branch(void **state)
+static void typing_in_the_past_begins_a_branch(void **)
 {
 	struct player *p = free_play();
 
-	(void)state;
 	type(p, "put a 1");
 	type(p, "put a 2");
 	uint64_t future = hash_now(p);
@@ -531,11 +516,10 @@ static void typing_in_the_past_begins_a_branch(void **state)
 }
 
 /* What if a member had died in the middle of a put? */
-static void typing_inside_a_command_keeps_what_happened_so_far(void **state)
+static void typing_inside_a_command_keeps_what_happened_so_far(void **)
 {
 	struct player *p = load("put a 1\nput a 2\n");
 
-	(void)state;
 	player_step(p);
 	for (int i = 0; i < 4; i++)
 		player_step_event(p);
@@ -549,12 +533,11 @@ static void typing_inside_a_command_keeps_what_happened_so_far(void **state)
 	player_free(p);
 }
 
-static void what_is_no_command_changes_nothing(void **state)
+static void what_is_no_command_changes_nothing(void **)
 {
 	struct player *p = free_play();
 	struct buf err = {0};
 
-	(void)state;
 	type(p, "put a 1");
 	uint64_t before = hash_now(p);
 	assert_int_equal(player_type(p, BYTES("pit a b"), &err), SHELL_MALFORMED);
@@ -610,7 +593,7 @@ static const char story[] = "put /a 0\n"
 			    "#? two?\n#= two.\nput /a 2\n"
 			    "#? three?\nget /a\n";
 
-static void lines_that_change_nothing_are_no_inputs(void **state)
+static void lines_that_change_nothing_are_no_inputs(void **)
 {
 	static const char *const lines[] = {
 	    "show counters", "trace",	      "why",	  "help",	"help put",
@@ -619,7 +602,6 @@ static void lines_that_change_nothing_are_no_inputs(void **state)
 	struct player *p = load(story);
 	struct buf before = {0}, after = {0};
 
-	(void)state;
 	player_step(p);
 	player_write(p, &before, false);
 	/* Once between two commands, once in the middle of one. */
@@ -650,12 +632,11 @@ static void lines_that_change_nothing_are_no_inputs(void **state)
 	player_free(p);
 }
 
-static void why_explains_what_was_refused(void **state)
+static void why_explains_what_was_refused(void **)
 {
 	struct player *p = load(story);
 	struct buf out = {0}, err = {0};
 
-	(void)state;
 	for (int round = 0; round < 2; round++) {
 		line(p, "put /a --leese=1", "Error: unknown flag: --leese\n");
 		buf_clear(&out);
@@ -671,12 +652,11 @@ static void why_explains_what_was_refused(void **state)
 	player_free(p);
 }
 
-static void an_earlier_read_does_not_displace_an_error(void **state)
+static void an_earlier_read_does_not_displace_an_error(void **)
 {
 	static const char *const reads[] = {"del /none", "get /none", "get /none --endpoints=S2"};
 	struct buf out = {0}, err = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof reads / sizeof *reads; i++) {
 		struct player *p = free_play();
 
@@ -693,12 +673,11 @@ static void an_earlier_read_does_not_displace_an_error(void **state)
 	buf_free(&err);
 }
 
-static void a_mistake_in_the_middle_of_a_command_begins_no_branch(void **state)
+static void a_mistake_in_the_middle_of_a_command_begins_no_branch(void **)
 {
 	struct player *p = load(story);
 	struct buf out = {0}, err = {0};
 
-	(void)state;
 	player_step(p);
 	player_step_event(p);
 	player_step_event(p);
@@ -712,12 +691,11 @@ static void a_mistake_in_the_middle_of_a_command_begins_no_branch(void **state)
 	player_free(p);
 }
 
-static void what_is_typed_at_the_front_is_inserted(void **state)
+static void what_is_typed_at_the_front_is_inserted(void **)
 {
 	struct player *p = load(story);
 	struct buf text = {0};
 
-	(void)state;
 	player_set_title(p, "Demo");
 	line(p, "put /b start", "OK\n");
 	assert_int_equal(player_step_number(p), 0);
@@ -758,14 +736,13 @@ static void what_is_typed_at_the_front_is_inserted(void **state)
 	player_free(p);
 }
 
-static void slow_random_moves_where_something_was_inserted(void **state)
+static void slow_random_moves_where_something_was_inserted(void **)
 {
 	struct player *p = load(lesson);
 	struct seen_list list = {0};
 	struct prng r = {test_seed(11)};
 	int typed = 0;
 
-	(void)state;
 	while (player_at(p).input < player_end(p).input) {
 		player_step_command(p);
 		if (++typed % 3 == 0)
@@ -779,11 +756,10 @@ static void slow_random_moves_where_something_was_inserted(void **state)
 	player_free(p);
 }
 
-static void what_is_typed_in_the_past_is_a_what_if(void **state)
+static void what_is_typed_in_the_past_is_a_what_if(void **)
 {
 	struct player *p = load(story);
 
-	(void)state;
 	player_set_title(p, "Demo");
 	player_step(p);
 	player_step(p);
@@ -814,12 +790,11 @@ static void what_is_typed_in_the_past_is_a_what_if(void **state)
 	player_free(p);
 }
 
-static void saving_does_not_count_as_having_run(void **state)
+static void saving_does_not_count_as_having_run(void **)
 {
 	struct player *p = load(story);
 	struct buf text = {0}, again = {0};
 
-	(void)state;
 	player_step(p);
 	uint64_t one = hash_now(p);
 	player_write_all(p, &text);
@@ -837,12 +812,11 @@ static void saving_does_not_count_as_having_run(void **state)
 	player_free(p);
 }
 
-static void new_leaves_the_script_for_free_play(void **state)
+static void new_leaves_the_script_for_free_play(void **)
 {
 	struct player *p = load(story);
 	struct buf text = {0};
 
-	(void)state;
 	player_set_title(p, "Demo");
 	player_step(p);
 	line(p, "new --members=5", "");
@@ -869,7 +843,7 @@ static void new_leaves_the_script_for_free_play(void **state)
 	player_free(p);
 }
 
-static void mistakes_are_told_when_a_script_is_opened(void **state)
+static void mistakes_are_told_when_a_script_is_opened(void **)
 {
 	static const struct {
 		const char *script, *want;
@@ -883,7 +857,6 @@ static void mistakes_are_told_when_a_script_is_opened(void **state)
 	struct player *p = load(story);
 	struct config cfg;
 
-	(void)state;
 	config_init(&cfg);
 	player_step(p);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -914,11 +887,10 @@ static void command_line(struct player *p, const char *line, enum shell_result w
 	buf_free(&e);
 }
 
-static void the_commands_that_move(void **state)
+static void the_commands_that_move(void **)
 {
 	struct player *p = load("put a 1\nput a 2\nput a 3\nput a 4\n");
 
-	(void)state;
 	command_line(p, "continue 3", SHELL_MALFORMED, "",
 		     "invalid arguments: expected `continue`");
 	assert_int_equal(player_step_number(p), 0);
@@ -951,12 +923,11 @@ static void the_commands_that_move(void **state)
 }
 
 /* The script that a session leaves behind makes the same world. */
-static void what_is_written_runs_to_the_same_state(void **state)
+static void what_is_written_runs_to_the_same_state(void **)
 {
 	struct player *p = load(lesson), *q;
 	struct buf text = {0}, again = {0};
 
-	(void)state;
 	player_seek(p, player_end(p));
 	type(p, "txn\nmod(\"/registry/pods/a\") = \"2\"\n\nput /registry/pods/a 9\n\n\nend");
 	player_write(p, &text, true);
@@ -973,11 +944,10 @@ static void what_is_written_runs_to_the_same_state(void **state)
 
 static volatile sig_atomic_t flag;
 
-static void an_interrupt_comes_again_at_the_same_place(void **state)
+static void an_interrupt_comes_again_at_the_same_place(void **)
 {
 	struct player *p = free_play();
 
-	(void)state;
 	player_interrupt_on(p, &flag);
 	type(p, "put a 1");
 	flag = 1;
@@ -1035,7 +1005,7 @@ static bool interrupted_and_written(const char *command, uint64_t events)
 	return was;
 }
 
-static void what_was_interrupted_is_written_as_it_was(void **state)
+static void what_was_interrupted_is_written_as_it_was(void **)
 {
 	static const char *const commands[] = {"wait 1000000",
 					       "wait leader",
@@ -1047,7 +1017,6 @@ static void what_was_interrupted_is_written_as_it_was(void **state)
 					       "lease grant 10",
 					       "step until commit"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 		size_t n = 0;
 		for (uint64_t events = 1; events < 60; events += 1 + events / 3)
@@ -1065,9 +1034,8 @@ static const char lesson_that_goes_back[] = "put a 1\n"
 					    "#? five\nback command 2\nback command\nget a\n";
 
 /* What `run` prints for the same lines, after `set history on`. */
-static void back_in_a_script_goes_back(void **state)
+static void back_in_a_script_goes_back(void **)
 {
-	(void)state;
 	struct player *p = load(lesson_that_goes_back);
 
 	assert_true(player_step(p) && player_step(p));
@@ -1081,9 +1049,8 @@ static void back_in_a_script_goes_back(void **state)
 	player_free(p);
 }
 
-static void back_in_a_script_says_what_it_takes(void **state)
+static void back_in_a_script_says_what_it_takes(void **)
 {
-	(void)state;
 	struct player *p = load("#? one\nput a 1\nback event\nback 9\ngoto 7\nbranch x\n");
 	static const char *const want[] = {
 	    "expected back [step|command] [N]",
@@ -1103,20 +1070,18 @@ static void back_in_a_script_says_what_it_takes(void **state)
 	player_free(p);
 }
 
-static void slow_random_moves_where_a_script_goes_back(void **state)
+static void slow_random_moves_where_a_script_goes_back(void **)
 {
-	(void)state;
 	wander(lesson_that_goes_back, 400, 11);
 	wander_within(lesson_that_goes_back, 200, 12, 1 << 16);
 }
 
 /* Long after the trace has forgotten them, and the same on the way back. */
-static void what_entries_made_is_remembered(void **state)
+static void what_entries_made_is_remembered(void **)
 {
 	struct player *p = free_play();
 	enum { PUTS = 3000 };
 
-	(void)state;
 	for (int i = 0; i < PUTS; i++)
 		type(p, i % 3 ? "put /a 1" : "del /none");
 	const struct made *m = recent_entry(player_recent(p), 3);

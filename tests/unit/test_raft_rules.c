@@ -95,13 +95,12 @@ static void lead(struct one *o)
 }
 
 /* Raft paper, figure 2: "if votedFor is null or candidateId, grant vote". */
-static void a_candidate_that_asks_again_gets_its_vote_again(void **state)
+static void a_candidate_that_asks_again_gets_its_vote_again(void **)
 {
 	struct message ask = {
 	    .type = MSG_VOTE, .from = 2, .to = 1, .term = 2, .index = 3, .log_term = 1};
 	struct one o;
 
-	(void)state;
 	begin(&o, 3, 3, 3, false);
 	for (int i = 0; i < 2; i++) {
 		struct message m = answer_to(&o, ask);
@@ -115,14 +114,13 @@ static void a_candidate_that_asks_again_gets_its_vote_again(void **state)
 }
 
 /* Raft paper, section 5.4.1: the later last term wins; with equal terms, the longer log wins. */
-static void a_vote_compares_last_terms_before_log_lengths(void **state)
+static void a_vote_compares_last_terms_before_log_lengths(void **)
 {
 	static const struct {
 		uint64_t log_term, index;
 		bool reject;
 	} candidates[] = {{2, 2, false}, {1, 2, true}, {1, 3, false}, {1, 4, false}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {
 		struct message ask = {.type = MSG_VOTE, .from = 2, .to = 1, .term = 3};
 		struct one o;
@@ -136,7 +134,7 @@ static void a_vote_compares_last_terms_before_log_lengths(void **state)
 }
 
 /* Not answering could stall a group in which some members ask for pre-votes and some do not. */
-static void a_pre_vote_of_an_old_term_is_refused_in_the_own_term(void **state)
+static void a_pre_vote_of_an_old_term_is_refused_in_the_own_term(void **)
 {
 	struct message old = {
 	    .type = MSG_PRE_VOTE, .from = 2, .to = 1, .term = 2, .index = 3, .log_term = 1};
@@ -144,7 +142,6 @@ static void a_pre_vote_of_an_old_term_is_refused_in_the_own_term(void **state)
 	struct one o;
 	size_t n;
 
-	(void)state;
 	begin(&o, 3, 3, 3, true);
 	raft_step(o.raft, &(struct message){.type = MSG_HEARTBEAT, .from = 3, .to = 1, .term = 5});
 	work(&o, list, &n);
@@ -174,11 +171,10 @@ static struct message send_snapshot(struct one *o, uint64_t index, uint8_t nvote
 					     .snapshot = snapshot_of(o, index, nvoters)});
 }
 
-static void a_snapshot_within_the_log_only_moves_the_commit_index(void **state)
+static void a_snapshot_within_the_log_only_moves_the_commit_index(void **)
 {
 	struct one o;
 
-	(void)state;
 	begin(&o, 3, 5, 2, false);
 	struct message m = send_snapshot(&o, 3, 3);
 	assert_int_equal(m.type, MSG_APP_RESP);
@@ -189,11 +185,10 @@ static void a_snapshot_within_the_log_only_moves_the_commit_index(void **state)
 	end(&o);
 }
 
-static void a_snapshot_without_the_member_is_not_taken(void **state)
+static void a_snapshot_without_the_member_is_not_taken(void **)
 {
 	struct one o;
 
-	(void)state;
 	begin(&o, 3, 2, 2, false);
 	struct message m = send_snapshot(&o, 9, 2); /* of voters 2 and 3 */
 	assert_int_equal(m.index, 2);
@@ -204,13 +199,12 @@ static void a_snapshot_without_the_member_is_not_taken(void **state)
 }
 
 /* Raft's log begins behind a snapshot that the leader has taken; 2's acknowledgement is older. */
-static void an_answer_from_before_the_log_does_not_end_a_snapshot(void **state)
+static void an_answer_from_before_the_log_does_not_end_a_snapshot(void **)
 {
 	struct message list[16];
 	struct one o;
 	size_t n;
 
-	(void)state;
 	begin(&o, 3, 9, 9, false);
 	storage_compact(&o.storage, 8);
 	o.storage.to_send = *snapshot_of(&o, 8, 3);
@@ -243,14 +237,13 @@ static void an_answer_from_before_the_log_does_not_end_a_snapshot(void **state)
 }
 
 /* Of two members one acknowledges nothing; when it is removed the other is a majority. */
-static void removing_a_member_may_commit_without_another_answer(void **state)
+static void removing_a_member_may_commit_without_another_answer(void **)
 {
 	struct conf_change remove = {.changes = {{CONF_CHANGE_REMOVE_NODE, 2}}, .nchanges = 1};
 	struct message list[16];
 	struct one o;
 	size_t n;
 
-	(void)state;
 	begin(&o, 2, 3, 3, false);
 	lead(&o);
 	raft_propose(o.raft, &(struct entry){.has_data = true});

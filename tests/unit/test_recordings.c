@@ -342,35 +342,30 @@ static void check_sessions(void (*generate)(struct prng *, struct buf *))
 	assert_int_equal(failed, 0);
 }
 
-static void random_sessions_replay(void **state)
+static void random_sessions_replay(void **)
 {
-	(void)state;
 	check_sessions(random_command);
 }
 
-static void sessions_with_quotas_and_restores_replay(void **state)
+static void sessions_with_quotas_and_restores_replay(void **)
 {
-	(void)state;
 	check_sessions(random_recovery_commands);
 }
 
-static void slow_sessions_with_commands_of_any_kind_replay(void **state)
+static void slow_sessions_with_commands_of_any_kind_replay(void **)
 {
-	(void)state;
 	check_sessions(random_commands_of_any_kind);
 }
 
 /* The trace no longer holds the record in which S1 stepped down before it was killed. */
-static void roles_are_drawn_the_same_without_older_records(void **state)
+static void roles_are_drawn_the_same_without_older_records(void **)
 {
-	(void)state;
 	assert_true(holds_for(23079, random_command));
 }
 
 /* The timeline has a word for no member, and no line for the clients.  The sanitizers check this. */
-static void a_word_without_a_line_is_left_out(void **state)
+static void a_word_without_a_line_is_left_out(void **)
 {
-	(void)state;
 	assert_true(holds_for(2000192, random_command));
 }
 
@@ -455,30 +450,26 @@ static void check_examples(struct situation where, bool inside)
 	assert_int_equal(failed, 0);
 }
 
-static void examples_replay_inside_a_command(void **state)
+static void examples_replay_inside_a_command(void **)
 {
-	(void)state;
 	check_examples((struct situation){0}, true);
 }
 
-static void examples_replay_inside_a_command_of_an_exercise(void **state)
+static void examples_replay_inside_a_command_of_an_exercise(void **)
 {
-	(void)state;
 	check_examples(situation_in("25-lost-update.scope", false), true);
 }
 
-static void examples_replay_inside_a_line_of_a_program(void **state)
+static void examples_replay_inside_a_line_of_a_program(void **)
 {
-	(void)state;
 	check_examples(situation_in("04-counter.scope", false), true);
 }
 
-static void slow_examples_replay_in_each_kind_of_exercise(void **state)
+static void slow_examples_replay_in_each_kind_of_exercise(void **)
 {
 	static const char *const kinds[] = {"01-revisions.scope", "17-lost-write.scope",
 					    "22-replace-leader.scope", "04-counter.scope"};
 
-	(void)state;
 	check_examples((struct situation){0}, false);
 	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
 		check_examples(situation_in(kinds[i], false), true);
@@ -505,20 +496,18 @@ static bool opens_run(struct situation where, const char *whatif)
 	return has_opened;
 }
 
-static void a_run_opens_only_if_the_exercise_allows_its_lines(void **state)
+static void a_run_opens_only_if_the_exercise_allows_its_lines(void **)
 {
-	(void)state;
 	assert_false(opens_run(situation_in("25-lost-update.scope", true), "whatif --open=1,1"));
 	assert_true(
 	    opens_run(situation_in("25-lost-update.scope", true), "whatif --open=1,1 get /n"));
 	assert_false(opens_run(situation_in("04-counter.scope", true), "whatif --open=1,1 get /n"));
 }
 
-static void slow_runs_replay_in_every_solved_exercise(void **state)
+static void slow_runs_replay_in_every_solved_exercise(void **)
 {
 	size_t opened = 0;
 
-	(void)state;
 	for (size_t i = 0; i < builtin_nsolutions; i++)
 		opened +=
 		    opens_run((struct situation){&builtin_solutions[i], true}, "whatif --open=1,1");

@@ -23,11 +23,10 @@ static struct session *open_lesson(struct bytes json)
 }
 
 /* Release 50bf0d9f wrote the file after a successful `submit` in the exercise counter. */
-static void a_submitted_program_is_still_solved(void **state)
+static void a_submitted_program_is_still_solved(void **)
 {
 	struct buf json = {0};
 
-	(void)state;
 	assert_int_equal(text_read_file(&json, "tests/golden/released/50bf0d9f/submitted.json"), 0);
 	struct session *s = open_lesson(buf_bytes(&json));
 
@@ -48,11 +47,10 @@ static void assert_typed_values(struct session *s)
 }
 
 /* Both branches of what release 744d4d2b stored have words and filters that are now rejected. */
-static void rejected_lines_are_migrated_once(void **state)
+static void rejected_lines_are_migrated_once(void **)
 {
 	struct buf file = {0}, again = {0};
 
-	(void)state;
 	assert_int_equal(
 	    text_read_file(&file, "tests/golden/released/744d4d2b/words/page-storage.json"), 0);
 	cJSON *storage = cJSON_Parse(file.p);
@@ -99,11 +97,10 @@ static void doubtful_keys_are_quoted(void **)
 	buf_free(&err);
 }
 
-static void text_for_a_real_cluster_is_not_migrated(void **state)
+static void text_for_a_real_cluster_is_not_migrated(void **)
 {
 	struct buf text = {0};
 
-	(void)state;
 	buf_puts(&text, "del /a >log\n# recorded by etcdscope 1.0.20\n");
 	command_set_mode(IN_CONNECT);
 	assert_false(migrate_file(&text));

@@ -15,9 +15,8 @@
 
 static volatile sig_atomic_t ending_signal;
 
-static void raise_ending_signal(int number)
+static void raise_ending_signal(int)
 {
-	(void)number;
 	raise(ending_signal);
 }
 
@@ -34,11 +33,10 @@ static void replace_until_signal(const char *path, int number)
 	_exit(0);
 }
 
-static void a_signal_leaves_no_temporary_file(void **state)
+static void a_signal_leaves_no_temporary_file(void **)
 {
 	static const int signals[] = {SIGHUP, SIGINT, SIGTERM};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof signals / sizeof *signals; i++) {
 		struct buf directory = {0}, path = {0};
 		int status;

@@ -18,9 +18,8 @@ static bool writes(enum request_kind kind)
 	return request_is_write(&(struct request){.kind = kind});
 }
 
-static void what_takes_an_index(void **state)
+static void what_takes_an_index(void **)
 {
-	(void)state;
 	assert_true(writes(REQ_PUT));
 	assert_true(writes(REQ_DELETE_RANGE));
 	assert_true(writes(REQ_COMPACTION));
@@ -37,11 +36,10 @@ static void what_takes_an_index(void **state)
 	assert_false(writes(REQ_MEMBER_LIST));
 }
 
-static void a_txn_of_gets_alone_is_a_read(void **state)
+static void a_txn_of_gets_alone_is_a_read(void **)
 {
 	struct request r = {.kind = REQ_TXN};
 
-	(void)state;
 	assert_false(request_is_write(&r)); /* empty */
 	r.txn.success = &a_get;
 	r.txn.nsuccess = 1;
@@ -52,7 +50,7 @@ static void a_txn_of_gets_alone_is_a_read(void **state)
 }
 
 /* Limits are measured against what the encoding takes, without making it. */
-static void the_size_is_that_of_the_encoding(void **state)
+static void the_size_is_that_of_the_encoding(void **)
 {
 	const struct compare compares[] = {
 	    {.target = COMPARE_MOD, .range = {.key = {"k", 1}}, .number = 300},
@@ -83,7 +81,6 @@ static void the_size_is_that_of_the_encoding(void **state)
 		     .nfailure = 1}},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
 		struct buf b = {0};
 		request_encode(&b, &requests[i], UINT64_MAX, 0);
@@ -93,11 +90,10 @@ static void the_size_is_that_of_the_encoding(void **state)
 }
 
 /* The largest value that a real etcd took for a key of one byte. */
-static void the_largest_put_is_etcds(void **state)
+static void the_largest_put_is_etcds(void **)
 {
 	struct request r = a_put;
 
-	(void)state;
 	r.put.value = (struct bytes){NULL, 1572839};
 	assert_true(request_size(&r) <= LIMIT);
 	r.put.value.n++;
@@ -106,14 +102,13 @@ static void the_largest_put_is_etcds(void **state)
 
 /* Counted by hand: header 2+1+11; field 6 and length 2; a compare 2 + (3 key, 2 mod_revision
  * target, 2 its number); a success 2 + (2 + put 3). */
-static void a_txn_is_as_long_as_its_parts(void **state)
+static void a_txn_is_as_long_as_its_parts(void **)
 {
 	const struct compare c = {.target = COMPARE_MOD, .range = {.key = {"k", 1}}, .number = 0};
 	struct request r = {
 	    .kind = REQ_TXN,
 	    .txn = {.compares = &c, .ncompares = 1, .success = &a_put, .nsuccess = 1}};
 
-	(void)state;
 	assert_int_equal(request_size(&r), 14 + 2 + 2 + (3 + 2 + 2) + 2 + (2 + 3));
 }
 

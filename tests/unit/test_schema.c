@@ -39,13 +39,12 @@ static void encode(struct world_of_bytes *w, const struct schema *s, const void 
 
 /* ---- known bytes ---- */
 
-static void a_row_is_etcds(void **state)
+static void a_row_is_etcds(void **)
 {
 	static const char put[] = "\x0a\x01\x61\x10\x02\x18\x02\x20\x01\x2a\x02hi";
 	struct world_of_bytes w = begin();
 	const struct row *r;
 
-	(void)state;
 	assert_true(schema_decode(&schema_row, BYTES(put), &r, w.heap, &w.why));
 	assert_true(bytes_is(row_key(r), "a") && bytes_is(row_value(r), "hi"));
 	assert_true(row_create(r) == 2 && r->main == 2 && r->version == 1 && !row_is_tombstone(r));
@@ -57,14 +56,13 @@ static void a_row_is_etcds(void **state)
 }
 
 /* The entry of a put of a real log: field 4 is the put, 100 the header. */
-static void an_entry_is_etcds(void **state)
+static void an_entry_is_etcds(void **)
 {
 	static const char entry[] = "\x22\x07\x0a\x01\x61\x12\x02hi\xa2\x06\x03\x08\x81\x22";
 	struct world_of_bytes w = begin();
 	struct entry_header header;
 	struct request r;
 
-	(void)state;
 	assert_true(request_decode(BYTES(entry), &r, &header, w.heap, &w.why));
 	assert_int_equal(r.kind, REQ_PUT);
 	assert_true(bytes_is(r.put.key, "a") && bytes_is(r.put.value, "hi"));
@@ -75,13 +73,12 @@ static void an_entry_is_etcds(void **state)
 }
 
 /* A user of a real database, whose options are empty and there. */
-static void a_user_is_etcds(void **state)
+static void a_user_is_etcds(void **)
 {
 	static const char row[] = "\x0a\x01u\x12\x04hash\x1a\x01r\x1a\x02r2\x22\x00";
 	struct world_of_bytes w = begin();
 	struct auth_user u = {0};
 
-	(void)state;
 	assert_true(schema_decode(&schema_user, BYTES(row), &u, w.heap, &w.why));
 	assert_true(bytes_is(u.name, "u") && u.nroles == 2 && bytes_is(u.roles[1], "r2"));
 	assert_false(u.no_password);
@@ -102,13 +99,12 @@ static void refused(const struct schema *s, struct bytes in, const char *why)
 	end(&w);
 }
 
-static void grpc_reports_only_a_truncated_message_as_eof(void **state)
+static void grpc_reports_only_a_truncated_message_as_eof(void **)
 {
 	const struct schema *txn = schema_request(REQ_TXN);
 	struct world_of_bytes w = begin();
 	struct request r;
 
-	(void)state;
 	assert_false(rpc_decode(txn, BYTES("\x12\x03\x12\x01\x18"), &r, w.heap, &w.why));
 	assert_contains(buf_str(&w.why), "unexpected EOF");
 	buf_clear(&w.why);
@@ -117,11 +113,10 @@ static void grpc_reports_only_a_truncated_message_as_eof(void **state)
 	end(&w);
 }
 
-static void what_is_damaged_is_refused(void **state)
+static void what_is_damaged_is_refused(void **)
 {
 	const struct schema *put = schema_request(REQ_PUT), *txn = schema_request(REQ_TXN);
 
-	(void)state;
 	refused(put, BYTES("\x0a\x05\x61"), "PutRequest.key: it ends too early");
 	refused(put, BYTES("\x18"), "PutRequest.lease: it ends too early");
 	refused(put, BYTES("\x08\x01"), "PutRequest.key: a number where a length belongs");
@@ -134,11 +129,10 @@ static void what_is_damaged_is_refused(void **state)
 		"MemberAddRequest.peerURLs: a text with a zero byte");
 }
 
-static void messages_lie_only_so_deep_inside_each_other(void **state)
+static void messages_lie_only_so_deep_inside_each_other(void **)
 {
 	struct buf in = {0}, outer = {0};
 
-	(void)state;
 	for (int i = 0; i < 200; i++) { /* a transaction whose only operation is a transaction */
 		for (int k = 0; k < 2; k++) {
 			size_t n = in.n;
@@ -160,12 +154,11 @@ static void messages_lie_only_so_deep_inside_each_other(void **state)
 }
 
 /* A newer etcd's: numbers, bytes, and what has eight or four of them. */
-static void what_no_row_has_is_passed_over(void **state)
+static void what_no_row_has_is_passed_over(void **)
 {
 	struct world_of_bytes w = begin();
 	struct request r = {0};
 
-	(void)state;
 	assert_true(schema_decode(schema_request(REQ_PUT),
 				  BYTES("\x38\x05\x0a\x01k\x42\x02zz\x49"
 					"12345678"
@@ -178,12 +171,11 @@ static void what_no_row_has_is_passed_over(void **state)
 }
 
 /* Its operand may come first. */
-static void a_comparison_takes_the_operand_of_its_target(void **state)
+static void a_comparison_takes_the_operand_of_its_target(void **)
 {
 	struct world_of_bytes w = begin();
 	struct request r = {0};
 
-	(void)state;
 	assert_true(schema_decode(schema_request(REQ_TXN),
 				  BYTES("\x0a\x06\x30\x09\x20\x05\x10\x02"), &r, w.heap, &w.why));
 	assert_int_equal(r.txn.ncompares, 1);
@@ -213,14 +205,13 @@ static const struct schema watch_create =
     SCHEMA("WatchCreateRequest", watch_create_fields, struct watch_create);
 
 /* Go's clients pack the numbers of a list into one field, others do not. */
-static void numbers_of_a_list_come_packed_or_one_by_one(void **state)
+static void numbers_of_a_list_come_packed_or_one_by_one(void **)
 {
 	static const char packed[] = "\x0a\x01k\x18\x05\x2a\x03\x01\x00\x01";
 	static const char single[] = "\x0a\x01k\x18\x05\x28\x01\x28\x00\x28\x01";
 	struct world_of_bytes w = begin();
 	struct watch_create c = {0};
 
-	(void)state;
 	assert_true(schema_decode(&watch_create, BYTES(packed), &c, w.heap, &w.why));
 	assert_int_equal(c.nfilters, 3);
 	assert_int_equal(c.filters[0], NO_DELETE);
@@ -348,12 +339,11 @@ static void goes_round(struct chance *c, const struct schema *s, enum request_ki
 	buf_free(&first);
 }
 
-static void every_message_goes_round(void **state)
+static void every_message_goes_round(void **)
 {
 	struct world_of_bytes w = begin();
 	struct chance c = {.prng = {test_seed(1)}, .heap = w.heap};
 
-	(void)state;
 	for (int i = 0; i < 200; i++) {
 		for (enum request_kind k = REQ_RANGE; k < REQ_KIND_COUNT; k++) {
 			goes_round(&c, schema_request(k), k, &w);

@@ -12,12 +12,11 @@
 #include "base/prng.h"
 #include "base/diff.h"
 
-static void nothing_is_written_for_equal_texts(void **state)
+static void nothing_is_written_for_equal_texts(void **)
 {
 	struct buf out = {0};
 	struct diff d;
 
-	(void)state;
 	diff_init(&d, "f", &out);
 	diff_keep(&d, BYTES("a\nb\nc\n"));
 	diff_replace(&d, BYTES("x\ny\n"), BYTES("x\ny\n"));
@@ -26,12 +25,11 @@ static void nothing_is_written_for_equal_texts(void **state)
 	assert_false(d.any);
 }
 
-static void a_hunk_has_three_lines_of_context(void **state)
+static void a_hunk_has_three_lines_of_context(void **)
 {
 	struct buf out = {0};
 	struct diff d;
 
-	(void)state;
 	diff_init(&d, "f", &out);
 	diff_keep(&d, BYTES("1\n2\n3\n4\n5\n"));
 	diff_replace(&d, BYTES("| a\n| b\n| c\n"), BYTES("| a\n| B\n| c\n"));
@@ -44,12 +42,11 @@ static void a_hunk_has_three_lines_of_context(void **state)
 	buf_free(&out);
 }
 
-static void new_lines_and_lost_lines_count(void **state)
+static void new_lines_and_lost_lines_count(void **)
 {
 	struct buf out = {0};
 	struct diff d;
 
-	(void)state;
 	diff_init(&d, "f", &out);
 	diff_replace(&d, BYTES(""), BYTES("| new\n"));
 	diff_keep(&d, BYTES("1\n2\n3\n4\n5\n6\n7\n8\n"));
@@ -79,12 +76,11 @@ static void some_lines(struct prng *r, struct buf *out, uint64_t most)
 }
 
 /* Random texts: what patch makes of the old one is the new one. */
-static void patch_makes_the_new_text_of_the_old(void **state)
+static void patch_makes_the_new_text_of_the_old(void **)
 {
 	char folder[] = "/tmp/diffXXXXXX";
 	struct prng r;
 
-	(void)state;
 	if (system("command -v patch >/dev/null 2>&1") != 0) {
 		print_message("patch is not installed\n");
 		skip();

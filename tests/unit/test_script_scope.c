@@ -29,7 +29,7 @@ static void assert_bytes(struct bytes got, const char *want)
 	free(copy);
 }
 
-static void the_first_characters_say_what_a_line_is(void **state)
+static void the_first_characters_say_what_a_line_is(void **)
 {
 	static const struct {
 		const char *line;
@@ -40,17 +40,15 @@ static void the_first_characters_say_what_a_line_is(void **state)
 		     {"|x", LINE_WRONG},	{"~ 1", LINE_TRACE},	 {"~1", LINE_WRONG},
 		     {"put a b", LINE_COMMAND}, {" # x", LINE_COMMAND}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		assert_int_equal(scope_line_kind(bytes_of(lines[i].line)), lines[i].kind);
 }
 
-static void items_lose_their_marks_and_keep_their_lines(void **state)
+static void items_lose_their_marks_and_keep_their_lines(void **)
 {
 	struct buf err = {0};
 	struct scope s = parsed("# Demo\n\n#? why\n#= so\nput a b\n| OK\n", &err);
 
-	(void)state;
 	assert_string_equal(buf_str(&err), "");
 	assert_int_equal(s.items.n, 5);
 	assert_bytes(s.items.v[0].text, "Demo");
@@ -65,25 +63,23 @@ static void items_lose_their_marks_and_keep_their_lines(void **state)
 	scope_free(&s);
 }
 
-static void without_questions_each_command_is_a_step(void **state)
+static void without_questions_each_command_is_a_step(void **)
 {
 	struct buf err = {0};
 	struct scope s = parsed("put a b\n# x\nget a\nget b", &err);
 
-	(void)state;
 	assert_int_equal(s.steps, 3);
 	assert_false(s.has_questions);
 	assert_bytes(s.items.v[3].text, "get b");
 	scope_free(&s);
 }
 
-static void a_block_runs_to_its_end_and_may_hold_anything_else(void **state)
+static void a_block_runs_to_its_end_and_may_hold_anything_else(void **)
 {
 	struct buf err = {0};
 	struct scope s =
 	    parsed("txn\nmod(\"a\") = \"1\"\n\nput a # b\n\n|\nend\n| SUCCESS\nget a\n", &err);
 
-	(void)state;
 	assert_string_equal(buf_str(&err), "");
 	assert_int_equal(s.items.n, 2);
 	assert_bytes(s.items.v[0].text, "txn\nmod(\"a\") = \"1\"\n\nput a # b\n\n|\nend");
@@ -92,28 +88,26 @@ static void a_block_runs_to_its_end_and_may_hold_anything_else(void **state)
 	scope_free(&s);
 }
 
-static void a_one_line_transaction_has_no_block(void **state)
+static void a_one_line_transaction_has_no_block(void **)
 {
 	struct buf err = {0};
 	struct scope s = parsed("txn if 'mod(\"a\") = \"1\"' then 'put a b'\nget a\n", &err);
 
-	(void)state;
 	assert_int_equal(s.items.n, 2);
 	scope_free(&s);
 }
 
-static void a_lone_backslash_continues_a_line(void **state)
+static void a_lone_backslash_continues_a_line(void **)
 {
 	struct buf err = {0};
 	struct scope s = parsed("put a \\\n  b\n| OK\n", &err);
 
-	(void)state;
 	assert_int_equal(s.items.n, 1);
 	assert_bytes(s.items.v[0].text, "put a \\\n  b");
 	scope_free(&s);
 }
 
-static void mistakes_name_their_line(void **state)
+static void mistakes_name_their_line(void **)
 {
 	static const struct {
 		const char *text, *message;
@@ -133,7 +127,6 @@ static void mistakes_name_their_line(void **state)
 	     1, 8},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf err = {0};
 		struct scope s = parsed(cases[i].text, &err);
@@ -145,7 +138,7 @@ static void mistakes_name_their_line(void **state)
 	}
 }
 
-static void output_is_written_as_the_format_says(void **state)
+static void output_is_written_as_the_format_says(void **)
 {
 	static const struct {
 		struct bytes line;
@@ -161,7 +154,6 @@ static void output_is_written_as_the_format_says(void **state)
 	    {{"\xc3\xbc\xff", 3}, "|\"\xc3\xbc\\xff\"\n"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf out = {0};
 		scope_put_output(&out, cases[i].line);
@@ -182,14 +174,13 @@ static int pipe_with(const char *text)
 	return fd[0];
 }
 
-static void a_reader_hands_out_questions_and_commands(void **state)
+static void a_reader_hands_out_questions_and_commands(void **)
 {
 	struct reader r;
 	struct scope_item it;
 	struct buf err = {0};
 	int fd = pipe_with("# x\n#? why\ntxn\n\nput a b\n\nend\n| SUCCESS\n~ 0.000 S1\n\nget a");
 
-	(void)state;
 	reader_init(&r, "pipe", fd);
 	assert_int_equal(reader_next(&r, &it, &err), 1);
 	assert_int_equal(it.kind, ITEM_QUESTION);
@@ -204,14 +195,13 @@ static void a_reader_hands_out_questions_and_commands(void **state)
 	close(fd);
 }
 
-static void a_reader_finds_the_same_mistakes(void **state)
+static void a_reader_finds_the_same_mistakes(void **)
 {
 	struct reader r;
 	struct scope_item it;
 	struct buf err = {0};
 	int fd = pipe_with("get a\ntxn\nput a b\n");
 
-	(void)state;
 	reader_init(&r, "pipe", fd);
 	assert_int_equal(reader_next(&r, &it, &err), 1);
 	assert_int_equal(reader_next(&r, &it, &err), -1);
@@ -224,7 +214,7 @@ static void a_reader_finds_the_same_mistakes(void **state)
 }
 
 /* Lines and blocks that cross the borders of what one read gives. */
-static void a_reader_puts_together_what_was_read_in_pieces(void **state)
+static void a_reader_puts_together_what_was_read_in_pieces(void **)
 {
 	char name[] = "/tmp/readerXXXXXX";
 	int fd = mkstemp(name);
@@ -232,7 +222,6 @@ static void a_reader_puts_together_what_was_read_in_pieces(void **state)
 	struct scope_item it;
 	struct buf err = {0}, text = {0};
 
-	(void)state;
 	for (int i = 0; i < 30000; i++)
 		buf_printf(&text, i % 3 ? "put key-%d value\n| OK\n" : "txn\n\nput key-%d\n\nend\n",
 			   i);
@@ -267,12 +256,11 @@ static void put_open_lines(struct buf *text, struct prng *random)
 		buf_printf(text, "%s\n", lines[prng_below(random, sizeof lines / sizeof *lines)]);
 }
 
-static void slow_earlier_unclosed_lines_do_not_change_where_a_command_ends(void **state)
+static void slow_earlier_unclosed_lines_do_not_change_where_a_command_ends(void **)
 {
 	enum { SCRIPTS = 1000 };
 	struct prng random = {test_seed(1)};
 
-	(void)state;
 	for (int i = 0; i < SCRIPTS; i++) {
 		struct buf text = {0}, err = {0};
 		put_open_lines(&text, &random);

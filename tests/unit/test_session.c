@@ -70,13 +70,12 @@ static void assert_exec(struct session *s, const char *line, const char *want)
 	buf_free(&out);
 }
 
-static void slow_every_command_takes_help(void **state)
+static void slow_every_command_takes_help(void **)
 {
 	static const char *const tails[] = {"--help", "1 --help", "1 get --help"};
 	static const char *const places[] = {"get /a", "exercise counter; get /n", "demo 8; next"};
 	struct buf out = {0}, line = {0};
 
-	(void)state;
 	for (size_t place = 0; place < sizeof places / sizeof *places; place++)
 		for (size_t i = 0; i < command_count(); i++) {
 			struct session_options o = {0};
@@ -133,12 +132,11 @@ static uint64_t hash_of(struct session *s)
 
 /* --- */
 
-static void lines_give_output_messages_and_questions(void **state)
+static void lines_give_output_messages_and_questions(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	assert_int_equal(exec(s, "pit a", &out), SESSION_ERROR);
 	assert_true(out.n > 0);
@@ -158,11 +156,10 @@ static void lines_give_output_messages_and_questions(void **state)
 	session_free(s);
 }
 
-static void a_good_end_leaves_no_journal(void **state)
+static void a_good_end_leaves_no_journal(void **)
 {
 	struct session *s = begin_quietly(), *other = begin_quietly();
 
-	(void)state;
 	assert_int_equal(journals(), 2); /* one for each running session */
 	assert_exec(s, "put a 1", "OK\n");
 	session_free(s);
@@ -190,12 +187,11 @@ static void die_in_a_wait(void)
 	_exit(0);
 }
 
-static void a_crash_is_brought_back_up_to_the_command_that_never_ended(void **state)
+static void a_crash_is_brought_back_up_to_the_command_that_never_ended(void **)
 {
 	struct buf err = {0}, out = {0};
 	pid_t child = fork();
 
-	(void)state;
 	if (child == 0) {
 		alarm(1);
 		die_in_a_wait();
@@ -224,12 +220,11 @@ static void a_crash_is_brought_back_up_to_the_command_that_never_ended(void **st
 	buf_free(&out);
 }
 
-static void a_session_that_was_abandoned_can_be_restored(void **state)
+static void a_session_that_was_abandoned_can_be_restored(void **)
 {
 	struct buf err = {0};
 	struct session *s = begin_quietly();
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	uint64_t hash = hash_of(s);
 	session_abandon(s);
@@ -242,12 +237,11 @@ static void a_session_that_was_abandoned_can_be_restored(void **state)
 }
 
 /* A key lets time go on in free play: that is a command, too. */
-static void steps_of_time_are_restored(void **state)
+static void steps_of_time_are_restored(void **)
 {
 	struct buf err = {0};
 	struct session *s = begin_quietly();
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	assert_true(player_step(session_player(s)));
 	assert_true(player_step(session_player(s)));
@@ -261,12 +255,11 @@ static void steps_of_time_are_restored(void **state)
 }
 
 /* What was typed into a demo is there again, and the rest of the demo ahead. */
-static void a_demo_with_commands_typed_into_it_is_restored(void **state)
+static void a_demo_with_commands_typed_into_it_is_restored(void **)
 {
 	struct buf err = {0};
 	struct session *s = begin_quietly();
 
-	(void)state;
 	assert_exec(s, "demo 1", "");
 	player_step(session_player(s));
 	player_step(session_player(s));
@@ -286,12 +279,11 @@ static void a_demo_with_commands_typed_into_it_is_restored(void **state)
 	buf_free(&err);
 }
 
-static void a_journal_of_a_running_session_is_left_alone(void **state)
+static void a_journal_of_a_running_session_is_left_alone(void **)
 {
 	struct buf err = {0};
 	struct session *running = begin_quietly(), *s;
 
-	(void)state;
 	assert_exec(running, "put a 1", "OK\n");
 	s = begin(true, &err);
 	assert_non_null(strstr(buf_str(&err), "nothing to restore"));
@@ -300,12 +292,11 @@ static void a_journal_of_a_running_session_is_left_alone(void **state)
 	buf_free(&err);
 }
 
-static void without_a_journal_there_is_one_message(void **state)
+static void without_a_journal_there_is_one_message(void **)
 {
 	struct buf err = {0}, out = {0};
 	char full[200];
 
-	(void)state;
 	setenv("XDG_STATE_HOME", "/proc/nowhere", 1);
 	struct session *s = begin(false, &err);
 	assert_non_null(strstr(buf_str(&err), "cannot be written"));
@@ -339,12 +330,11 @@ static void assert_verifies(const char *file)
 	buf_free(&err);
 }
 
-static void what_is_saved_runs_to_the_same_bytes(void **state)
+static void what_is_saved_runs_to_the_same_bytes(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0}, text = {0};
 
-	(void)state;
 	exec(s, "new --members=5 --seed=7", &out);
 	exec(s, "watch a", &out);
 	exec(s, "put a \"x\\x1b[1m\"", &out);
@@ -362,14 +352,13 @@ static void what_is_saved_runs_to_the_same_bytes(void **state)
 	buf_free(&text);
 }
 
-static void files_of_others_are_not_written_over(void **state)
+static void files_of_others_are_not_written_over(void **)
 {
 	static const char *const commands[] = {"save", "record", "export"};
 	struct session *s = begin_quietly();
 	struct buf out = {0}, text = {0}, err = {0};
 	char line[60];
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	for (size_t i = 0; i < 3; i++) {
 		write_file("plan.scope", "my notes\n");
@@ -394,12 +383,11 @@ static void files_of_others_are_not_written_over(void **state)
 	buf_free(&err);
 }
 
-static void a_recording_is_written_as_it_goes(void **state)
+static void a_recording_is_written_as_it_goes(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf text = {0};
 
-	(void)state;
 	player_set_up(session_player(s), BYTES("set etcd 3.6"), &text); /* which is not counted */
 	assert_exec(s, "put a 1", "OK\n");
 	assert_null(session_recording(s));
@@ -429,13 +417,12 @@ static void a_recording_is_written_as_it_goes(void **state)
 	buf_free(&text);
 }
 
-static void a_script_can_be_sourced_and_loaded(void **state)
+static void a_script_can_be_sourced_and_loaded(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0}, err = {0};
 	FILE *f = fopen("s.scope", "w");
 
-	(void)state;
 	fputs("# Demo 9: Title - one, two\n#? why\nput a 1\n| OK\nput b 2\n", f);
 	fclose(f);
 	assert_exec(s, "source s.scope", "OK\nOK\n");
@@ -469,12 +456,11 @@ static void heard(void (*fn)(struct session *s), struct session *s, struct buf *
 	assert_int_equal(buf_read_file(text, "stderr.txt"), 0);
 }
 
-static void a_recording_that_cannot_be_written_leaves_the_journal(void **state)
+static void a_recording_that_cannot_be_written_leaves_the_journal(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf text = {0}, err = {0};
 
-	(void)state;
 	mkdir("d", 0700);
 	assert_exec(s, "record d/x.scope", "");
 	assert_exec(s, "put a 1", "OK\n");
@@ -494,12 +480,11 @@ static void a_recording_that_cannot_be_written_leaves_the_journal(void **state)
 	buf_free(&err);
 }
 
-static void files_are_found_from_another_folder(void **state)
+static void files_are_found_from_another_folder(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0}, want = {0};
 
-	(void)state;
 	write_file("lesson.scope", "put b 2\n");
 	assert_true(session_load_file(s, "lesson.scope", &err));
 	assert_true(player_step(session_player(s)));
@@ -523,12 +508,11 @@ static void files_are_found_from_another_folder(void **state)
 }
 
 /* What was sourced is in the journal itself, so the file may change or go. */
-static void a_file_that_was_sourced_is_not_needed_again(void **state)
+static void a_file_that_was_sourced_is_not_needed_again(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0};
 
-	(void)state;
 	write_file("x.scope", "put a 1\ntxn\n\nput b 2\n\nend\n");
 	assert_exec(s, "source x.scope", "OK\nSUCCESS\n\nOK\n");
 	assert_exec(s, "put c 3", "OK\n");
@@ -554,12 +538,11 @@ static void without_lines(const char *marks)
 	assert_int_equal(system(command), 0);
 }
 
-static void what_cannot_be_restored_is_said_and_kept(void **state)
+static void what_cannot_be_restored_is_said_and_kept(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0}, out = {0};
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	assert_int_equal(exec(s, "pit a", &out), SESSION_ERROR);
 	assert_int_equal(exec(s, "branch nowhere", &out), SESSION_ERROR); /* refused then, too */
@@ -587,13 +570,12 @@ static void what_cannot_be_restored_is_said_and_kept(void **state)
 	buf_free(&out);
 }
 
-static void a_changed_demo_is_reported_however_it_was_named(void **state)
+static void a_changed_demo_is_reported_however_it_was_named(void **)
 {
 	static const char *const cases[][2] = {{"my.scope", "demo my.scope "},
 					       {"my own.scope", "demo 'my own.scope'"},
 					       {"course", "demo course"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct session *s = begin_quietly();
 		struct buf err = {0};
@@ -610,12 +592,11 @@ static void a_changed_demo_is_reported_however_it_was_named(void **state)
 	}
 }
 
-static void a_script_comes_back_as_it_was(void **state)
+static void a_script_comes_back_as_it_was(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0};
 
-	(void)state;
 	write_file("lesson.scope", "put a 1\nput c 1");
 	assert_true(session_load_file(s, "lesson.scope", &err));
 	assert_true(player_seek(session_player(s), (struct player_position){2, 0}));
@@ -648,7 +629,7 @@ static void a_script_comes_back_as_it_was(void **state)
 }
 
 /* Journals as a power cut leaves them lie beside one that holds two commands. */
-static void an_empty_journal_hides_no_other(void **state)
+static void an_empty_journal_hides_no_other(void **)
 {
 	static const char *const empty[] = {"", "etcdscope jour", "etcdscope journal 1\n= seed 7\n",
 					    "etcdscope journal 1\n> pit a\n!\n", "no journal\n"};
@@ -656,7 +637,6 @@ static void an_empty_journal_hides_no_other(void **state)
 	struct buf err = {0};
 	char name[100];
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	assert_exec(s, "put b 2", "OK\n");
 	session_abandon(s);
@@ -677,13 +657,12 @@ static void an_empty_journal_hides_no_other(void **state)
 	buf_free(&err);
 }
 
-static void sessions_that_broke_off_are_offered(void **state)
+static void sessions_that_broke_off_are_offered(void **)
 {
 	struct session_options o = {.offer = true, .journal = true};
 	struct buf err = {0};
 	struct session *s;
 
-	(void)state;
 	config_init(&o.cfg);
 	write_file(".local/state/etcdscope/journal-old", "etcdscope journal 1\n> put a 1\n.\n");
 	assert_int_equal(system("touch -t 202001010000 .local/state/etcdscope/journal-old"), 0);
@@ -724,12 +703,11 @@ static void sessions_that_broke_off_are_offered(void **state)
 
 static volatile sig_atomic_t flag;
 
-static void an_interrupted_command_is_restored_and_saved(void **state)
+static void an_interrupted_command_is_restored_and_saved(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0}, out = {0};
 
-	(void)state;
 	player_interrupt_on(session_player(s), &flag);
 	assert_exec(s, "put a 1", "OK\n");
 	flag = 1;
@@ -756,12 +734,11 @@ static void an_interrupted_command_is_restored_and_saved(void **state)
 }
 
 /* The rest of a script runs by a key, not by a command. */
-static void an_interrupted_line_of_a_script_is_restored(void **state)
+static void an_interrupted_line_of_a_script_is_restored(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0};
 
-	(void)state;
 	player_interrupt_on(session_player(s), &flag);
 	write_file("long.scope", "#? one\nwait 100000000\n#? two\nput b 2\n");
 	assert_true(session_load_file(s, "long.scope", &err));
@@ -782,12 +759,11 @@ static void an_interrupted_line_of_a_script_is_restored(void **state)
 	buf_free(&err);
 }
 
-static void an_interrupt_shortens_a_recorded_wait(void **state)
+static void an_interrupt_shortens_a_recorded_wait(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf err = {0}, before = {0}, after = {0};
 
-	(void)state;
 	player_interrupt_on(session_player(s), &flag);
 	write_file("wait.scope", "wait 600\n");
 	assert_true(session_load_file(s, "wait.scope", &err));
@@ -829,7 +805,7 @@ static void save_all(struct session *s, const char *directory)
 	type_lines(s, line);
 }
 
-static void slow_interrupted_random_sessions_restore_equal(void **state)
+static void slow_interrupted_random_sessions_restore_equal(void **)
 {
 	enum { SESSIONS = 40, LINES = 10 };
 	static const char *const texts[] = {"put a $K",
@@ -852,7 +828,6 @@ static void slow_interrupted_random_sessions_restore_equal(void **state)
 					    "^put b 1"};
 	struct buf err = {0};
 
-	(void)state;
 	write_file("steps.scope", "put a 1\nput a 2\n#? one\nput b 1\nput b 2\n#? two\nwait 2\n"
 				  "put c 1\n#? three\nput d 1\nput d 2\n");
 	for (uint64_t seed = 1; seed <= SESSIONS; seed++) {
@@ -878,13 +853,12 @@ static void slow_interrupted_random_sessions_restore_equal(void **state)
 	buf_free(&err);
 }
 
-static void a_file_that_was_edited_needs_force(void **state)
+static void a_file_that_was_edited_needs_force(void **)
 {
 	static const char *const commands[] = {"save e.scope", "export e.scope", "record e.scope"};
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	assert_exec(s, "put a 1", "OK\n");
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 		assert_exec(s, "save e.scope --force", "");
@@ -904,12 +878,11 @@ static void a_file_that_was_edited_needs_force(void **state)
 	buf_free(&out);
 }
 
-static void a_recording_warns_of_a_password_at_once(void **state)
+static void a_recording_warns_of_a_password_at_once(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	assert_exec(s, "record users.scope", "");
 	assert_int_equal(exec(s, "user add bo:pw", &out), SESSION_OK);
 	session_free(s);
@@ -917,12 +890,11 @@ static void a_recording_warns_of_a_password_at_once(void **state)
 	buf_free(&out);
 }
 
-static void saving_to_the_recording_is_not_an_edit(void **state)
+static void saving_to_the_recording_is_not_an_edit(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0}, err = {0};
 
-	(void)state;
 	exec(s, "record same.scope", &out);
 	exec(s, "put a 1", &out);
 	exec(s, "save same.scope", &out);
@@ -934,12 +906,11 @@ static void saving_to_the_recording_is_not_an_edit(void **state)
 	buf_free(&err);
 }
 
-static void an_interrupted_export_writes_nothing(void **state)
+static void an_interrupted_export_writes_nothing(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	player_interrupt_on(session_player(s), &flag);
 	session_on_export(s, screen_export, session_player(s));
 	type_lines(s, "put a 1\nput a 2");
@@ -953,12 +924,11 @@ static void an_interrupted_export_writes_nothing(void **state)
 	buf_free(&out);
 }
 
-static void a_deleted_journal_is_reported(void **state)
+static void a_deleted_journal_is_reported(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	assert_int_equal(system("rm .local/state/etcdscope/journal-*"), 0);
 	assert_int_equal(exec(s, "put a 1", &out), SESSION_OK);
 	assert_non_null(strstr(buf_str(&out), "was deleted"));
@@ -968,12 +938,11 @@ static void a_deleted_journal_is_reported(void **state)
 }
 
 /* The limit cuts each record of the second command at every byte. */
-static void the_journal_resumes_after_a_full_disk(void **state)
+static void the_journal_resumes_after_a_full_disk(void **)
 {
 	struct rlimit usual;
 	struct buf out = {0};
 
-	(void)state;
 	assert_int_equal(getrlimit(RLIMIT_FSIZE, &usual), 0);
 	signal(SIGXFSZ, SIG_IGN);
 	for (rlim_t room = 0; room < strlen("> put b 2\n.\n"); room++) {
@@ -1002,11 +971,10 @@ static void the_journal_resumes_after_a_full_disk(void **state)
 	buf_free(&out);
 }
 
-static void the_temporary_file_of_another_process_stays(void **state)
+static void the_temporary_file_of_another_process_stays(void **)
 {
 	struct buf name = {0}, err = {0};
 
-	(void)state;
 	buf_printf(&name, "t.txt.tmp-%ld", (long)getpid());
 	write_file(name.p, "other");
 	assert_true(replace_file("t.txt", BYTES("new"), &err));
@@ -1014,11 +982,10 @@ static void the_temporary_file_of_another_process_stays(void **state)
 	buf_free(&name);
 }
 
-static void a_demo_describes_itself(void **state)
+static void a_demo_describes_itself(void **)
 {
 	struct demo d = {0};
 
-	(void)state;
 	demos_describe(
 	    &d, BYTES("# Demo 12: Write path - put, commit - apply\nx\n#? a\nput a b\n#? b\n"));
 	assert_int_equal(d.number, 12);
@@ -1027,14 +994,13 @@ static void a_demo_describes_itself(void **state)
 	assert_int_equal(d.steps, 2);
 }
 
-static void demos_are_found_by_number_and_name(void **state)
+static void demos_are_found_by_number_and_name(void **)
 {
 	struct session *s = begin_quietly();
 	const struct demo *list;
 	struct buf err = {0};
 	size_t n = session_demos(s, &list);
 
-	(void)state;
 	assert_true(n >= 8);
 	assert_true(session_load_demo(s, "3", &err));
 	assert_true(session_load_demo(s, list[1].title, &err));
@@ -1045,14 +1011,13 @@ static void demos_are_found_by_number_and_name(void **state)
 	buf_free(&err);
 }
 
-static void ones_own_demos_hide_no_others(void **state)
+static void ones_own_demos_hide_no_others(void **)
 {
 	struct session *s = begin_quietly();
 	const struct demo *list;
 	struct buf err = {0};
 	size_t before = session_demos(s, &list);
 
-	(void)state;
 	session_free(s);
 	assert_int_equal(system("mkdir -p .local/share/etcdscope/demos"), 0);
 	write_file(".local/share/etcdscope/demos/77-prices.scope", "# Demo 77: Prices\nput a 1\n");
@@ -1071,12 +1036,11 @@ static void ones_own_demos_hide_no_others(void **state)
 }
 
 /* A demo takes the place of what was typed: that goes into a file first, a branch each. */
-static void what_was_typed_survives_a_demo(void **state)
+static void what_was_typed_survives_a_demo(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0}, err = {0}, file = {0};
 
-	(void)state;
 	assert_int_equal(system("rm -f .local/state/etcdscope/work-*"), 0); /* of other tests */
 	assert_true(session_load_demo(s, "1", &err));
 	assert_string_equal(buf_str(&err), "");
@@ -1133,12 +1097,11 @@ static void paste(struct session *s, const char *text, struct buf *messages)
 	buf_free(&err);
 }
 
-static void a_paste_ends_with_the_note_of_its_transcript(void **state)
+static void a_paste_ends_with_the_note_of_its_transcript(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf said = {0};
 
-	(void)state;
 	paste(s, "$ etcdctl put a 1\nOK\n$ etcdctl get a\na\n1\n", &said);
 	assert_string_equal(buf_str(&said), "");
 	paste(s, "Try:\n$ etcdctl get b\nb\ndel a\nput c 3\nOK\nDisconnect S1\n", &said);
@@ -1164,12 +1127,11 @@ static void a_paste_ends_with_the_note_of_its_transcript(void **state)
 	buf_free(&said);
 }
 
-static void a_txn_with_operands_is_refused_at_once_only_if_typed(void **state)
+static void a_txn_with_operands_is_refused_at_once_only_if_typed(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	assert_int_equal(exec(s, "txn put a 1 put b 2", &out), SESSION_ERROR);
 	assert_non_null(strstr(buf_str(&out), "txn if "));
 	assert_int_equal(exec(s, "etcdctl txn 'value(\"k\") = \"1\"' 'put k 2'", &out),
@@ -1184,12 +1146,11 @@ static void a_txn_with_operands_is_refused_at_once_only_if_typed(void **state)
 	buf_free(&out);
 }
 
-static void wrong_answers_get_no_notice(void **state)
+static void wrong_answers_get_no_notice(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	exec(s, "exercise revisions", &out);
 	exec(s, "submit 99", &out);
 	assert_int_equal(exec(s, "exercise swap", &out), SESSION_OK);
@@ -1217,12 +1178,11 @@ static bool reopens_solved(struct session *from)
 	return is_solved;
 }
 
-static void a_solved_program_returns_solved(void **state)
+static void a_solved_program_returns_solved(void **)
 {
 	struct session *s = begin_quietly();
 	struct buf out = {0};
 
-	(void)state;
 	session_keep_lessons(s);
 	exec(s, "exercise counter", &out);
 	exec(s, "get /n", &out);
@@ -1238,12 +1198,11 @@ static void a_solved_program_returns_solved(void **state)
 	buf_free(&out);
 }
 
-static void two_sessions_keep_each_others_settings(void **state)
+static void two_sessions_keep_each_others_settings(void **)
 {
 	struct session *a = begin_quietly(), *b = begin_quietly();
 	struct buf err = {0};
 
-	(void)state;
 	assert_true(session_set_setting(a, "theme", "light", &err));
 	assert_true(session_set_setting(b, "layout", "wide", &err));
 	session_free(a);
@@ -1260,13 +1219,12 @@ static void two_sessions_keep_each_others_settings(void **state)
 	buf_free(&err);
 }
 
-static void settings_are_kept_and_mistakes_named(void **state)
+static void settings_are_kept_and_mistakes_named(void **)
 {
 	struct session *s = begin_quietly();
 	struct settings bad = {0};
 	struct buf err = {0}, want = {0};
 
-	(void)state;
 	assert_null(session_setting(s, "theme"));
 	assert_true(session_set_setting(s, "theme", "light \"x\"", &err));
 	session_free(s);
@@ -1338,9 +1296,8 @@ static void assert_script(struct session *s, const char *want)
 	buf_free(&script);
 }
 
-static void a_terminal_starts_on_3_6_but_its_scripts_do_not(void **state)
+static void a_terminal_starts_on_3_6_but_its_scripts_do_not(void **)
 {
-	(void)state;
 	struct session *s = begin_at_terminal();
 	assert_script(s, "set etcd 3.6\n");
 	write_file("old.scope", "put a 1\n");
@@ -1349,11 +1306,10 @@ static void a_terminal_starts_on_3_6_but_its_scripts_do_not(void **state)
 	session_free(s);
 }
 
-static void a_failed_command_is_saved_and_a_rejected_one_is_not(void **state)
+static void a_failed_command_is_saved_and_a_rejected_one_is_not(void **)
 {
 	struct buf script = {0};
 
-	(void)state;
 	struct session *s = begin_quietly();
 	type_all(s, "put a 1\nkill S2\ndisk S2 --flip\nkill S9\nrestart S2\nkill S9 && put b 1\n");
 	player_write_all(session_player(s), &script);
@@ -1366,9 +1322,8 @@ static void a_failed_command_is_saved_and_a_rejected_one_is_not(void **state)
 	session_free(s);
 }
 
-static void a_demo_can_be_written_by_playing_it(void **state)
+static void a_demo_can_be_written_by_playing_it(void **)
 {
-	(void)state;
 	struct session *s = begin_at_terminal();
 	type_all(s, "# Two puts\nput a 1 &\nask Which revision?\n#= 3\nput a 2 &\nsay It is 3.\n");
 	assert_script(s, "# Two puts\nset etcd 3.6\n#?\nput a 1 &\n| r1: OK\n"
@@ -1376,9 +1331,8 @@ static void a_demo_can_be_written_by_playing_it(void **state)
 	session_free(s);
 }
 
-static void waits_made_by_keys_are_merged(void **state)
+static void waits_made_by_keys_are_merged(void **)
 {
-	(void)state;
 	struct session *s = begin_quietly();
 	while (player_world(session_player(s))->now_ms < 300)
 		player_step(session_player(s));
@@ -1387,9 +1341,8 @@ static void waits_made_by_keys_are_merged(void **state)
 	session_free(s);
 }
 
-static void a_long_run_of_the_clock_is_saved_whole(void **state)
+static void a_long_run_of_the_clock_is_saved_whole(void **)
 {
-	(void)state;
 	struct session *s = begin_quietly();
 	struct player *p = session_player(s);
 
@@ -1402,11 +1355,10 @@ static void a_long_run_of_the_clock_is_saved_whole(void **state)
 	session_free(s);
 }
 
-static void a_demo_that_was_only_viewed_is_not_offered(void **state)
+static void a_demo_that_was_only_viewed_is_not_offered(void **)
 {
 	struct buf offer = {0};
 
-	(void)state;
 	assert_int_equal(system("rm -f .local/state/etcdscope/journal-*"), 0);
 	struct session *s = begin_quietly();
 	type_all(s, "demo 1\ncontinue\n");

@@ -29,11 +29,10 @@ static int count_reports_of_one_resize(void)
 	return reports + signals_resized();
 }
 
-static void each_resize_is_reported_once(void **state)
+static void each_resize_is_reported_once(void **)
 {
 	int reported_once = 0;
 
-	(void)state;
 	signals_begin(true);
 	for (int i = 0; i < RESIZES; i++)
 		reported_once += count_reports_of_one_resize() == 1;

@@ -9,11 +9,10 @@ static const struct response *reply(struct talk *k, uint64_t call)
 	return world_call(k->w, call)->response;
 }
 
-static void the_start_state_is_a_settled_cluster_of_term_1(void **state)
+static void the_start_state_is_a_settled_cluster_of_term_1(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	assert_int_equal(world_leader(k.w), 1);
 	for (unsigned i = 1; i <= 3; i++) {
 		const struct member *m = world_member(k.w, i);
@@ -28,12 +27,11 @@ static void the_start_state_is_a_settled_cluster_of_term_1(void **state)
 	talk_end(&k);
 }
 
-static void a_put_goes_append_fsync_send_ack_commit_apply_reply(void **state)
+static void a_put_goes_append_fsync_send_ack_commit_apply_reply(void **)
 {
 	struct talk k = talk_begin(NULL);
 	struct buf b = {0};
 
-	(void)state;
 	story(&k, &b, -1); /* what raft says at its start */
 	put(&k, "a", "1", 0);
 	rest(&k);
@@ -72,13 +70,12 @@ static void a_put_goes_append_fsync_send_ack_commit_apply_reply(void **state)
 	talk_end(&k);
 }
 
-static void a_lone_follower_asks_for_pre_votes_and_keeps_its_term(void **state)
+static void a_lone_follower_asks_for_pre_votes_and_keeps_its_term(void **)
 {
 	struct talk k = talk_begin(NULL);
 	struct buf b = {0};
 	uint8_t group[MEMBERS_MAX] = {0, 0, 1};
 
-	(void)state;
 	sim_partition(k.w, group);
 	wait_ms(&k, 3000);
 	/* S3's timer is 11 ticks: 1.1, 2.2; one who asks is no follower, so each asking is one
@@ -92,12 +89,11 @@ static void a_lone_follower_asks_for_pre_votes_and_keeps_its_term(void **state)
 	talk_end(&k);
 }
 
-static void s2_wins_the_election_one_second_after_the_leader_died(void **state)
+static void s2_wins_the_election_one_second_after_the_leader_died(void **)
 {
 	struct talk k = talk_begin(NULL);
 	struct buf b = {0};
 
-	(void)state;
 	sim_kill(k.w, 1, KILL_POWER, KILL_NOW);
 	wait_ms(&k, 1000);
 	assert_string_equal(story(&k, &b, TRACE_ROLE), "1.000 S2 role pre-candidate term 1\n"
@@ -110,9 +106,8 @@ static void s2_wins_the_election_one_second_after_the_leader_died(void **state)
 	talk_end(&k);
 }
 
-static void an_unsynced_entry_is_lost_in_a_crash_and_a_synced_one_is_not(void **state)
+static void an_unsynced_entry_is_lost_in_a_crash_and_a_synced_one_is_not(void **)
 {
-	(void)state;
 	for (int synced = 0; synced < 2; synced++) {
 		struct talk k = talk_begin(NULL);
 		sim_kill(k.w, 1, KILL_POWER, synced ? KILL_SEND : KILL_FSYNC);
@@ -124,11 +119,10 @@ static void an_unsynced_entry_is_lost_in_a_crash_and_a_synced_one_is_not(void **
 	}
 }
 
-static void a_client_gives_up_after_five_seconds_and_does_not_know(void **state)
+static void a_client_gives_up_after_five_seconds_and_does_not_know(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	sim_kill(k.w, 1, KILL_POWER, KILL_SEND);
 	uint64_t call = put(&k, "a", "1", 0);
 	wait_ms(&k, 5000);
@@ -137,11 +131,10 @@ static void a_client_gives_up_after_five_seconds_and_does_not_know(void **state)
 	talk_end(&k);
 }
 
-static void a_killed_process_closes_its_connections(void **state)
+static void a_killed_process_closes_its_connections(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	sim_kill(k.w, 1, KILL_PROCESS, KILL_SEND);
 	uint64_t call = put(&k, "a", "1", 0);
 	rest(&k);
@@ -150,12 +143,11 @@ static void a_killed_process_closes_its_connections(void **state)
 	talk_end(&k);
 }
 
-static void a_serializable_read_may_be_old_and_a_linearizable_one_may_not(void **state)
+static void a_serializable_read_may_be_old_and_a_linearizable_one_may_not(void **)
 {
 	struct talk k = talk_begin(NULL);
 	uint8_t group[MEMBERS_MAX] = {0, 0, 1};
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	rest(&k);
 	sim_partition(k.w, group);
@@ -172,11 +164,10 @@ static void a_serializable_read_may_be_old_and_a_linearizable_one_may_not(void *
 	talk_end(&k);
 }
 
-static void a_follower_answers_after_it_has_applied_itself(void **state)
+static void a_follower_answers_after_it_has_applied_itself(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	uint64_t call = put(&k, "a", "1", 2);
 	while (world_call(k.w, call)->state == CALL_OPEN)
 		assert_true(sim_step(k.w));
@@ -186,11 +177,10 @@ static void a_follower_answers_after_it_has_applied_itself(void **state)
 	talk_end(&k);
 }
 
-static void a_proposal_waits_for_a_leader(void **state)
+static void a_proposal_waits_for_a_leader(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	sim_kill(k.w, 1, KILL_POWER, KILL_NOW);
 	wait_ms(&k, 950);
 	/* S2 still believes in S1: what it forwards is lost.  One that comes when S2 has no leader
@@ -203,11 +193,10 @@ static void a_proposal_waits_for_a_leader(void **state)
 	talk_end(&k);
 }
 
-static void a_lease_ends_at_the_look_after_its_time_and_takes_its_keys_in_one_revision(void **state)
+static void a_lease_ends_at_the_look_after_its_time_and_takes_its_keys_in_one_revision(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	ask(&k, (struct request){.kind = REQ_LEASE_GRANT, .grant = {.ttl = 5}}, 0);
 	rest(&k);
 	for (int i = 0; i < 2; i++) {
@@ -228,11 +217,10 @@ static void a_lease_ends_at_the_look_after_its_time_and_takes_its_keys_in_one_re
 	talk_end(&k);
 }
 
-static void a_new_leader_gives_every_lease_its_time_again_and_an_election_timeout(void **state)
+static void a_new_leader_gives_every_lease_its_time_again_and_an_election_timeout(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	ask(&k, (struct request){.kind = REQ_LEASE_GRANT, .grant = {.ttl = 20}}, 0);
 	rest(&k);
 	wait_ms(&k, 6000);
@@ -245,13 +233,12 @@ static void a_new_leader_gives_every_lease_its_time_again_and_an_election_timeou
 	talk_end(&k);
 }
 
-static void the_leader_steps_down_at_its_second_quorum_check(void **state)
+static void the_leader_steps_down_at_its_second_quorum_check(void **)
 {
 	struct talk k = talk_begin(NULL);
 	struct buf b = {0};
 	uint8_t group[MEMBERS_MAX] = {0, 1, 1};
 
-	(void)state;
 	sim_partition(k.w, group);
 	wait_ms(&k, 1000);
 	/* Two members call themselves leader, of terms 1 and 2. */
@@ -264,11 +251,10 @@ static void the_leader_steps_down_at_its_second_quorum_check(void **state)
 	talk_end(&k);
 }
 
-static void a_watcher_moves_to_the_new_leader_from_last_seen_plus_one(void **state)
+static void a_watcher_moves_to_the_new_leader_from_last_seen_plus_one(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	sim_watch(k.w,
 		  &(struct watch_options){.range = {.key = bytes_of("a")}, .shown = bytes_of("a")});
 	rest(&k);
@@ -288,11 +274,10 @@ static void a_watcher_moves_to_the_new_leader_from_last_seen_plus_one(void **sta
 	talk_end(&k);
 }
 
-static void a_copy_of_the_world_has_the_same_future(void **state)
+static void a_copy_of_the_world_has_the_same_future(void **)
 {
 	struct talk k = talk_begin(NULL);
 
-	(void)state;
 	put(&k, "a", "1", 0);
 	for (int i = 0; i < 7; i++)
 		sim_step(k.w); /* in the middle of a request */
@@ -314,11 +299,10 @@ static uint64_t unapplied(const struct member *m)
 }
 
 /* maxGapBetweenApplyAndCommitIndex in etcd's v3_server.go.  A member applies one entry per event. */
-static void a_member_with_more_than_5000_unapplied_entries_rejects_writes(void **state)
+static void a_member_with_more_than_5000_unapplied_entries_rejects_writes(void **)
 {
 	struct talk k = TALK("members 3");
 
-	(void)state;
 	sim_partition(k.w, (uint8_t[MEMBERS_MAX]){0, 0, 1});
 	for (int i = 0; i < 5010; i++)
 		answer(&k, put(&k, "a", "1", 1));
@@ -337,13 +321,12 @@ static void a_member_with_more_than_5000_unapplied_entries_rejects_writes(void *
 }
 
 /* etcd's getCommittedIndex is that of the last Ready, and no Ready is taken during an fsync. */
-static void commits_during_an_fsync_do_not_count_as_unapplied(void **state)
+static void commits_during_an_fsync_do_not_count_as_unapplied(void **)
 {
 	struct talk k = TALK("members 3");
 	struct disk_change slow = {.set_delay = true, .delay_ms = 50, .delay_most_ms = 50};
 	const char *why;
 
-	(void)state;
 	assert_true(sim_disk(k.w, 1, &slow, &why));
 	/* The puts pile up during one fsync, and most are replicated during a later one. */
 	for (int i = 0; i < 6000; i++)

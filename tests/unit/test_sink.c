@@ -23,14 +23,13 @@ static void put_much(struct sink *s)
 }
 
 /* Whoever shares a pipe can have told it not to wait. */
-static void a_pipe_that_does_not_block(void **state)
+static void a_pipe_that_does_not_block(void **)
 {
 	struct sink s;
 	int fd[2];
 	char bytes[4096];
 	ssize_t n, all = 0;
 
-	(void)state;
 	assert_int_equal(pipe(fd), 0);
 	pid_t child = fork();
 	if (child == 0) {
@@ -51,11 +50,10 @@ static void a_pipe_that_does_not_block(void **state)
 	close(fd[0]);
 }
 
-static void signals_end_a_write(void **state)
+static void signals_end_a_write(void **)
 {
 	static const int sigs[] = {SIGINT, SIGTERM, SIGHUP};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sigs / sizeof *sigs; i++) {
 		struct sink s;
 		int fd[2], status;

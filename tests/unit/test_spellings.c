@@ -60,7 +60,7 @@ static void check(const struct spelled *cases, size_t n)
 	buf_free(&commands);
 }
 
-static void a_value_matches_in_any_spelling(void **state)
+static void a_value_matches_in_any_spelling(void **)
 {
 	static const struct spelled cases[] = {
 	    {"lease revoke 1", "lease revoke 0000000000000001", true},
@@ -88,11 +88,10 @@ static void a_value_matches_in_any_spelling(void **state)
 	    {"put s1 *", "put S1 x", false},
 	};
 
-	(void)state;
 	check(cases, COUNT(cases));
 }
 
-static void a_quantity_matches_in_any_unit(void **state)
+static void a_quantity_matches_in_any_unit(void **)
 {
 	static const struct spelled cases[] = {
 	    {"wait >=10", "wait 20s", true},
@@ -117,11 +116,10 @@ static void a_quantity_matches_in_any_unit(void **state)
 	     true},
 	};
 
-	(void)state;
 	check(cases, COUNT(cases));
 }
 
-static void the_members_of_a_fault_match_in_any_order(void **state)
+static void the_members_of_a_fault_match_in_any_order(void **)
 {
 	static const struct spelled cases[] = {
 	    {"kill S2 S3", "kill S3 S2", true},
@@ -147,13 +145,12 @@ static void the_members_of_a_fault_match_in_any_order(void **state)
 	    {"put a b", "put b a", false},
 	};
 
-	(void)state;
 	check(cases, COUNT(cases));
 }
 
 #define HOLDER "as A lease keep-alive 1 &\n"
 
-static void a_client_matches_by_name_and_by_number(void **state)
+static void a_client_matches_by_name_and_by_number(void **)
 {
 	static const struct spelled cases[] = {
 	    {"kill r1", HOLDER "kill A", true},
@@ -168,11 +165,10 @@ static void a_client_matches_by_name_and_by_number(void **state)
 	    {"kill S2", "as S2 lease keep-alive 1 &\nkill r1", false},
 	};
 
-	(void)state;
 	check(cases, COUNT(cases));
 }
 
-static void the_typed_spelling_still_matches(void **state)
+static void the_typed_spelling_still_matches(void **)
 {
 	static const struct spelled cases[] = {
 	    {"* --command-timeout=60s *", "get /a --command-timeout=60s", true},
@@ -186,11 +182,10 @@ static void the_typed_spelling_still_matches(void **state)
 	    {"partition * S2 *", "partition S1,S2 S3", true},
 	};
 
-	(void)state;
 	check(cases, COUNT(cases));
 }
 
-static void allow_takes_any_spelling(void **state)
+static void allow_takes_any_spelling(void **)
 {
 	static const struct spelled cases[] = {
 	    {"lease revoke 1", "lease revoke 0000000000000001", true},
@@ -205,7 +200,6 @@ static void allow_takes_any_spelling(void **state)
 	};
 	struct buf exercise = {0}, commands = {0};
 
-	(void)state;
 	for (const struct spelled *c = cases; c < cases + COUNT(cases); c++) {
 		buf_clear(&exercise);
 		buf_clear(&commands);
@@ -221,9 +215,8 @@ static void allow_takes_any_spelling(void **state)
 	buf_free(&commands);
 }
 
-static void a_variable_of_the_set_up_matches_in_any_spelling(void **state)
+static void a_variable_of_the_set_up_matches_in_any_spelling(void **)
 {
-	(void)state;
 	assert_int_equal(
 	    verdict_of("# T\n#! exercise t safe\n#! setup lease grant 60; ID=01\n#? Q\n"
 		       "#! allow lease *\n#! goal G\n#! response lease revoke $ID\n",

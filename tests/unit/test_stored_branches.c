@@ -38,12 +38,11 @@ static void assert_branch(struct session *s, const char *name, const char *expec
 }
 
 /* Branch b leaves main after `put x 1`, which main then loses to branch c. */
-static void a_branch_keeps_a_command_that_its_parent_has_lost(void **state)
+static void a_branch_keeps_a_command_that_its_parent_has_lost(void **)
 {
 	struct session *typed = begin_at_terminal(), *opened = begin_at_terminal();
 	struct buf stored = {0}, err = {0};
 
-	(void)state;
 	assert_true(session_load_text(typed, "two", BYTES("put a 1\nput b 1\n"), &err));
 	type(typed, "goto 1; put x 1");
 	type(typed, "# After x.");
@@ -60,12 +59,11 @@ static void a_branch_keeps_a_command_that_its_parent_has_lost(void **state)
 	buf_free(&err);
 }
 
-static void the_empty_branch_of_undo_is_kept(void **state)
+static void the_empty_branch_of_undo_is_kept(void **)
 {
 	struct session *typed = begin_at_terminal(), *opened = begin_at_terminal();
 	struct buf stored = {0}, err = {0};
 
-	(void)state;
 	type(typed, "put a 1; put a 2; put a 3; undo; undo");
 	lesson_write(session_player(typed), LESSON_ALL_BRANCHES, &stored);
 	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
@@ -103,7 +101,7 @@ static void assert_reopens_in_place(struct session *typed, enum lesson_content c
 	buf_free(&after);
 }
 
-static void places_in_a_run_of_whatif_are_kept(void **state)
+static void places_in_a_run_of_whatif_are_kept(void **)
 {
 	static const char *const lines[] = {"whatif --open=1,1 put k v",
 					    "goto 2",
@@ -123,7 +121,6 @@ static void places_in_a_run_of_whatif_are_kept(void **state)
 					    "put y 1"};
 	struct session *s = begin_at_terminal();
 
-	(void)state;
 	type(s, "put a old");
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		type(s, lines[i]);
@@ -133,12 +130,11 @@ static void places_in_a_run_of_whatif_are_kept(void **state)
 	session_free(s);
 }
 
-static void narration_keeps_its_place_in_a_run_of_whatif(void **state)
+static void narration_keeps_its_place_in_a_run_of_whatif(void **)
 {
 	struct session *typed = begin_at_terminal(), *opened = begin_at_terminal();
 	struct buf stored = {0}, err = {0}, script = {0};
 
-	(void)state;
 	type(typed, "put a 1; whatif --open=1,1 put k v");
 	type(typed, "goto 2; say 'Sent.'; goto 3; say Waited.");
 	lesson_write(session_player(typed), LESSON_ALL_BRANCHES, &stored);

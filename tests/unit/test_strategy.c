@@ -44,9 +44,8 @@ static void expect_hash(const char *container, const char *want)
 	cJSON_Delete(d);
 }
 
-static void replica_sets_get_the_names_that_kubernetes_1_34_gives_them(void **state)
+static void replica_sets_get_the_names_that_kubernetes_1_34_gives_them(void **)
 {
-	(void)state;
 	expect_hash("{name: web, image: 'web:1.4'}", "66f6d65b6c");
 	expect_hash("{name: web, image: 'web:1.5', ports: [{containerPort: 8080}]}", "5586db4689");
 	expect_hash("{name: web, image: web, resources: {limits: {cpu: 500m, memory: 128Mi}, "
@@ -55,11 +54,10 @@ static void replica_sets_get_the_names_that_kubernetes_1_34_gives_them(void **st
 }
 
 /* A recorded Deployment holds the manifest from which it was made. */
-static void a_manifest_gets_the_real_defaults_and_managers(void **state)
+static void a_manifest_gets_the_real_defaults_and_managers(void **)
 {
 	struct buf text = {0};
 
-	(void)state;
 	assert_int_equal(buf_read_file(&text, "tests/fixtures/kubernetes/deployment.yaml"), 0);
 	cJSON *real = tree_of(text.p), *ours = tree_copy(real, "");
 	const char *applied =
@@ -80,7 +78,7 @@ static void a_manifest_gets_the_real_defaults_and_managers(void **state)
 	buf_free(&text);
 }
 
-static void apply_leaves_what_others_wrote(void **state)
+static void apply_leaves_what_others_wrote(void **)
 {
 	cJSON *before =
 	    tree_of("spec: {hostname: h, containers: [{name: a, image: '1'}, {name: b}]}");
@@ -93,7 +91,6 @@ static void apply_leaves_what_others_wrote(void **state)
 	struct buf err = {0};
 	cJSON *patch = strategy_diff(before, now, live, &err);
 
-	(void)state;
 	strategy_patch(live, patch);
 	expect_equal(tree_get(live, "spec"), want);
 	cJSON_Delete(before);
@@ -103,13 +100,12 @@ static void apply_leaves_what_others_wrote(void **state)
 	cJSON_Delete(patch);
 }
 
-static void quantities_have_one_form(void **state)
+static void quantities_have_one_form(void **)
 {
 	static const char *const cases[][2] = {
 	    {"0.5", "500m"},   {"1000m", "1"}, {"1.5Gi", "1536Mi"}, {"1024Mi", "1Gi"},
 	    {"12e4", "120e3"}, {"2000", "2k"}, {"0Gi", "0"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf out = {0};
 		struct quantity q;

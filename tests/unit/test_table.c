@@ -77,21 +77,19 @@ static void check_random_table(struct prng *prng)
 	buf_free(&out);
 }
 
-static void random_tables_are_aligned_and_complete(void **state)
+static void random_tables_are_aligned_and_complete(void **)
 {
 	struct prng prng = {test_seed(1)};
 
-	(void)state;
 	for (int i = 0; i < TABLES; i++)
 		check_random_table(&prng);
 }
 
-static void a_long_title_is_wrapped(void **state)
+static void a_long_title_is_wrapped(void **)
 {
 	const struct bytes cells[] = {BYTES("backup of member one from monday/1.wal"), BYTES("S2")};
 	struct buf out = {0};
 
-	(void)state;
 	print_table(&out, cells, 2, 1);
 	assert_string_equal(buf_str(&out), "+--------------------------------+\n"
 					   "|   backup of member one from    |\n"

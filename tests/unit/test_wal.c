@@ -46,13 +46,12 @@ static const char *content(const struct wal *w, struct buf *out)
 	return buf_str(out);
 }
 
-static void a_crash_loses_what_was_not_synced(void **state)
+static void a_crash_loses_what_was_not_synced(void **)
 {
 	struct heap *h = heap_new();
 	struct buf b = {0};
 	struct wal w;
 
-	(void)state;
 	wal_init(&w, h);
 	entry(&w, 1, 1);
 	wal_add_state(&w, 1, 0, 1);
@@ -66,13 +65,12 @@ static void a_crash_loses_what_was_not_synced(void **state)
 	heap_free(h);
 }
 
-static void a_snapshot_releases_what_it_holds_and_the_state_is_kept(void **state)
+static void a_snapshot_releases_what_it_holds_and_the_state_is_kept(void **)
 {
 	struct heap *h = heap_new();
 	struct buf b = {0};
 	struct wal w;
 
-	(void)state;
 	wal_init(&w, h);
 	wal_add_state(&w, 1, 7, 0);
 	for (uint64_t i = 1; i <= 4; i++)
@@ -91,13 +89,12 @@ static void a_snapshot_releases_what_it_holds_and_the_state_is_kept(void **state
 	heap_free(h);
 }
 
-static void what_an_entry_below_the_snapshot_has_replaced_goes_too(void **state)
+static void what_an_entry_below_the_snapshot_has_replaced_goes_too(void **)
 {
 	struct heap *h = heap_new();
 	struct buf b = {0};
 	struct wal w;
 
-	(void)state;
 	wal_init(&w, h);
 	for (uint64_t i = 1; i <= 5; i++)
 		entry(&w, 1, i);
@@ -111,13 +108,12 @@ static void what_an_entry_below_the_snapshot_has_replaced_goes_too(void **state)
 	heap_free(h);
 }
 
-static void only_what_is_durable_is_looked_at(void **state)
+static void only_what_is_durable_is_looked_at(void **)
 {
 	struct heap *h = heap_new();
 	struct buf b = {0};
 	struct wal w;
 
-	(void)state;
 	wal_init(&w, h);
 	entry(&w, 1, 1);
 	const struct snapshot *s = snapshot(&w, 1, 1, false);
@@ -130,7 +126,7 @@ static void only_what_is_durable_is_looked_at(void **state)
 	heap_free(h);
 }
 
-static void hard_states_that_share_a_record_keep_their_values(void **state)
+static void hard_states_that_share_a_record_keep_their_values(void **)
 {
 	static const struct {
 		uint64_t term, vote, commit;
@@ -140,7 +136,6 @@ static void hard_states_that_share_a_record_keep_their_values(void **state)
 	struct heap *h = heap_new();
 	struct wal w;
 
-	(void)state;
 	wal_init(&w, h);
 	for (size_t i = 0; i < N; i++) {
 		wal_add_state(&w, written[i].term, written[i].vote, written[i].commit);

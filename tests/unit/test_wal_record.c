@@ -60,7 +60,7 @@ static void put_entry(struct buf *out, uint32_t *crc, const struct entry *e,
 	buf_free(&data);
 }
 
-static void the_small_log_is_written_byte_for_byte(void **state)
+static void the_small_log_is_written_byte_for_byte(void **)
 {
 	static const char adds[] = "\x08\0\x10\0\x18\x11\x22\x33"
 				   "{\"id\":17,\"peerURLs\":[\"http://S1:2380\"],\"name\":\"S1\"}";
@@ -69,7 +69,6 @@ static void the_small_log_is_written_byte_for_byte(void **state)
 	struct buf out = {0}, data = {0}, payload = {0};
 	uint32_t crc = 0;
 
-	(void)state;
 	record_put_crc(&out, &crc);
 	record_metadata(&data, 0x11, 0x22);
 	put(&out, &crc, RECORD_METADATA, &data);
@@ -113,12 +112,11 @@ static void expect(struct bytes file, size_t records, enum record_result result)
 	assert_string_equal(record_result_text(end), record_result_text(result));
 }
 
-static void it_is_read_to_its_end(void **state)
+static void it_is_read_to_its_end(void **)
 {
 	struct buf b = {0};
 	char zeros[64] = {0};
 
-	(void)state;
 	expect(small, 8, RECORD_END);
 	buf_put_bytes(&b, small); /* room that was prepared for more */
 	buf_add(&b, zeros, sizeof zeros);
@@ -129,20 +127,18 @@ static void it_is_read_to_its_end(void **state)
 /* Where the last record begins. */
 enum { LAST = sizeof small_log - 24 };
 
-static void a_file_that_ends_early_is_torn(void **state)
+static void a_file_that_ends_early_is_torn(void **)
 {
-	(void)state;
 	for (size_t n = LAST + 1; n < small.n; n++)
 		expect((struct bytes){small.p, n}, 7, RECORD_TORN);
 	expect((struct bytes){small.p, LAST}, 7, RECORD_END);
 }
 
 /* The kind of a record is not under its checksum; its data is. */
-static void any_flipped_bit_of_the_data_is_found(void **state)
+static void any_flipped_bit_of_the_data_is_found(void **)
 {
 	struct buf b = {0};
 
-	(void)state;
 	buf_put_bytes(&b, small);
 	for (size_t i = LAST + 17; i < small.n; i++)
 		for (int bit = 0; bit < 8; bit++) {
@@ -170,12 +166,11 @@ static size_t long_record(struct buf *out)
 	return at;
 }
 
-static void zeros_count_as_torn_only_from_a_sector_on(void **state)
+static void zeros_count_as_torn_only_from_a_sector_on(void **)
 {
 	struct buf b = {0};
 	size_t at = long_record(&b);
 
-	(void)state;
 	expect(buf_bytes(&b), 9, RECORD_END);
 	memset(b.p + 512, 0, b.n - 512);
 	expect(buf_bytes(&b), 8, RECORD_TORN);
@@ -231,9 +226,8 @@ static void goes_round(const char *name)
 	buf_free(&again);
 }
 
-static void etcds_files_go_round(void **state)
+static void etcds_files_go_round(void **)
 {
-	(void)state;
 	goes_round("single-member");
 	goes_round("conflict-and-tail");
 	goes_round("membership-snap");
@@ -280,13 +274,12 @@ static void expect_request(struct bytes file, uint64_t index, const struct reque
 	buf_free(&ours);
 }
 
-static void requests_are_written_as_etcd_writes_them(void **state)
+static void requests_are_written_as_etcd_writes_them(void **)
 {
 	const uint64_t member = 0xb71f75320dc06a6c;
 	const int64_t lease = 0x6a6ca227e3c8b108;
 	struct buf file = read_log("single-member");
 
-	(void)state;
 	struct bytes b = buf_bytes(&file);
 #define EXPECT(index, ...) expect_request(b, index, &(const struct request){__VA_ARGS__})
 	EXPECT(3, .kind = REQ_PUBLISH,
@@ -321,13 +314,12 @@ static void expect_same_request(struct bytes data, struct heap *h)
 	buf_free(&why);
 }
 
-static void etcds_requests_go_round(void **state)
+static void etcds_requests_go_round(void **)
 {
 	static const char *const files[] = {"single-member", "conflict-and-tail",
 					    "membership-snap"};
 	size_t n = 0;
 
-	(void)state;
 	for (size_t i = 0; i < 3; i++) {
 		struct heap *h = heap_new();
 		struct buf file = read_log(files[i]);

@@ -48,13 +48,12 @@ static unsigned notes(struct talk *k, enum watch_note_kind kind)
 
 /* ---- clients that do not read ---- */
 
-static void who_does_not_read_becomes_a_victim(void **state)
+static void who_does_not_read_becomes_a_victim(void **)
 {
 	struct talk k = TALK("members 3");
 	uint32_t w1 = start(&k, (struct watch_options){0}),
 		 w2 = start(&k, (struct watch_options){0});
 
-	(void)state;
 	sim_stall(k.w, w1, true);
 	puts_n(&k, 128);
 	assert_int_equal(group(&k, w1), WATCHER_SYNCED);
@@ -79,14 +78,13 @@ static void who_does_not_read_becomes_a_victim(void **state)
 }
 
 /* A progress request is not answered while one of the stream is behind. */
-static void a_victim_keeps_progress_from_its_stream(void **state)
+static void a_victim_keeps_progress_from_its_stream(void **)
 {
 	struct talk k = TALK("etcd 3.5", "watch-channel 2");
 	uint32_t w1 = start(&k, (struct watch_options){.session = 1});
 	uint32_t w2 = start(&k, (struct watch_options){.session = 1});
 	uint32_t w3 = start(&k, (struct watch_options){0});
 
-	(void)state;
 	sim_progress(k.w, w2);
 	rest(&k);
 	assert_int_equal(notes(&k, NOTE_PROGRESS), 2);
@@ -110,12 +108,11 @@ static void a_victim_keeps_progress_from_its_stream(void **state)
 	talk_end(&k);
 }
 
-static void what_was_not_read_is_lost_with_the_member_and_comes_again(void **state)
+static void what_was_not_read_is_lost_with_the_member_and_comes_again(void **)
 {
 	struct talk k = TALK("watch-channel 2");
 	uint32_t w1 = start(&k, (struct watch_options){.endpoints = {1}, .nendpoints = 1});
 
-	(void)state;
 	sim_stall(k.w, w1, true);
 	puts_n(&k, 5);
 	sim_kill(k.w, 1, KILL_PROCESS, KILL_NOW);
@@ -129,12 +126,11 @@ static void what_was_not_read_is_lost_with_the_member_and_comes_again(void **sta
 }
 
 /* A copy of the world goes on from the same channels. */
-static void a_full_channel_is_part_of_the_world(void **state)
+static void a_full_channel_is_part_of_the_world(void **)
 {
 	struct talk k = TALK("watch-channel 2");
 	uint32_t w1 = start(&k, (struct watch_options){0});
 
-	(void)state;
 	sim_stall(k.w, w1, true);
 	puts_n(&k, 5);
 	struct world *copy = world_copy(k.w);
@@ -154,12 +150,11 @@ static void a_full_channel_is_part_of_the_world(void **state)
 /* ---- responses in parts ---- */
 
 /* 700 KiB a value, limit 1.5 MiB and 0.5 MiB: a replay of five comes as 2 + 2 + 1. */
-static void a_large_replay_comes_in_parts(void **state)
+static void a_large_replay_comes_in_parts(void **)
 {
 	struct talk k = TALK("members 1");
 	char *large = xcalloc(1, 700 * 1024 + 1);
 
-	(void)state;
 	memset(large, 'x', 700 * 1024);
 	for (int i = 0; i < 5; i++) {
 		put(&k, "k", large, 0);
@@ -181,12 +176,11 @@ static void a_large_replay_comes_in_parts(void **state)
 }
 
 /* One event is never cut, however large it is. */
-static void a_connection_that_ends_between_parts_loses_nothing(void **state)
+static void a_connection_that_ends_between_parts_loses_nothing(void **)
 {
 	struct talk k = TALK("members 1");
 	char *large = xcalloc(1, 900 * 1024 + 1);
 
-	(void)state;
 	memset(large, 'x', 900 * 1024);
 	for (int i = 0; i < 4; i++) {
 		put(&k, "k", large, 0);
@@ -209,12 +203,11 @@ static void a_connection_that_ends_between_parts_loses_nothing(void **state)
 
 /* ---- several endpoints (tests/golden/cluster/v4-watchers-member-killed.scope) ---- */
 
-static void it_stays_with_the_first_that_is_up(void **state)
+static void it_stays_with_the_first_that_is_up(void **)
 {
 	struct talk k = TALK("members 3");
 	uint32_t w1 = start(&k, (struct watch_options){.endpoints = {3, 2}, .nendpoints = 2});
 
-	(void)state;
 	assert_int_equal(world_watch(k.w, w1)->at, 3);
 	sim_kill(k.w, 3, KILL_PROCESS, KILL_NOW);
 	puts_n(&k, 2);
@@ -230,12 +223,11 @@ static void it_stays_with_the_first_that_is_up(void **state)
 	talk_end(&k);
 }
 
-static void it_waits_for_any_of_them(void **state)
+static void it_waits_for_any_of_them(void **)
 {
 	struct talk k = TALK("members 5");
 	uint32_t w1 = start(&k, (struct watch_options){.endpoints = {4, 5}, .nendpoints = 2});
 
-	(void)state;
 	sim_kill(k.w, 5, KILL_PROCESS, KILL_NOW);
 	sim_kill(k.w, 4, KILL_PROCESS, KILL_NOW);
 	puts_n(&k, 2);

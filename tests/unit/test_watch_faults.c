@@ -144,9 +144,8 @@ static bool prints_as_with_its_endpoint(struct session *s)
 }
 
 /* A real client knows nothing about the leader, so `--endpoints=S1` is the oracle while S1 runs. */
-static void a_watch_stays_on_its_running_member(void **state)
+static void a_watch_stays_on_its_running_member(void **)
 {
-	(void)state;
 	check_sessions(prints_as_with_its_endpoint);
 }
 
@@ -199,9 +198,8 @@ static bool catches_up_or_is_canceled(struct session *s)
 	return has_last_write(s, 1); /* an informer never gives up */
 }
 
-static void no_watch_hangs_after_a_repair(void **state)
+static void no_watch_hangs_after_a_repair(void **)
 {
-	(void)state;
 	check_sessions(catches_up_or_is_canceled);
 }
 
@@ -233,24 +231,21 @@ static void check_why(const char *const *faults, const char *text, const char *e
 	}
 }
 
-static void why_names_a_wait_for_a_compacted_delete(void **state)
+static void why_names_a_wait_for_a_compacted_delete(void **)
 {
-	(void)state;
 	check_why((const char *[]){"partition S1", "wait 1.3", "del k/1", "compact 3", NULL},
 		  "S1, which lags at revision 2", "nothing is held up");
 }
 
-static void why_names_a_delayed_event(void **state)
+static void why_names_a_delayed_event(void **)
 {
-	(void)state;
 	check_why(
 	    (const char *[]){"net client S1 --delay=9s", "del k/1 --endpoints=S2", "wait 1", NULL},
 	    "the link from S1 delays", "nothing is held up");
 }
 
-static void why_promises_no_timeout_on_a_lossy_link(void **state)
+static void why_promises_no_timeout_on_a_lossy_link(void **)
 {
-	(void)state;
 	check_why(
 	    (const char *[]){"net client S1 --loss=100%", "del k/1 --endpoints=S2", "wait 1", NULL},
 	    "is losing packets", "times out in");

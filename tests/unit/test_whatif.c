@@ -220,15 +220,13 @@ static void check_states(unsigned long count)
 	buf_free(&err);
 }
 
-static void test_runs_of_a_put_replay_to_their_cells(void **state)
+static void test_runs_of_a_put_replay_to_their_cells(void **)
 {
-	(void)state;
 	check_states(2);
 }
 
-static void slow_runs_replay_to_their_cells(void **state)
+static void slow_runs_replay_to_their_cells(void **)
 {
-	(void)state;
 	check_states(states);
 }
 
@@ -291,9 +289,8 @@ static bool check_watcher(uint32_t members, bool has_had_event, const char *firs
 	return vouches;
 }
 
-static void test_claims_about_a_watcher_are_true(void **state)
+static void test_claims_about_a_watcher_are_true(void **)
 {
-	(void)state;
 	assert_true(check_watcher(1, true, "put a 2"));
 	/* A watch that resumes before its first event also gets the put of 1. */
 	assert_false(check_watcher(1, false, "put a 2"));
@@ -303,13 +300,12 @@ static void test_claims_about_a_watcher_are_true(void **state)
 }
 
 /* A compacted store no longer shows which changes the watcher was to get. */
-static void test_a_compaction_does_not_put_a_watcher_in_the_wrong(void **state)
+static void test_a_compaction_does_not_put_a_watcher_in_the_wrong(void **)
 {
 	struct shell *sh = shell_with(3);
 	struct whatif_query query = {.first = BYTES("wait 1"), .second = BYTES("compact 3")};
 	struct buf err = {0};
 
-	(void)state;
 	say(sh, "watch a");
 	say(sh, "net client --delay=10ms");
 	say(sh, "put a 1 &");
@@ -323,13 +319,12 @@ static void test_a_compaction_does_not_put_a_watcher_in_the_wrong(void **state)
 	shell_free(sh);
 }
 
-static void test_an_interrupt_stops_it(void **state)
+static void test_an_interrupt_stops_it(void **)
 {
 	struct shell *sh = shell_with(3);
 	volatile sig_atomic_t interrupt = 1;
 	struct buf err = {0};
 
-	(void)state;
 	assert_null(whatif_new(sh, (struct whatif_query){.first = BYTES("put k v")},
 			       &(struct whatif_waiter){.interrupt = &interrupt}, &err));
 	assert_string_equal(buf_str(&err), "whatif was interrupted");

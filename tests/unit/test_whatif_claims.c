@@ -95,7 +95,7 @@ static void check_tables(const struct table_case *cases)
 #define LATE_DELETE "put k 1\nnet client S3 --delay=200ms\ndel k --endpoints=S3 &\n"
 #define SHORT_LOCK "lock m --ttl=2"
 
-static void writes_are_told_truly(void **state)
+static void writes_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "", "put k 1", "", "without that entry"},
@@ -108,11 +108,10 @@ static void writes_are_told_truly(void **state)
 	     "the store lacks the write"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void slow_writes_are_told_truly(void **state)
+static void slow_writes_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {5, "", "put k 1", "", "in flight to S2, S3, S4 and S5"},
@@ -125,11 +124,10 @@ static void slow_writes_are_told_truly(void **state)
 	    {3, "partition S1\nput a 1 &\n", "put k 1", "", "never committed"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void reads_are_told_truly(void **state)
+static void reads_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "put k 1234567890123456\n", "get k", "", "not an error says 123456... of rev 2"},
@@ -140,11 +138,10 @@ static void reads_are_told_truly(void **state)
 	     "get k --consistency=s --endpoints=S3", "can return a stale value"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void slow_reads_are_told_truly(void **state)
+static void slow_reads_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, LATE_DELETE, IF_ABSENT "'get k' --endpoints=S2", "", "depends on the fault"},
@@ -154,11 +151,10 @@ static void slow_reads_are_told_truly(void **state)
 	     "2 keys at rev 3 (stale) after the put returned OK"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void second_writes_are_told_truly(void **state)
+static void second_writes_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "put k 1\n", "put k 2", "compact 3", "the store lacks the second write"},
@@ -168,11 +164,10 @@ static void second_writes_are_told_truly(void **state)
 	     "never succeeds, even without a fault"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void slow_second_writes_are_told_truly(void **state)
+static void slow_second_writes_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "", "put k 1", "put k 1", "a retry can write twice"},
@@ -187,11 +182,10 @@ static void slow_second_writes_are_told_truly(void **state)
 	     "only after the first returned OK"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void leases_are_told_truly(void **state)
+static void leases_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "lease grant 2\n", "lease keep-alive 1", "", "a fault can end lease 1"},
@@ -211,11 +205,10 @@ static void leases_are_told_truly(void **state)
 	    {1, "lease grant 61\nwait 59\n", "wait 3", "", "outlasts this run"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void locks_are_told_truly(void **state)
+static void locks_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {1, "lock m --ttl=100 &\n", "lock n --ttl=2", "", "r1 holds the lock \"m\""},
@@ -235,11 +228,10 @@ static void locks_are_told_truly(void **state)
 	    {3, "", "wait 1", SHORT_LOCK, "the second command holds the lock"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void slow_locks_are_told_truly(void **state)
+static void slow_locks_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, SHORT_LOCK " &\n" SHORT_LOCK " &\n", "wait 1", "", "All contenders use S1"},
@@ -253,11 +245,10 @@ static void slow_locks_are_told_truly(void **state)
 	     "wait 1", "", "(2 of 3 holders)"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void watchers_are_told_truly(void **state)
+static void watchers_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {1, "watch k\n", "put k 1", "", "watchers get each change once"},
@@ -270,11 +261,10 @@ static void watchers_are_told_truly(void **state)
 	    {3, "watch k --endpoints=S3\npartition S3\n", "get k", "", "w1 is canceled even"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void slow_watchers_are_told_truly(void **state)
+static void slow_watchers_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "put k 1\nwatch k --endpoints=S2\n", "del k", "", "w1 is canceled"},
@@ -287,11 +277,10 @@ static void slow_watchers_are_told_truly(void **state)
 	     "wait 1", "put k 4 --lease=1", "w1 has a gap"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 
-static void elections_are_told_truly(void **state)
+static void elections_are_told_truly(void **)
 {
 	static const struct table_case cases[] = {
 	    {3, "", "wait 1", "", "a fault can change the leader"},
@@ -299,7 +288,6 @@ static void elections_are_told_truly(void **state)
 	    {2, "", "move-leader S2", "", "wins term 3"},
 	    {0}};
 
-	(void)state;
 	check_tables(cases);
 }
 

@@ -49,20 +49,18 @@ static const struct change *before(const struct store *s, const struct change *c
 	return r && !row_is_tombstone(r) ? change_of(r) : NULL;
 }
 
-static struct change_head head(const struct store *s, const struct change *c)
+static struct change_head head(const struct store *, const struct change *c)
 {
 	const struct row *r = row_of(c);
 
-	(void)s;
 	return (struct change_head){
 	    .key = row_key(r), .rev = row_revision(r), .deleted = row_is_tombstone(r)};
 }
 
-static bool fetch(const struct store *s, const struct change *c, struct key_value *kv)
+static bool fetch(const struct store *, const struct change *c, struct key_value *kv)
 {
 	const struct row *r = row_of(c);
 
-	(void)s;
 	*kv = (struct key_value){.rev = row_revision(r),
 				 .deleted = row_is_tombstone(r),
 				 .key = row_key(r),

@@ -266,10 +266,8 @@ static void run(struct shell *s, struct job *j, const struct parsed *p)
 
 /* Every start of the program asks this of each line of its demos, so it only glances at the words.
  * Any flag may stand before the dash: a mistyped one must not turn a manifest into commands. */
-static enum shell_block opens_block(const struct command_row *row, const struct bytes *words,
-				    size_t n)
+static enum shell_block opens_block(const struct command_row *, const struct bytes *words, size_t n)
 {
-	(void)row;
 	for (const struct bytes *w = words; w < words + n && !bytes_is(*w, "--"); w++) {
 		if (!bytes_starts(*w, BYTES("-")))
 			continue;

@@ -119,10 +119,8 @@ static struct bytes flag_in(const struct bytes *words, size_t n, size_t flag)
 	return value;
 }
 
-static enum shell_block opens_block(const struct command_row *row, const struct bytes *words,
-				    size_t n)
+static enum shell_block opens_block(const struct command_row *, const struct bytes *words, size_t n)
 {
-	(void)row;
 	return flag_in(words, n, BLOCK_FLAG).n || bytes_is(flag_in(words, n, FILENAME_FLAG), "-")
 		   ? BLOCK_MANIFEST
 		   : BLOCK_NONE;

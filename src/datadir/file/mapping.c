@@ -14,11 +14,10 @@ enum { WINDOW = 64 << 10, WINDOWS_KEPT = 96 };
 static struct sigaction unguarded;
 static size_t system_page;
 
-static void on_bus_error(int number, siginfo_t *info, void *context)
+static void on_bus_error(int number, siginfo_t *info, void *)
 {
 	char *page = (char *)info->si_addr - (uintptr_t)info->si_addr % system_page;
 
-	(void)context;
 	if (info->si_code == BUS_ADRERR &&
 	    mmap(page, system_page, PROT_READ, MAP_FIXED | MAP_PRIVATE | MAP_ANON, -1, 0) !=
 		MAP_FAILED)

@@ -183,12 +183,11 @@ static ssize_t read_block(struct extraction *x)
 	return x->decompressed.read(x->decompressed.arg, x->block, sizeof x->block, x->spool->err);
 }
 
-static ssize_t next_block(void *archive, void *extraction, const void **block)
+static ssize_t next_block(void *, void *extraction, const void **block)
 {
 	struct extraction *x = extraction;
 	ssize_t peeked = x->peeked;
 
-	(void)archive;
 	*block = x->block;
 	x->peeked = 0;
 	return peeked ? peeked : read_block(x);

@@ -117,11 +117,10 @@ static void unsubscribe(struct process *p, size_t i)
 	vec_remove(&server->subscribers, i);
 }
 
-static void dispatch(struct process *p, const struct mail *m)
+static void dispatch(struct process *p, const struct mail *)
 {
 	struct apiserver *server = server_of(p);
 
-	(void)m;
 	for (size_t i = 0; i < server->subscribers.n;) {
 		struct subscriber *s = &server->subscribers.v[i];
 		const struct cacher *c = s->own.watcher ? &s->own : &server->cachers[s->kind];
@@ -343,9 +342,8 @@ static void note_for_client(struct process *p, size_t i, const struct watch_note
 	}
 }
 
-static void retry_compaction_watch(struct process *p, const struct mail *m)
+static void retry_compaction_watch(struct process *p, const struct mail *)
 {
-	(void)m;
 	watch_compactions(p);
 }
 

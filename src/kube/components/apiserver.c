@@ -58,9 +58,8 @@ static void publish(struct sync *s, enum kind kind, cJSON *body, const char *pat
 		cJSON_Delete(body);
 }
 
-static void publish_servers(struct sync *s, const struct step *step, const struct answer *a)
+static void publish_servers(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (!a->objects && !(kube_ok(&a->reply) && s->p->leaving))
 		return;
 	cJSON *endpoints =
@@ -108,9 +107,8 @@ static void announce(struct sync *s)
 	plan_master_lease(s, KUBE_LIST)->then = publish_servers;
 }
 
-static void withdrawn(struct sync *s, const struct step *step, const struct answer *a)
+static void withdrawn(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (a->reply.gone)
 		plan_master_lease(s, KUBE_LIST)->then = publish_servers;
 }

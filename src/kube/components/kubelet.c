@@ -158,10 +158,8 @@ static bool selects(const struct process *p, const struct object *o)
 	return same(o->kind == NODES ? o->name : o->node, p->host);
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool)
 {
-	(void)old;
-	(void)gone;
 	if (o->kind == PODS)
 		queue_add(p, kubelet_sync_pod, o->key, 0);
 }

@@ -144,11 +144,10 @@ static bool is_reported(const struct kube_sandbox *box, const struct object *pod
 	       pod->ready == (box->state == KUBE_RUNNING);
 }
 
-static void report(struct sync *s, const struct step *step, const struct answer *a)
+static void report(struct sync *s, const struct step *, const struct answer *a)
 {
 	const struct kube_sandbox *box = sandbox_of(s);
 
-	(void)step;
 	if (a->object && same(a->object->uid, box->uid) && !a->object->finished &&
 	    !is_reported(box, a->object))
 		plan_update(s, a->object, KUBE_STATUS, with_status(s->p, box, a->object));

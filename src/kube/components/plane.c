@@ -109,38 +109,34 @@ void kube_hang_up(struct world *w, uint64_t ticket)
 
 /* ---- the world ---- */
 
-static int64_t next_ms(const struct world *w, const void *state)
+static int64_t next_ms(const struct world *, const void *state)
 {
 	const struct plane *plane = state;
 
-	(void)w;
 	return plane->mail.n ? plane->mail.v[0].due_ms : INT64_MAX;
 }
 
-static void run(struct world *w, struct actor *a)
+static void run(struct world *w, struct actor *)
 {
 	struct plane *plane = kube_enter(w);
 
-	(void)a;
 	plane_deliver(plane);
 	plane_settle(plane);
 }
 
-static void answered(struct world *w, struct actor *a, const struct call *c)
+static void answered(struct world *w, struct actor *, const struct call *c)
 {
 	struct plane *plane = kube_enter(w);
 
-	(void)a;
 	for (uint32_t i = 1; i <= plane->nservers; i++)
 		apiserver_answered(&plane->processes.v[i], c);
 	plane_settle(plane);
 }
 
-static void notified(struct world *w, struct actor *a, const struct watch_note *n)
+static void notified(struct world *w, struct actor *, const struct watch_note *n)
 {
 	struct plane *plane = kube_enter(w);
 
-	(void)a;
 	for (uint32_t i = 1; i <= plane->nservers; i++)
 		apiserver_notified(&plane->processes.v[i], n);
 }
@@ -157,11 +153,10 @@ static void drop_details_of_noise(struct plane *plane, int64_t revision)
 		audit_drop_details(plane, revision);
 }
 
-static void applied(struct world *w, struct actor *a, const struct member *m, const struct entry *e)
+static void applied(struct world *w, struct actor *, const struct member *m, const struct entry *e)
 {
 	struct plane *plane = kube_enter(w);
 
-	(void)a;
 	audit_applied(plane, m, e);
 	drop_details_of_noise(plane, m->store.current_rev - AUDIT_DETAILED);
 }

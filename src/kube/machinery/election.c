@@ -71,11 +71,10 @@ static void rest(struct process *p)
 	queue_timer(p, take_turn, task, within_deadline(p, RETRY_MS + jitter_ms));
 }
 
-static void written(struct sync *s, const struct step *step, const struct answer *a)
+static void written(struct sync *s, const struct step *, const struct answer *a)
 {
 	struct process *p = s->p;
 
-	(void)step;
 	if (a->object) {
 		observe(p, a->object);
 		p->election.deadline_ms = 0;
@@ -109,9 +108,8 @@ static void write_lease(struct sync *s, const struct object *old, answer_functio
 	ask(s, old ? plan_update(s, old, KUBE_WHOLE, lease) : plan_create(s, LEASES, lease), then);
 }
 
-static void decide(struct sync *s, const struct step *step, const struct answer *a)
+static void decide(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (a->object)
 		observe(s->p, a->object);
 	if (a->object ? is_mine(s->p, a->object) || !is_valid(s->p) : a->reply.code == 404)
@@ -135,18 +133,16 @@ static void leave(struct process *p)
 	process_end(p, p->election.deadline_ms ? "leaderelection lost" : NULL);
 }
 
-static void released(struct sync *s, const struct step *step, const struct answer *a)
+static void released(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (a->object)
 		record_normal(s->p, a->object, "LeaderElection",
 			      plane_text(s->p, "%s stopped leading", s->p->election.identity));
 	leave(s->p);
 }
 
-static void release(struct sync *s, const struct step *step, const struct answer *a)
+static void release(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (!is_mine(s->p, a->object)) {
 		leave(s->p);
 		return;

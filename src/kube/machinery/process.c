@@ -4,9 +4,8 @@
 #include "kube/machinery/http.h"
 #include "kube/machinery/informer.h"
 
-static void begin(struct process *p, const struct mail *m)
+static void begin(struct process *p, const struct mail *)
 {
-	(void)m;
 	informers_start(p);
 }
 

@@ -227,11 +227,10 @@ static void validate_secret(const struct spot *secret, const cJSON *old)
 	}
 }
 
-static void validate_claim(const struct spot *claim, const cJSON *old)
+static void validate_claim(const struct spot *claim, const cJSON *)
 {
 	const struct spot *modes = AT(claim, "spec.accessModes");
 
-	(void)old;
 	if (!tree_first(modes->node, ""))
 		cause(modes, "Required value: at least 1 access mode is required");
 	tree_each (mode, modes->node, "") {
@@ -245,9 +244,8 @@ static void validate_claim(const struct spot *claim, const cJSON *old)
 		must_be_set(AT(claim, "spec.resources[storage]"));
 }
 
-static void validate_ingress(const struct spot *ingress, const cJSON *old)
+static void validate_ingress(const struct spot *ingress, const cJSON *)
 {
-	(void)old;
 	spot_each (rule, AT(ingress, "spec.rules")) {
 		spot_each (path, AT(rule, "http.paths")) {
 			if (tree_get(path->node, "pathType"))
@@ -260,9 +258,8 @@ static void validate_ingress(const struct spot *ingress, const cJSON *old)
 	}
 }
 
-static void validate_quota(const struct spot *quota, const cJSON *old)
+static void validate_quota(const struct spot *quota, const cJSON *)
 {
-	(void)old;
 	spot_each (limit, AT(quota, "spec.hard"))
 		if (*spot_text(limit) == '-')
 			cause_invalid(limit, "must be greater than or equal to 0");

@@ -81,12 +81,11 @@ static int64_t validate_share(const struct spot *share)
 	return tree_int(share->node, "");
 }
 
-void validate_budget(const struct spot *budget, const cJSON *old)
+void validate_budget(const struct spot *budget, const cJSON *)
 {
 	const struct spot *shares[] = {AT(budget, "spec.minAvailable"),
 				       AT(budget, "spec.maxUnavailable")};
 
-	(void)old;
 	if (shares[0]->node && shares[1]->node)
 		cause_invalid(AT(budget, "spec"),
 			      "minAvailable and maxUnavailable cannot be both set");
@@ -230,9 +229,8 @@ static void validate_schedule(const struct spot *schedule)
 	buf_free(&why);
 }
 
-void validate_cron_job(const struct spot *cron, const cJSON *old)
+void validate_cron_job(const struct spot *cron, const cJSON *)
 {
-	(void)old;
 	validate_schedule(AT(cron, "spec.schedule"));
 	must_be_one_of(AT(cron, "spec.concurrencyPolicy"), "\"Allow\", \"Forbid\", \"Replace\"");
 	validate_job(AT(cron, "spec.jobTemplate"), NULL);

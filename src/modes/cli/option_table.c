@@ -47,34 +47,29 @@ static bool set_config(struct arguments *a, const char *name, const char *value)
 	return ok;
 }
 
-static bool set_members(struct arguments *a, const char *value, struct buf *err)
+static bool set_members(struct arguments *a, const char *value, struct buf *)
 {
-	(void)err;
 	return set_config(a, "members", value);
 }
 
-static bool set_seed(struct arguments *a, const char *value, struct buf *err)
+static bool set_seed(struct arguments *a, const char *value, struct buf *)
 {
-	(void)err;
 	return set_config(a, "seed", value);
 }
 
-static bool set_check(struct arguments *a, const char *value, struct buf *err)
+static bool set_check(struct arguments *a, const char *value, struct buf *)
 {
-	(void)err;
 	return set_config(a, "check", value);
 }
 
-static bool set_etcd(struct arguments *a, const char *value, struct buf *err)
+static bool set_etcd(struct arguments *a, const char *value, struct buf *)
 {
-	(void)err;
 	config_pin_version(&a->common.run.cfg, etcd_version_named(value));
 	return true;
 }
 
-static bool set_restore(struct arguments *a, const char *journal, struct buf *err)
+static bool set_restore(struct arguments *a, const char *journal, struct buf *)
 {
-	(void)err;
 	a->common.journal = journal;
 	return a->common.restore = true;
 }
@@ -98,9 +93,8 @@ static bool set_run_mode(struct run_options *o, enum run_mode mode, struct buf *
 	return true;
 }
 
-static bool set_transcript(struct arguments *a, const char *value, struct buf *err)
+static bool set_transcript(struct arguments *a, const char *, struct buf *err)
 {
-	(void)value;
 	return set_run_mode(&a->common.run, RUN_TRANSCRIPT, err);
 }
 
@@ -110,29 +104,25 @@ static bool set_verify(struct arguments *a, const char *all, struct buf *err)
 	return set_run_mode(&a->common.run, RUN_VERIFY, err);
 }
 
-static bool set_update(struct arguments *a, const char *value, struct buf *err)
+static bool set_update(struct arguments *a, const char *, struct buf *err)
 {
-	(void)value;
 	return set_run_mode(&a->common.run, RUN_UPDATE, err);
 }
 
-static bool set_grade(struct arguments *a, const char *format, struct buf *err)
+static bool set_grade(struct arguments *a, const char *format, struct buf *)
 {
-	(void)err;
 	a->common.grade = format ? format : "text";
 	return true;
 }
 
-static bool set_trace(struct arguments *a, const char *level, struct buf *err)
+static bool set_trace(struct arguments *a, const char *level, struct buf *)
 {
-	(void)err;
 	a->common.run.trace = level ? (enum trace_level)trace_level_of(level) : TRACE_STORY;
 	return true;
 }
 
-static bool add_wal_directory(struct arguments *a, const char *path, struct buf *err)
+static bool add_wal_directory(struct arguments *a, const char *path, struct buf *)
 {
-	(void)err;
 	if (a->open.nwal_directories < SOURCES_MAX)
 		a->open.wal_directories[a->open.nwal_directories] = path;
 	a->open.nwal_directories++;
@@ -160,9 +150,8 @@ static bool add_endpoints(struct arguments *a, const char *urls, struct buf *err
 	return !err->n;
 }
 
-static bool set_allowed_hosts(struct arguments *a, const char *names, struct buf *err)
+static bool set_allowed_hosts(struct arguments *a, const char *names, struct buf *)
 {
-	(void)err;
 	a->serve.allow_host = names;
 	return !strpbrk(names, ":/* ");
 }
@@ -173,16 +162,14 @@ static bool set_clock(struct arguments *a, const char *kind, struct buf *)
 	return true;
 }
 
-static bool set_access(struct arguments *a, const char *level, struct buf *err)
+static bool set_access(struct arguments *a, const char *level, struct buf *)
 {
-	(void)err;
 	a->connect.allow = strcmp(level, "admin") == 0 ? ACCESS_ADMIN : ACCESS_WRITE;
 	return true;
 }
 
-static bool set_seeds(struct arguments *a, const char *range, struct buf *err)
+static bool set_seeds(struct arguments *a, const char *range, struct buf *)
 {
-	(void)err;
 	return sim_parse_seeds(range, &a->sim);
 }
 
@@ -202,18 +189,16 @@ static void suggest_faults(struct buf *out)
 	sim_put_fault_classes(out, "|");
 }
 
-static bool set_sim_check(struct arguments *a, const char *when, struct buf *err)
+static bool set_sim_check(struct arguments *a, const char *when, struct buf *)
 {
-	(void)err;
 	a->sim.seed.check = strcmp(when, "step") == 0;
 	return true;
 }
 
-static bool add_bug(struct arguments *a, const char *name, struct buf *err)
+static bool add_bug(struct arguments *a, const char *name, struct buf *)
 {
 	int bug = bug_find(name);
 
-	(void)err;
 	if (bug >= 0)
 		a->sim.seed.bugs |= 1u << bug;
 	return bug >= 0;

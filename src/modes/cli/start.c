@@ -335,26 +335,22 @@ int start_real_run(struct arguments *a, struct buf *err)
 	return connect_run_script(&a->common, &a->connect, err);
 }
 
-int start_ctl(struct arguments *a, struct buf *err)
+int start_ctl(struct arguments *a, struct buf *)
 {
-	(void)err;
 	return ctl_send(&a->ctl, a->common.words, (int)a->common.nwords);
 }
 
-int start_sim(struct arguments *a, struct buf *err)
+int start_sim(struct arguments *a, struct buf *)
 {
-	(void)err;
 	return explore_seeds(a->sim);
 }
 
-int start_theme(struct arguments *a, struct buf *err)
+int start_theme(struct arguments *a, struct buf *)
 {
-	(void)err;
 	return ui_theme_check(a->common.words[0]);
 }
 
-int start_why(struct arguments *a, struct buf *err)
+int start_why(struct arguments *a, struct buf *)
 {
-	(void)err;
 	return why_main((int)a->common.nwords, a->common.words);
 }

@@ -160,12 +160,11 @@ static void visit_entry(void *archive, const char *name, struct mapping content)
 	mapping_close(&content);
 }
 
-static void visit_link(void *archive, const char *name, const char *target)
+static void visit_link(void *archive, const char *name, const char *)
 {
 	struct open_archive *a = archive;
 	struct place at;
 
-	(void)target;
 	if (enter(a, name, &at))
 		visit_unread(a->walk, at, not_regular);
 }

@@ -14,12 +14,11 @@ void poller_free(struct poller *p)
 	ev_loop_destroy(p->loop);
 }
 
-static void on_ready(struct ev_loop *loop, ev_io *io, int events)
+static void on_ready(struct ev_loop *loop, ev_io *io, int)
 {
 	struct poller *p = ev_userdata(loop);
 	struct poll_source *s = io->data;
 
-	(void)events;
 	list_add(&p->queue, &s->in_queue, s);
 }
 

@@ -19,9 +19,8 @@ void serve_console(struct serving *sv, bool narrate)
 	(void)sv, (void)narrate;
 }
 
-bool serve_close(struct serving *sv)
+bool serve_close(struct serving *)
 {
-	(void)sv;
 	return true;
 }
 

@@ -122,9 +122,8 @@ static void got_predecessor(struct exchange *x, const struct response *r)
 		has_turn(x, r);
 }
 
-static void wait_in_line(struct exchange *x, const struct response *r)
+static void wait_in_line(struct exchange *x, const struct response *)
 {
-	(void)r;
 	call(x, get_one(x, SORT_DESCEND, x->recipe.revision - 1), got_predecessor);
 }
 

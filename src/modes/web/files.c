@@ -100,27 +100,23 @@ void text_convert(struct buf *out, enum text_code to, struct bytes text, enum te
 	buf_put_bytes(out, text);
 }
 
-bool replace_file(const char *path, struct bytes text, struct buf *err)
+bool replace_file(const char *path, struct bytes text, struct buf *)
 {
 	bool is_settings = strcmp(path, SETTINGS_PATH) == 0;
 
-	(void)err;
 	put(&files, file_key(path), text);
 	outbox_add(is_settings ? OUTBOX_SETTINGS : OUTBOX_DOWNLOAD, path, text);
 	return true;
 }
 
-bool append_file(const char *path, struct bytes text, struct buf *err)
+bool append_file(const char *path, struct bytes, struct buf *err)
 {
-	(void)text;
 	buf_printf(err, "%s is a download and cannot be appended to", path);
 	return false;
 }
 
-bool remove_file_suffix(const char *path, struct bytes suffix)
+bool remove_file_suffix(const char *, struct bytes)
 {
-	(void)path;
-	(void)suffix;
 	return false; /* a download cannot be changed */
 }
 
@@ -132,9 +128,8 @@ bool database_is_there(const char *path, struct buf *why)
 	return false;
 }
 
-bool database_digest_of(const char *path, struct buf *hex, struct buf *why)
+bool database_digest_of(const char *path, struct buf *, struct buf *why)
 {
-	(void)hex;
 	return database_is_there(path, why);
 }
 
@@ -153,9 +148,8 @@ void web_page(void)
 	buf_put_bytes(&page_source, buf_bytes(&page.room));
 }
 
-bool ready_page(struct buf *out, struct buf *err)
+bool ready_page(struct buf *out, struct buf *)
 {
-	(void)err;
 	buf_put_bytes(out, buf_bytes(&page_source));
 	return true;
 }
@@ -170,9 +164,8 @@ void web_add_demo(void)
 	vec_push(&demos, (struct builtin){xstrdup(page.room.p), buf_str(&copy), copy.n});
 }
 
-const struct builtin *builtin_solution(const char *name)
+const struct builtin *builtin_solution(const char *)
 {
-	(void)name;
 	return NULL;
 }
 

@@ -30,12 +30,10 @@ static const char *state_of_lesson(const struct session *s)
 }
 
 /* Replaces journal/keep.c. */
-bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
+bool session_keep_typed(struct session *s, struct buf *, struct buf *)
 {
 	struct buf lesson = {0};
 
-	(void)told;
-	(void)err;
 	lesson_write(s->player, LESSON_ALL_BRANCHES, &lesson);
 	outbox_add(OUTBOX_LEFT, state_of_lesson(s), buf_bytes(&lesson));
 	buf_free(&lesson);
@@ -43,9 +41,8 @@ bool session_keep_typed(struct session *s, struct buf *told, struct buf *err)
 }
 
 /* Also of journal/keep.c.  A page does not exit; work.js stores its work. */
-void session_tell_kept(struct session *s)
+void session_tell_kept(struct session *)
 {
-	(void)s;
 }
 
 /* A lesson is opened within one call, so the player must not rest. */
@@ -69,9 +66,8 @@ static void show_lesson(struct app *a)
 	app_settle(a);
 }
 
-static void interrupt_if_late(void *deadline_ms, bool first)
+static void interrupt_if_late(void *deadline_ms, bool)
 {
-	(void)first;
 	if (monotonic_ms() > *(int64_t *)deadline_ms)
 		*signals_interrupt() = 1;
 }

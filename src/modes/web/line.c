@@ -23,11 +23,10 @@ struct line {
 	wchar_t wide[LINE_LIMIT]; /* what line_look hands out */
 };
 
-struct line *line_open(const struct line_calls *calls, const struct termios *user)
+struct line *line_open(const struct line_calls *calls, const struct termios *)
 {
 	struct line *l = xcalloc(1, sizeof *l);
 
-	(void)user;
 	l->calls = *calls;
 	return l;
 }
@@ -138,10 +137,8 @@ static void complete(struct line *l)
 
 /* ---- history ---- */
 
-void line_history_load(struct line *l, const char *path)
+void line_history_load(struct line *, const char *)
 {
-	(void)l;
-	(void)path;
 }
 
 void line_page_remember(struct line *l, const char *text)
@@ -212,9 +209,8 @@ enum line_result line_read(struct line *l, struct buf *out)
 	return result;
 }
 
-bool line_wants_escape(struct line *l)
+bool line_wants_escape(struct line *)
 {
-	(void)l;
 	return false;
 }
 

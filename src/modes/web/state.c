@@ -27,9 +27,8 @@ bool page_moment_is_over(void)
 	return monotonic_ms() - moment.since_ms >= MOMENT_MS;
 }
 
-static bool should_rest(void *arg)
+static bool should_rest(void *)
 {
-	(void)arg;
 	return ++moment.events % EVENTS_PER_CHECK == 0 && page_moment_is_over();
 }
 

@@ -20,11 +20,10 @@ struct tty {
 	struct tty_event last; /* that tty_key has returned */
 };
 
-struct tty *tty_open(struct tty_colors colors, const char **why)
+struct tty *tty_open(struct tty_colors, const char **why)
 {
 	struct tty *t = xcalloc(1, sizeof *t);
 
-	(void)colors;
 	*why = "";
 	t->columns = 80;
 	t->rows = 24;
@@ -77,9 +76,8 @@ void tty_page_drop_keys(struct tty *t)
 	vec_free(&t->waiting);
 }
 
-enum charset_kind tty_charset(const struct tty *t)
+enum charset_kind tty_charset(const struct tty *)
 {
-	(void)t;
 	return CHARSET_UTF8;
 }
 
@@ -101,9 +99,8 @@ const wchar_t *tty_pasted(const struct tty *t, size_t *n)
 	return t->last.pasted;
 }
 
-uint32_t tty_key(struct tty *t, int timeout_ms)
+uint32_t tty_key(struct tty *t, int)
 {
-	(void)timeout_ms;
 	if (!t->waiting.n)
 		return 0;
 	free(t->last.pasted);
@@ -112,58 +109,44 @@ uint32_t tty_key(struct tty *t, int timeout_ms)
 	return t->last.key;
 }
 
-bool tty_is_gone(const struct tty *t)
+bool tty_is_gone(const struct tty *)
 {
-	(void)t;
 	return false;
 }
 
-void tty_set_theme(struct tty *t, const struct theme *theme)
+void tty_set_theme(struct tty *, const struct theme *)
 {
-	(void)t;
-	(void)theme;
 }
 
-void tty_show(struct tty *t, const struct canvas *c)
+void tty_show(struct tty *, const struct canvas *)
 {
-	(void)t;
-	(void)c;
 }
 
-void tty_mouse(struct tty *t, bool on)
+void tty_mouse(struct tty *, bool)
 {
-	(void)t;
-	(void)on;
 }
 
-void tty_barrier(struct tty *t, unsigned n)
+void tty_barrier(struct tty *, unsigned)
 {
-	(void)t;
-	(void)n;
 }
 
-void tty_redraw(struct tty *t)
+void tty_redraw(struct tty *)
 {
-	(void)t;
 }
 
-void tty_suspend(struct tty *t)
+void tty_suspend(struct tty *)
 {
-	(void)t;
 }
 
-void tty_beep(struct tty *t)
+void tty_beep(struct tty *)
 {
-	(void)t;
 }
 
-void tty_work(struct tty *t)
+void tty_work(struct tty *)
 {
-	(void)t;
 }
 
-bool tty_is_slow(const struct tty *t)
+bool tty_is_slow(const struct tty *)
 {
-	(void)t;
 	return false;
 }

@@ -16,9 +16,8 @@ const char *misplaced_command_error(const struct command_row *row)
 	return NULL;
 }
 
-static void reject(struct shell *s, struct job *j, const struct parsed *p)
+static void reject(struct shell *s, struct job *j, const struct parsed *)
 {
-	(void)p;
 	command_fail(s, j, STATUS_BAD_ARGS, "%s", misplaced_command_error(j->row));
 }
 

@@ -429,13 +429,12 @@ static struct bytes after_duration(struct bytes s)
 }
 
 /* `timeout -s INT 5` before etcdctl was ignored.  The parser decides which words are that program. */
-static void drop_timeouts(struct migration *m, const struct scope *s, const struct scope_item *it)
+static void drop_timeouts(struct migration *m, const struct scope *, const struct scope_item *it)
 {
 	enum { MOST_TRIALS = 64 };
 	struct bytes rest = it->text;
 	const char *at;
 
-	(void)s;
 	for (int i = 0; i < MOST_TRIALS && (at = bytes_find(rest, BYTES("timeout"))); i++) {
 		const char *start = rest.p;
 		size_t n = (size_t)(at - rest.p) + strlen("timeout");

@@ -63,9 +63,8 @@ static void show_details(struct app *a)
 		a->v.zoom = app_focused(a) && (!a->v.zoom || app_focus_moves(a, MOVES_LIST));
 }
 
-static void do_details(struct app *a, const char *arg)
+static void do_details(struct app *a, const char *)
 {
-	(void)arg;
 	if (!app_scene(a).selection.kind && app_focus_moves(a, MOVES_SELECTION))
 		app_move_selection(a, "down", true);
 	show_details(a);

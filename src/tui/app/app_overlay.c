@@ -14,9 +14,8 @@ static void open_overlay(struct app *a, enum overlay o)
 	a->v.over = (struct place){0};
 }
 
-static void do_keys(struct app *a, const char *arg)
+static void do_keys(struct app *a, const char *)
 {
-	(void)arg;
 	open_overlay(a, OVERLAY_HELP);
 	if (a->v.typing)
 		app_leave_line(a);
@@ -114,11 +113,10 @@ static void do_shelf(struct app *a, const char *arg)
 		i++;
 }
 
-static void do_branches(struct app *a, const char *arg)
+static void do_branches(struct app *a, const char *)
 {
 	const char *here = player_branch_name(a->p);
 
-	(void)arg;
 	open_overlay(a, OVERLAY_BRANCHES);
 	for (size_t i = 0; i < player_branches(a->p); i++)
 		if (strcmp(player_branch_at(a->p, i), here) == 0)

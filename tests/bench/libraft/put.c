@@ -15,9 +15,8 @@ enum { MEMBERS = 3, VALUE_LENGTH = 64, SNAPSHOT_EVERY = 8, PUTS = 2000, RUNS = 3
 
 /* --- a state machine that counts its entries */
 
-static int apply(struct raft_fsm *fsm, const struct raft_buffer *entry, void **result)
+static int apply(struct raft_fsm *fsm, const struct raft_buffer *, void **result)
 {
-	(void)entry;
 	++*(size_t *)fsm->data;
 	*result = NULL;
 	return 0;
@@ -80,9 +79,8 @@ static void start(struct cluster *c)
 	raft_fixture_elect(&c->fixture, 0);
 }
 
-static void applied_by_leader(struct raft_apply *request, int error, void *result)
+static void applied_by_leader(struct raft_apply *request, int error, void *)
 {
-	(void)result;
 	require(error);
 	free(request);
 }

@@ -51,9 +51,8 @@ void env_replace_by_copy(struct env *e)
 }
 
 /* Remembers the world as it is; the present one goes on. */
-const char *checkpoint(struct env *e, const struct dd_case *c)
+const char *checkpoint(struct env *e, const struct dd_case *)
 {
-	(void)c;
 	heap_freeze(e->heap);
 	world_free(&e->past);
 	e->past = world_copy(&e->now);
@@ -61,9 +60,8 @@ const char *checkpoint(struct env *e, const struct dd_case *c)
 }
 
 /* The world is again what it was at the checkpoint, which can be returned to once more. */
-const char *back(struct env *e, const struct dd_case *c)
+const char *back(struct env *e, const struct dd_case *)
 {
-	(void)c;
 	heap_freeze(e->heap);
 	world_free(&e->now);
 	e->now = world_copy(&e->past);

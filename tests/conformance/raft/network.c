@@ -107,9 +107,8 @@ const char *deliver_msgs(struct env *e, const struct dd_case *c)
 	return NULL;
 }
 
-const char *drop_pending(struct env *e, const struct dd_case *c)
+const char *drop_pending(struct env *e, const struct dd_case *)
 {
-	(void)c;
 	for (size_t i = 0; i < e->now.messages.n; i++)
 		print_line(e, "dropped: ", &e->now.messages.v[i]);
 	e->now.messages.n = 0;

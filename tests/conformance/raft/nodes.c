@@ -152,9 +152,8 @@ const char *compact_directive(struct env *e, const struct dd_case *c)
 	return NULL;
 }
 
-const char *raft_state_directive(struct env *e, const struct dd_case *c)
+const char *raft_state_directive(struct env *e, const struct dd_case *)
 {
-	(void)c;
 	for (size_t i = 0; i < e->now.nodes.n; i++) {
 		const struct raft *r = e->now.nodes.v[i]->raft;
 		bool voter = conf_is_voter(raft_conf(r), raft_id(r));

@@ -154,8 +154,7 @@ const char *enter_joint(struct env *e, const struct dd_case *c)
 					     option_bool(c, "autoleave"), changes, n));
 }
 
-const char *leave_joint(struct env *e, const struct dd_case *c)
+const char *leave_joint(struct env *e, const struct dd_case *)
 {
-	(void)c;
 	return report(e, changer_leave_joint(&e->tracker));
 }

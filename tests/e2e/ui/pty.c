@@ -24,18 +24,16 @@
 
 char state_dir[] = "/tmp/etcdscope-test-XXXXXX";
 
-int make_state_dir(void **state)
+int make_state_dir(void **)
 {
-	(void)state;
 	setlocale(LC_ALL, "C.UTF-8");
 	return mkdtemp(state_dir) ? 0 : -1;
 }
 
-int remove_state_dir(void **state)
+int remove_state_dir(void **)
 {
 	char command[128];
 
-	(void)state;
 	snprintf(command, sizeof command, "rm -rf %s", state_dir);
 	return system(command);
 }
@@ -58,10 +56,8 @@ static int on_prop(VTermProp p, VTermValue *v, void *user)
 	return 1;
 }
 
-static int on_cursor(VTermPos pos, VTermPos old, int visible, void *user)
+static int on_cursor(VTermPos pos, VTermPos, int, void *user)
 {
-	(void)old;
-	(void)visible;
 	((struct seen *)user)->cursor = pos;
 	return 1;
 }

@@ -408,9 +408,8 @@ static bool watches_from(const struct claim *c)
 	       (k->asked_rev || c->n[2] <= world_member(c->w, k->at)->store.current_rev + 1);
 }
 
-static bool is_any_resume(const struct claim *c, const struct trace_record *r)
+static bool is_any_resume(const struct claim *, const struct trace_record *r)
 {
-	(void)c;
 	return r->watch.news == WATCH_RESUMED;
 }
 

@@ -64,9 +64,8 @@ static struct sightings watch_command(struct rig *r, const char *command, int co
 static const int sizes[][2] = {{80, 24}, {120, 40}, {200, 55}};
 enum { SIZES = sizeof sizes / sizeof *sizes };
 
-static void a_message_travels_and_its_response_comes_back(void **state)
+static void a_message_travels_and_its_response_comes_back(void **)
 {
-	(void)state;
 	for (int i = 0; i < SIZES; i++) {
 		struct rig r;
 
@@ -81,12 +80,11 @@ static void a_message_travels_and_its_response_comes_back(void **state)
 	}
 }
 
-static void story_tells_the_outcome_only_at_the_end(void **state)
+static void story_tells_the_outcome_only_at_the_end(void **)
 {
 	struct animation a;
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 7, 0);
 	struct animation_start start = animation_start_here(r.p);
@@ -102,11 +100,10 @@ static void story_tells_the_outcome_only_at_the_end(void **state)
 	rig_close(&r);
 }
 
-static void a_lost_message_stops_at_the_wall(void **state)
+static void a_lost_message_stops_at_the_wall(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 2);
 	rig_type(&r, "partition S2");
 	assert_true(watch_command(&r, "put a 1 &", 200, 55, " MsgApp 2 ", STYLE_ACCENT).places > 1);
@@ -125,9 +122,8 @@ static void begin_step(struct animation *a, struct rig *r, int demo, size_t step
 	assert_true(begin(a, r, &start, size[0], size[1]));
 }
 
-static void an_entry_commits_after_its_ack_has_arrived(void **state)
+static void an_entry_commits_after_its_ack_has_arrived(void **)
 {
-	(void)state;
 	for (int i = 0; i < SIZES; i++) {
 		struct animation a;
 		struct rig r;
@@ -142,14 +138,13 @@ static void an_entry_commits_after_its_ack_has_arrived(void **state)
 	}
 }
 
-static void a_replay_moves_its_events_one_by_one(void **state)
+static void a_replay_moves_its_events_one_by_one(void **)
 {
 	static const char *const caches[] = {"missing", "web-3  v1"};
 	int64_t moved[4] = {0}, n = 0;
 	struct animation a;
 	struct rig r;
 
-	(void)state;
 	begin_step(&a, &r, 4, 7, sizes[1]);
 	do {
 		draw(&a, &r);
@@ -167,9 +162,8 @@ static void a_replay_moves_its_events_one_by_one(void **state)
 	rig_close(&r);
 }
 
-static void the_lease_is_refilled_when_the_keep_alive_has_arrived(void **state)
+static void the_lease_is_refilled_when_the_keep_alive_has_arrived(void **)
 {
-	(void)state;
 	for (int i = 0; i < SIZES; i++) {
 		struct sightings s = {0};
 		struct animation a;
@@ -189,9 +183,8 @@ static void the_lease_is_refilled_when_the_keep_alive_has_arrived(void **state)
 	}
 }
 
-static void a_write_that_prepares_the_subject_takes_under_a_second(void **state)
+static void a_write_that_prepares_the_subject_takes_under_a_second(void **)
 {
-	(void)state;
 	for (int i = 0; i < SIZES; i++) {
 		struct animation a;
 		struct rig r;
@@ -275,9 +268,8 @@ static size_t check_step(struct rig *r, const struct animation_start *start, int
 	return frames;
 }
 
-static void animations_keep_causes_first_cover_nothing_and_end_in_their_steps(void **state)
+static void animations_keep_causes_first_cover_nothing_and_end_in_their_steps(void **)
 {
-	(void)state;
 	for (int demo = 1; demo <= 11; demo++) {
 		struct rig r;
 		size_t frames = 0;

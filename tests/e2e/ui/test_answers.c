@@ -43,12 +43,11 @@ static bool is_marked(const struct rig *r, const char *name)
 	return rig_shows_styled(r, name, STYLE_ACCENT_TEXT);
 }
 
-static void the_timeline_is_of_the_selection(void **state)
+static void the_timeline_is_of_the_selection(void **)
 {
 	static const char *const things[] = {"key a", "entry 3", "watcher w1", "lease 1"};
 	struct rig r;
 
-	(void)state;
 	play(&r, "lease grant 60;watch a;put a 1 --lease=1;put b 1;get b");
 	rig_draw(&r, 120, 40);
 	expect(&r, "─ get ─", true);
@@ -62,11 +61,10 @@ static void the_timeline_is_of_the_selection(void **state)
 	rig_close(&r);
 }
 
-static void a_selection_older_than_the_trace_has_no_timeline(void **state)
+static void a_selection_older_than_the_trace_has_no_timeline(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "put a 1");
 	for (int i = 0; i < 70; i++)
 		rig_type(&r, "put b 1");
@@ -76,11 +74,10 @@ static void a_selection_older_than_the_trace_has_no_timeline(void **state)
 	rig_close(&r);
 }
 
-static void a_selection_leaves_the_panes_in_place(void **state)
+static void a_selection_leaves_the_panes_in_place(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "watch a;watch b;watch c;lease grant 9;lease grant 9;lease grant 9;lease grant 9;"
 		 "put a 1;put b 1;put c 1;put d 1;put e 1;put f 1;put g 1;put h 1;put a 2");
 	rig_draw(&r, 200, 55);
@@ -91,11 +88,10 @@ static void a_selection_leaves_the_panes_in_place(void **state)
 	rig_close(&r);
 }
 
-static void a_compacted_entry_keeps_its_event(void **state)
+static void a_compacted_entry_keeps_its_event(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "watch a;watch b;put a 1;put a 2;compact 3");
 	choose(&r, "entry 2");
 	expect(&r, "►WATCH◄", true);
@@ -105,11 +101,10 @@ static void a_compacted_entry_keeps_its_event(void **state)
 	rig_close(&r);
 }
 
-static void a_restore_does_not_pass_the_past_to_new_entries(void **state)
+static void a_restore_does_not_pass_the_past_to_new_entries(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r,
 	     "lease grant 100;lease grant 5;put a 1 --lease=2;wait 6;snapshot save b.db;" RESTORE
 	     "put x 1");
@@ -125,11 +120,10 @@ static void a_restore_does_not_pass_the_past_to_new_entries(void **state)
 	rig_close(&r);
 }
 
-static void a_detached_key_counts_as_attached_once(void **state)
+static void a_detached_key_counts_as_attached_once(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "lease grant 5;put a 1 --lease=1;put a 2;wait 6");
 	expect(&r, "attach√", true);
 	rig_close(&r);
@@ -138,11 +132,10 @@ static void a_detached_key_counts_as_attached_once(void **state)
 	rig_close(&r);
 }
 
-static void a_late_reply_names_its_client(void **state)
+static void a_late_reply_names_its_client(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "as A lock m &;as B lock m &;interrupt r1");
 	expect(&r, "as B lock m &: m/2", true);
 	choose(&r, "key m/1");
@@ -154,11 +147,10 @@ static void a_late_reply_names_its_client(void **state)
 	rig_close(&r);
 }
 
-static void a_new_entry_has_accented_brackets(void **state)
+static void a_new_entry_has_accented_brackets(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "put a 1;put b 1");
 	const struct log_columns *log = &r.s.l.log;
 	int y = r.s.l.part[PART_LOGS].y, x = r.s.l.origin[PANE_MEMBERS];
@@ -170,11 +162,10 @@ static void a_new_entry_has_accented_brackets(void **state)
 	rig_close(&r);
 }
 
-static void an_election_after_a_lost_quorum_has_its_pre_vote(void **state)
+static void an_election_after_a_lost_quorum_has_its_pre_vote(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "kill S2 S3;put a 1;restart S2;wait 3");
 	expect(&r, "timeout√  pre-vote√  vote√", true);
 	rig_close(&r);
@@ -186,11 +177,10 @@ static void an_election_after_a_lost_quorum_has_its_pre_vote(void **state)
 	rig_close(&r);
 }
 
-static void the_menu_of_a_renewed_lease_ends_its_client(void **state)
+static void the_menu_of_a_renewed_lease_ends_its_client(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "lease grant 60;as A lock m &");
 	r.v.menu_line = 1;
 	choose(&r, "lease 2");
@@ -203,11 +193,10 @@ static void the_menu_of_a_renewed_lease_ends_its_client(void **state)
 	rig_close(&r);
 }
 
-static void a_lock_marks_the_key_that_it_wrote(void **state)
+static void a_lock_marks_the_key_that_it_wrote(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "as A lock m &;as B lock m &");
 	expect(&r, "►WAIT FOR OLDER KEYS◄", true);
 	assert_true(is_marked(&r, "m/2 {"));
@@ -220,11 +209,10 @@ static void a_lock_marks_the_key_that_it_wrote(void **state)
 	rig_close(&r);
 }
 
-static void a_plain_lock_is_shown_as_typed(void **state)
+static void a_plain_lock_is_shown_as_typed(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "lock m &");
 	expect(&r, "&: m/1", false);
 	rig_type(&r, "lock m --ttl=9 &");
@@ -236,14 +224,13 @@ static void a_plain_lock_is_shown_as_typed(void **state)
 	rig_close(&r);
 }
 
-static void a_timeline_follows_its_write_over_several_steps(void **state)
+static void a_timeline_follows_its_write_over_several_steps(void **)
 {
 	static const char *const sessions[] = {
 	    "kill S2 S3;put a 1 &;restart S2;wait 1;get b",
 	    "set stepping on;put a 1;step 2;step 2;step 2;step 10;set stepping off;get b"};
 	struct rig r;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		play(&r, sessions[i]);
 		rig_draw(&r, 200, 55);
@@ -255,21 +242,19 @@ static void a_timeline_follows_its_write_over_several_steps(void **state)
 	}
 }
 
-static void waiting_commands_name_their_clients(void **state)
+static void waiting_commands_name_their_clients(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "kill S2 S3;as al put a 1 &;as bob put a 1 &");
 	expect(&r, "as al put a 1 &: waiting", true);
 	rig_close(&r);
 }
 
-static void a_watcher_shows_its_replay(void **state)
+static void a_watcher_shows_its_replay(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "watch k;drop w1;put k 1;get y;resume w1;get z");
 	rig_draw(&r, 120, 40);
 	choose(&r, "watcher w1");
@@ -278,12 +263,11 @@ static void a_watcher_shows_its_replay(void **state)
 	rig_close(&r);
 }
 
-static void a_partition_is_one_row_of_the_timeline(void **state)
+static void a_partition_is_one_row_of_the_timeline(void **)
 {
 	struct rig r;
 	int rows = 0;
 
-	(void)state;
 	play(&r, "partition S1");
 	struct rect timeline = r.s.l.part[PART_SEQUENCE];
 

@@ -80,11 +80,10 @@ static void check_captions_of_step(struct caption_check *check, struct player *p
 	buf_free(&caption);
 }
 
-static void no_caption_of_a_lesson_makes_a_component_etcds_peer(void **state)
+static void no_caption_of_a_lesson_makes_a_component_etcds_peer(void **)
 {
 	struct caption_check check;
 
-	(void)state;
 	caption_check_init(&check);
 	for (size_t i = 0; i < DEMO_COUNT; i++) {
 		struct rig r;
@@ -102,7 +101,7 @@ static void no_caption_of_a_lesson_makes_a_component_etcds_peer(void **state)
 }
 
 /* The API server's own requests have two names, and each replica has a number. */
-static void other_topologies_and_faults_name_the_api_server_once(void **state)
+static void other_topologies_and_faults_name_the_api_server_once(void **)
 {
 	static const char *const set_ups[] = {
 	    "set etcd 3.6; kube on --nodes=1",
@@ -120,7 +119,6 @@ static void other_topologies_and_faults_name_the_api_server_once(void **state)
 	    "wait 40",
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof set_ups / sizeof *set_ups; i++) {
 		struct caption_check check;
 		struct rig r;
@@ -138,11 +136,10 @@ static void other_topologies_and_faults_name_the_api_server_once(void **state)
 	}
 }
 
-static void the_first_stop_of_demo_13_names_kubectl_and_the_api_server(void **state)
+static void the_first_stop_of_demo_13_names_kubectl_and_the_api_server(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 13);
 	assert_true(stop_next(r.p));
 	assert_contains(rig_draw(&r, 100, 30),
@@ -174,11 +171,10 @@ static bool check_strip(struct rig *r)
 	return true;
 }
 
-static void every_strip_of_a_lesson_has_its_writer_and_the_api_server(void **state)
+static void every_strip_of_a_lesson_has_its_writer_and_the_api_server(void **)
 {
 	unsigned nstrips = 0;
 
-	(void)state;
 	for (size_t i = 0; i < DEMO_COUNT; i++) {
 		struct rig r;
 
@@ -190,11 +186,10 @@ static void every_strip_of_a_lesson_has_its_writer_and_the_api_server(void **sta
 	assert_true(nstrips > DEMO_COUNT);
 }
 
-static void only_a_components_write_passes_the_api_server(void **state)
+static void only_a_components_write_passes_the_api_server(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "set etcd 3.6; kube on --nodes=1; kubectl create configmap c");
 	assert_contains(rig_draw(&r, 80, 24), "WRITE kubectl√ API√ append√");
@@ -203,11 +198,10 @@ static void only_a_components_write_passes_the_api_server(void **state)
 	rig_close(&r);
 }
 
-static void a_strip_keeps_its_title_if_the_writer_cannot_fit(void **state)
+static void a_strip_keeps_its_title_if_the_writer_cannot_fit(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo_at(&r, 13, 2);
 	assert_contains(rig_draw(&r, 60, 16), " WRITE … ");
 	rig_close(&r);
@@ -215,12 +209,11 @@ static void a_strip_keeps_its_title_if_the_writer_cannot_fit(void **state)
 
 /* --- the timeline */
 
-static void the_timeline_names_the_api_server_and_each_author(void **state)
+static void the_timeline_names_the_api_server_and_each_author(void **)
 {
 	static const char *const authors[] = {"kubelet node-1", "kubelet node-2", "kubelet node-3"};
 	struct rig r;
 
-	(void)state;
 	rig_open_demo_at(&r, 13, 5);
 	r.v.trace = TRACE_PANE_LADDER;
 	r.v.focus = PANE_TRACE;
@@ -236,7 +229,7 @@ static void the_timeline_names_the_api_server_and_each_author(void **state)
 	rig_close(&r);
 }
 
-static void the_lanes_name_fits_beside_the_first_member(void **state)
+static void the_lanes_name_fits_beside_the_first_member(void **)
 {
 	static const struct {
 		unsigned members;
@@ -248,7 +241,6 @@ static void the_lanes_name_fits_beside_the_first_member(void **state)
 	    {3, "put k v", " clients "},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -263,11 +255,10 @@ static void the_lanes_name_fits_beside_the_first_member(void **state)
 
 /* --- the lease gauge */
 
-static void the_api_server_owns_every_lease(void **state)
+static void the_api_server_owns_every_lease(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 26);
 	for (int step = 1; step <= 2; step++) {
 		unsigned ngauges = 0;

@@ -67,9 +67,8 @@ static void check_write(unsigned members, unsigned leader)
 	rig_close(&r);
 }
 
-static void each_head_is_in_the_gap_before_its_receiver(void **state)
+static void each_head_is_in_the_gap_before_its_receiver(void **)
 {
-	(void)state;
 	for (unsigned members = 3; members <= 9; members++) {
 		check_write(members, 1);
 		check_write(members, members / 2 + 1);

@@ -12,17 +12,15 @@
 static struct canvas c;
 static struct buf out;
 
-static int setup(void **state)
+static int setup(void **)
 {
-	(void)state;
 	canvas_init(&c, 10, 3, false);
 	out = (struct buf){0};
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	canvas_free(&c);
 	buf_free(&out);
 	return 0;
@@ -35,9 +33,8 @@ static const char *printed(void)
 	return buf_str(&out);
 }
 
-static void text_is_cut_at_the_edges(void **state)
+static void text_is_cut_at_the_edges(void **)
 {
-	(void)state;
 	assert_int_equal(canvas_puts(&c, 6, 0, STYLE_NORMAL, "abcdefgh"), 14);
 	canvas_puts(&c, -2, 1, STYLE_NORMAL, "abcd");
 	canvas_puts(&c, 0, 7, STYLE_NORMAL, "below");
@@ -45,9 +42,8 @@ static void text_is_cut_at_the_edges(void **state)
 	assert_string_equal(printed(), "      abcd\ncd\n\n");
 }
 
-static void clip_keeps_the_rest(void **state)
+static void clip_keeps_the_rest(void **)
 {
-	(void)state;
 	struct rect before = canvas_clip(&c, (struct rect){2, 1, 3, 1});
 	canvas_puts(&c, 0, 0, STYLE_NORMAL, "xxxxx");
 	canvas_puts(&c, 0, 1, STYLE_NORMAL, "abcdefgh");
@@ -56,9 +52,8 @@ static void clip_keeps_the_rest(void **state)
 	assert_string_equal(printed(), "\n  cde\n         z\n");
 }
 
-static void wide_characters_own_two_cells(void **state)
+static void wide_characters_own_two_cells(void **)
 {
-	(void)state;
 	assert_int_equal(canvas_puts(&c, 0, 0, STYLE_NORMAL,
 				     "a\xe4\xb8\xad"
 				     "b"),
@@ -72,16 +67,14 @@ static void wide_characters_own_two_cells(void **state)
 	assert_int_equal(canvas_at(&c, 9, 1)->code, ' ');
 }
 
-static void marks_stand_on_their_character(void **state)
+static void marks_stand_on_their_character(void **)
 {
-	(void)state;
 	assert_int_equal(canvas_puts(&c, 0, 0, STYLE_NORMAL, "e\xcc\x81\xcc\x82\xcc\x83x"), 2);
 	assert_string_equal(printed(), "e\xcc\x81\xcc\x82x\n\n\n"); /* two at most */
 }
 
-static void ascii_has_twins(void **state)
+static void ascii_has_twins(void **)
 {
-	(void)state;
 	c.ascii = true;
 	assert_int_equal(canvas_width(&c, BYTES("…►")), 3);
 	canvas_puts(&c, 0, 0, STYLE_NORMAL, "►NOW◄…");
@@ -96,9 +89,8 @@ static const char *shortened(const char *text, int w, bool keep_end)
 	return buf_str(&out);
 }
 
-static void shortening_says_where(void **state)
+static void shortening_says_where(void **)
 {
-	(void)state;
 	assert_string_equal(shortened("/registry/pods/web-1", 8, true), "…s/web-1");
 	assert_string_equal(shortened("/registry/pods/web-1", 8, false), "/regist…");
 	assert_string_equal(shortened("short", 8, true), "short");
@@ -116,9 +108,8 @@ static void shortening_says_where(void **state)
 	c.ascii = false;
 }
 
-static void any_size_is_a_canvas(void **state)
+static void any_size_is_a_canvas(void **)
 {
-	(void)state;
 	for (int w = -1; w < 5; w++)
 		for (int h = -1; h < 5; h++) {
 			canvas_reset(&c, w, h);

@@ -57,7 +57,7 @@ static void click_every_row(struct seen *s, const struct item *items)
 	}
 }
 
-static void rows_of_free_play(void **state)
+static void rows_of_free_play(void **)
 {
 	static const struct item items[] = {
 	    {"S1 log", "member S1", 1},	 {"S2 log", "member S2", 1},
@@ -68,12 +68,11 @@ static void rows_of_free_play(void **state)
 	struct seen *s =
 	    start_with(":put a 1; watch a; watch b; lease grant 60; put b 2 --lease=1\r");
 
-	(void)state;
 	click_every_row(s, items);
 	stop(s);
 }
 
-static void rows_of_a_demo_leave_the_arrows_to_its_steps(void **state)
+static void rows_of_a_demo_leave_the_arrows_to_its_steps(void **)
 {
 	static const struct item items[] = {{"S1 log", "member S1", 1},
 					    {"S2 log", "member S2", 1},
@@ -84,7 +83,6 @@ static void rows_of_a_demo_leave_the_arrows_to_its_steps(void **state)
 					    {0}};
 	struct seen *s = start_with(":demo 1\r       ");
 
-	(void)state;
 	click_every_row(s, items);
 	click_on(s, "clients");
 	press(s, "\033OC");
@@ -92,7 +90,7 @@ static void rows_of_a_demo_leave_the_arrows_to_its_steps(void **state)
 	stop(s);
 }
 
-static void rows_and_badges_with_kubernetes(void **state)
+static void rows_and_badges_with_kubernetes(void **)
 {
 	static const struct item items[] = {
 	    {"▲S1", "member S1", 1},
@@ -102,7 +100,6 @@ static void rows_and_badges_with_kubernetes(void **state)
 	struct seen *s = start_with(
 	    ":kube on --etcd-servers-overrides=/events#E1; kubectl create configmap c\r");
 
-	(void)state;
 	click_every_row(s, items);
 	click_on(s, "○S2");
 	assert_selected(s, "member S2");
@@ -115,19 +112,18 @@ static void rows_and_badges_with_kubernetes(void **state)
 	stop(s);
 }
 
-static void rows_with_the_proxy(void **state)
+static void rows_with_the_proxy(void **)
 {
 	static const struct item items[] = {{"S1 log", "member S1", 1}, {"S2 log", "member S2", 1},
 					    {"S3 log", "member S3", 1}, {"│ w1 a", "watcher w1", 1},
 					    {"a {2}", "key a", 1},	{0}};
 	struct seen *s = start_with(":grpc-proxy start; watch a --endpoints=P1; put a 1\r");
 
-	(void)state;
 	click_every_row(s, items);
 	stop(s);
 }
 
-static void rows_with_kine(void **state)
+static void rows_with_kine(void **)
 {
 	static const struct item items[] = {{"╭ w1", "watcher w1", 4},
 					    {"3   /a", "key /a", 1},
@@ -136,16 +132,14 @@ static void rows_with_kine(void **state)
 					    {0}};
 	struct seen *s = start_with(":set store kine; watch /a; put /a 1; put /b 1; put /a 2\r");
 
-	(void)state;
 	click_every_row(s, items);
 	stop(s);
 }
 
-static void a_zoomed_pane_stays_zoomed(void **state)
+static void a_zoomed_pane_stays_zoomed(void **)
 {
 	struct seen *s = start_with(":put a 1; zoom store\r");
 
-	(void)state;
 	click_on(s, "MVCC STORE");
 	assert_lacks(screen_text(s), "─ MEMBERS");
 	stop(s);

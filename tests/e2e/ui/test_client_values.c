@@ -91,12 +91,11 @@ static void put_random_step(struct buf *script, struct prng *g)
 	}
 }
 
-static void values_are_whole_or_marked(void **state)
+static void values_are_whole_or_marked(void **)
 {
 	struct prng g = {test_seed(55)};
 	size_t whole = 0;
 
-	(void)state;
 	for (int i = 0; i < 60; i++) {
 		struct buf script = {0}, pane = {0};
 		struct rig r;
@@ -130,23 +129,21 @@ static void client_has(const char *script, const char *text)
 	buf_free(&pane);
 }
 
-static void a_path_as_a_value_keeps_its_prefix(void **state)
+static void a_path_as_a_value_keeps_its_prefix(void **)
 {
-	(void)state;
 	client_has("#? q\nput /srv/app/current /srv/app/v2\nput /srv/app/next /srv/app/v3\n"
 		   "put /srv/app/old /srv/app/v1\nget /srv/app/current\nget /srv/app/next\n",
 		   "current→/srv/app/v2");
 }
 
-static void a_value_that_occurs_in_the_command_is_kept(void **state)
+static void a_value_that_occurs_in_the_command_is_kept(void **)
 {
-	(void)state;
 	client_has("put /routes/a /\nput /routes/b /auth\n#? q\nput a 1\nput b 1\nput c 1\n"
 		   "put d 1\nget /routes --prefix\nput w 1\n",
 		   "/routes/a//routes/b/auth");
 }
 
-static void only_the_keys_of_a_command_are_shortened(void **state)
+static void only_the_keys_of_a_command_are_shortened(void **)
 {
 	static const char *const cases[][2] = {
 	    {"put /srv/app/a /srv/app/b", "put a /srv/app/b"},
@@ -158,7 +155,6 @@ static void only_the_keys_of_a_command_are_shortened(void **state)
 	     "txn  mod(a) > 0  put a /srv/c  end"}};
 	struct buf line = {0};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		condense_command(&line, bytes_of(cases[i][0]), 1);
 		assert_string_equal(buf_str(&line), cases[i][1]);
@@ -167,12 +163,11 @@ static void only_the_keys_of_a_command_are_shortened(void **state)
 }
 
 /* Otherwise what such a command causes would seem to follow from the one before it. */
-static void signals_and_timeouts_stay_among_the_earlier_commands(void **state)
+static void signals_and_timeouts_stay_among_the_earlier_commands(void **)
 {
 	static const char *const commands[] = {"interrupt r1", "terminate r1", "timeout S2",
 					       "kill r1"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 		struct rig rig;
 		char typed[40];
@@ -189,11 +184,10 @@ static void signals_and_timeouts_stay_among_the_earlier_commands(void **state)
 	}
 }
 
-static void a_long_command_continues_before_its_reply(void **state)
+static void a_long_command_continues_before_its_reply(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 2, 0);
 	assert_contains(rig_draw(&r, 80, 24), "leader' → SUCCESS  OK\n");
@@ -205,14 +199,13 @@ static void a_long_command_continues_before_its_reply(void **state)
 	rig_close(&r);
 }
 
-static void an_event_has_letters_beyond_ascii(void **state)
+static void an_event_has_letters_beyond_ascii(void **)
 {
-	(void)state;
 	client_has("put é 'José M'\n#? q\nwatch é --rev=2\n", "w1:PUT\"é\"\"JoséM\"");
 	client_has("put k я\ndel k\n#? q\nwatch k --rev=3 --prev-kv\n", "prev\"я\")");
 }
 
-static void an_event_keeps_other_escapes(void **state)
+static void an_event_keeps_other_escapes(void **)
 {
 	static const char *const typed_and_shown[][2] = {
 	    {"\"é\\x1b\\n\\xff\\xc2\\x9b\\xe2\\x80\\xae\"", "k\"é\\x1b\\n\\xff\\u009b\\u202e\""},
@@ -222,7 +215,6 @@ static void an_event_keeps_other_escapes(void **state)
 	    {"'`a`'", "k`a`("}};
 	char script[128];
 
-	(void)state;
 	for (size_t i = 0; i < sizeof typed_and_shown / sizeof *typed_and_shown; i++) {
 		snprintf(script, sizeof script, "put k %s\n#? q\nwatch k --rev=2\n",
 			 typed_and_shown[i][0]);
@@ -232,9 +224,8 @@ static void an_event_keeps_other_escapes(void **state)
 }
 
 /* The padding moves the end of what the screen reads through each byte of a letter's escapes. */
-static void a_long_event_has_letters_up_to_the_mark_of_its_cut(void **state)
+static void a_long_event_has_letters_up_to_the_mark_of_its_cut(void **)
 {
-	(void)state;
 	for (int padding = 1; padding <= 16; padding++) {
 		struct buf commands = {0}, pane = {0};
 		struct rig r;
@@ -252,7 +243,7 @@ static void a_long_event_has_letters_up_to_the_mark_of_its_cut(void **state)
 	}
 }
 
-static void the_prompts_of_txn_leave_room_for_its_result(void **state)
+static void the_prompts_of_txn_leave_room_for_its_result(void **)
 {
 	static const struct {
 		const char *command, *result;
@@ -263,7 +254,6 @@ static void the_prompts_of_txn_leave_room_for_its_result(void **state)
 	    {"txn -i\n\nfetch c\n\n\nend", "Error:"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf pane = {0};
 		struct rig r;
@@ -282,7 +272,7 @@ static void the_prompts_of_txn_leave_room_for_its_result(void **state)
 }
 
 /* The other request is pending, or responds before or after the get. */
-static void a_value_shares_no_row_with_another_request(void **state)
+static void a_value_shares_no_row_with_another_request(void **)
 {
 	static const char *const steps[] = {
 	    "partition S3; put b 1 --endpoints=S3 &; get a",
@@ -294,7 +284,6 @@ static void a_value_shares_no_row_with_another_request(void **state)
 	};
 	size_t values = 0;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
 		struct rig r;
 
@@ -377,7 +366,7 @@ static int assert_one_request_a_row(struct rig *r, const char *script)
 	return total;
 }
 
-static void no_row_joins_the_output_of_two_commands(void **state)
+static void no_row_joins_the_output_of_two_commands(void **)
 {
 	static const char *const endings[] = {"",
 					      "resume-member S3\n",
@@ -389,7 +378,6 @@ static void no_row_joins_the_output_of_two_commands(void **state)
 	struct prng g = {test_seed(56)};
 	int requests = 0;
 
-	(void)state;
 	for (int i = 0; i < 24; i++) {
 		struct buf script = {0};
 		struct rig r;
@@ -413,11 +401,10 @@ static void no_row_joins_the_output_of_two_commands(void **state)
 	assert_true(requests > 0);
 }
 
-static void a_candidate_and_an_observer_both_show_the_leader(void **state)
+static void a_candidate_and_an_observer_both_show_the_leader(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "elect e -l &; elect e a &");
 	assert_contains(rig_draw(&r, 80, 24),
@@ -425,7 +412,7 @@ static void a_candidate_and_an_observer_both_show_the_leader(void **state)
 	rig_close(&r);
 }
 
-static void each_command_of_a_watch_has_its_own_row(void **state)
+static void each_command_of_a_watch_has_its_own_row(void **)
 {
 	static const char *const cases[][2] = {
 	    {"watch a -- get a; watch a -- get a; put a 1", "   OK\n   get a: a  1 … more"},
@@ -433,7 +420,6 @@ static void each_command_of_a_watch_has_its_own_row(void **state)
 	    {"lease grant 3; put a 1 --lease=1; watch a -- put b 2; wait 5",
 	     "(mod 3)\n   put b 2: OK\n"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 

@@ -56,7 +56,7 @@ static void expect_stories(const struct session_case *cases, size_t n)
 	}
 }
 
-static void the_story_of_a_lease_follows_its_keys(void **state)
+static void the_story_of_a_lease_follows_its_keys(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"lease grant 5", "wait 6"}, "Lease 1 had no keys", NULL},
@@ -100,7 +100,6 @@ static void the_story_of_a_lease_follows_its_keys(void **state)
 	    {{"kill S1", "wait 3"}, "S2 became the leader in term 2", "lease"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
@@ -119,7 +118,7 @@ static bool lease_outlives(const struct session_case *session, long wait_s)
 	return exists;
 }
 
-static void the_time_until_an_expiry_follows_the_leaders_clock(void **state)
+static void the_time_until_an_expiry_follows_the_leaders_clock(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"clock S1 --skew=-50%", "lease grant 10"},
@@ -134,7 +133,6 @@ static void the_time_until_an_expiry_follows_the_leaders_clock(void **state)
 	    {{"clock S2 --skew=-50%", "lease grant 10"}, "10 s", "skewed"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf advice = {0};
@@ -152,7 +150,7 @@ static void the_time_until_an_expiry_follows_the_leaders_clock(void **state)
 	}
 }
 
-static void a_watcher_on_a_lagging_member_is_named(void **state)
+static void a_watcher_on_a_lagging_member_is_named(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"watch other", "watch k --endpoints=S3", "partition S3", "put k 1"},
@@ -164,11 +162,10 @@ static void a_watcher_on_a_lagging_member_is_named(void **state)
 	    {{"watch k --endpoints=S3", "put k 1"}, "w1 got the event", "lags"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
+static void a_fault_is_explained_by_its_effect_on_the_quorum(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"partition S3"}, "reaches 2 of 3 voters, a quorum", NULL},
@@ -228,11 +225,10 @@ static void a_fault_is_explained_by_its_effect_on_the_quorum(void **state)
 	    {{"watch a", "watch b", "drop w1"}, "w1 is disconnected", "w2"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void each_fault_has_a_sentence_of_its_own(void **state)
+static void each_fault_has_a_sentence_of_its_own(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"pause S2 S3"}, "S2 and S3 are paused", NULL},
@@ -245,11 +241,10 @@ static void each_fault_has_a_sentence_of_its_own(void **state)
 	    {{"grpc-proxy start", "kill P1", "restart P1"}, "P1 is running.", NULL},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_command_without_a_request_has_a_sentence(void **state)
+static void a_command_without_a_request_has_a_sentence(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"timeout S2"},
@@ -263,11 +258,10 @@ static void a_command_without_a_request_has_a_sentence(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_timeout_tells_why_each_voter_denied_its_vote(void **state)
+static void a_timeout_tells_why_each_voter_denied_its_vote(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"new --etcd=3.6", "kill S1", "timeout S3"},
@@ -290,11 +284,10 @@ static void a_timeout_tells_why_each_voter_denied_its_vote(void **state)
 	     "refused"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_timeout_tells_which_votes_were_lost(void **state)
+static void a_timeout_tells_which_votes_were_lost(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"new --etcd=3.6 --check-quorum=off", "partition S2", "timeout S2"},
@@ -322,14 +315,13 @@ static void a_timeout_tells_which_votes_were_lost(void **state)
 	    {{"net --delay=10ms", "timeout S2"}, "are in flight", "did not get"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
 #define ADD_S4 "member add S4 --peer-urls=http://127.0.0.1:42380"
 
 /* The conditions are those of hup and promotable in etcd-io/raft. */
-static void a_timeout_tells_why_no_election_started(void **state)
+static void a_timeout_tells_why_no_election_started(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"timeout S1"}, "S1 started no election: it is a leader", NULL},
@@ -352,11 +344,10 @@ static void a_timeout_tells_why_no_election_started(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void the_story_of_offline_commands_and_of_entries_without_keys(void **state)
+static void the_story_of_offline_commands_and_of_entries_without_keys(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"set etcd 3.6", "snapshot save s.db", "etcdutl snapshot restore s.db --data-dir=d"},
@@ -375,22 +366,20 @@ static void the_story_of_offline_commands_and_of_entries_without_keys(void **sta
 	    {{"role add r"}, "added the role \"r\"", NULL},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void the_title_of_a_lock_shows_its_characters(void **state)
+static void the_title_of_a_lock_shows_its_characters(void **)
 {
 	static const struct session_case c = {{"lock ключ &"}, " holds ключ ", "\\xd0"};
 	struct rig r;
 
-	(void)state;
 	play(&r, &c);
 	expect_text(&c, buf_str(&r.picture));
 	rig_close(&r);
 }
 
-static void kine_and_the_proxy_are_not_described_as_members(void **state)
+static void kine_and_the_proxy_are_not_described_as_members(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"set store kine", "put a 1", "put a 2", "compact 4"}, "did not compact", "no longer"},
@@ -404,11 +393,10 @@ static void kine_and_the_proxy_are_not_described_as_members(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void the_commonest_faults_name_their_cause(void **state)
+static void the_commonest_faults_name_their_cause(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"kill leader", "put a 1"}, "forwarded the write to S1, which was down", "txn"},
@@ -464,11 +452,10 @@ static void the_commonest_faults_name_their_cause(void **state)
 	    {{"kube on", "kill S2 S3", "wait 30"}, "no quorum", "`wait"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void absence_is_explained_without_guessing(void **state)
+static void absence_is_explained_without_guessing(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"partition S3", "put c 1", "del c", "get c --consistency=s --endpoints=S3"},
@@ -479,30 +466,27 @@ static void absence_is_explained_without_guessing(void **state)
 	     "expired"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_read_keeps_its_path_while_a_member_catches_up(void **state)
+static void a_read_keeps_its_path_while_a_member_catches_up(void **)
 {
 	static const struct session_case read = {
 	    .commands = {"kill S2", "put k v", "restart S2", "get k"}};
 	struct rig r;
 
-	(void)state;
 	play(&r, &read);
 	assert_true(rig_shows(&r, "ReadIndex"));
 	assert_false(rig_shows(&r, "REPAIR"));
 	rig_close(&r);
 }
 
-static void a_step_after_the_response_is_at_no_stage(void **state)
+static void a_step_after_the_response_is_at_no_stage(void **)
 {
 	static const struct session_case reply = {
 	    .commands = {"stepping on", "put k v", "step request"}};
 	struct rig r;
 
-	(void)state;
 	play(&r, &reply);
 	assert_true(rig_shows(&r, "►REPLY◄"));
 	rig_type(&r, "step");
@@ -511,11 +495,10 @@ static void a_step_after_the_response_is_at_no_stage(void **state)
 	rig_close(&r);
 }
 
-static void advice_appears_above_the_prompt_where_it_fits(void **state)
+static void advice_appears_above_the_prompt_where_it_fits(void **)
 {
 	static const char *const no_arguments[] = {NULL};
 
-	(void)state;
 	for (int columns = 60; columns <= 80; columns += 20) {
 		struct seen *s = start(columns, 24, no_arguments);
 
@@ -528,7 +511,7 @@ static void advice_appears_above_the_prompt_where_it_fits(void **state)
 	}
 }
 
-static void an_event_is_described_with_its_stage(void **state)
+static void an_event_is_described_with_its_stage(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"stepping on", "put k v", "step until append"},
@@ -544,11 +527,10 @@ static void an_event_is_described_with_its_stage(void **state)
 	    {{"stepping on", "wait 1", "step"}, "This event is routine", "Next:"},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_named_client_has_its_name_in_the_story(void **state)
+static void a_named_client_has_its_name_in_the_story(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"as A lock j &"}, "A (r1) holds the lock", NULL},
@@ -557,11 +539,10 @@ static void a_named_client_has_its_name_in_the_story(void **state)
 	    {{"as A lock j --ttl=5 &", "lease revoke 1", "wait 3"}, "A (r1) failed", NULL},
 	    {{"lock j &", "lock j &"}, "r2 is waiting for the lock", "(r2)"}};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_watcher_with_prev_kv_marks_the_row_that_it_reads(void **state)
+static void a_watcher_with_prev_kv_marks_the_row_that_it_reads(void **)
 {
 	static const struct {
 		const char *watch, *write;
@@ -571,7 +552,6 @@ static void a_watcher_with_prev_kv_marks_the_row_that_it_reads(void **state)
 		     {"watch a", "put a 2", false},
 		     {"watch b --prev-kv", "put a 2", false}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -587,7 +567,7 @@ static void a_watcher_with_prev_kv_marks_the_row_that_it_reads(void **state)
 	}
 }
 
-static void a_command_with_several_failed_requests_is_explained(void **state)
+static void a_command_with_several_failed_requests_is_explained(void **)
 {
 	static const struct session_case no_quorum = {
 	    {"kill S2", "kill S3", "endpoint health --cluster"},
@@ -595,13 +575,12 @@ static void a_command_with_several_failed_requests_is_explained(void **state)
 	    NULL};
 	struct rig r;
 
-	(void)state;
 	play(&r, &no_quorum);
 	expect_text(&no_quorum, buf_str(&r.picture));
 	rig_close(&r);
 }
 
-static void a_rejected_line_does_not_explain_the_step_before_it(void **state)
+static void a_rejected_line_does_not_explain_the_step_before_it(void **)
 {
 	static const struct session_case future_read = {
 	    {"get a --rev=99"}, "does not exist yet", NULL};
@@ -609,7 +588,6 @@ static void a_rejected_line_does_not_explain_the_step_before_it(void **state)
 	struct buf out = {0};
 	struct rig r;
 
-	(void)state;
 	play(&r, &future_read);
 	expect_text(&future_read, buf_str(&r.picture));
 	assert_true(command_line_read(&mistyped, BYTES("get a --prefx"), &out));
@@ -623,7 +601,7 @@ static void a_rejected_line_does_not_explain_the_step_before_it(void **state)
 	rig_close(&r);
 }
 
-static void a_watcher_and_a_lease_are_both_shown(void **state)
+static void a_watcher_and_a_lease_are_both_shown(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"lease grant 5", "put k v --lease=1", "watch k"}, "5 of 5 s", "1 more"},
@@ -637,11 +615,10 @@ static void a_watcher_and_a_lease_are_both_shown(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_screens(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_keep_alive_in_the_background_does_not_hide_a_recovery(void **state)
+static void a_keep_alive_in_the_background_does_not_hide_a_recovery(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"lock m &", "kill S1", "wait 4"}, "ELECTION", "COUNTDOWN"},
@@ -653,11 +630,10 @@ static void a_keep_alive_in_the_background_does_not_hide_a_recovery(void **state
 	    {{"lock m &", "kill S1", "wait 4", "wait 4"}, "COUNTDOWN", "ELECTION"},
 	};
 
-	(void)state;
 	expect_screens(cases, sizeof cases / sizeof *cases);
 }
 
-static void a_missing_file_is_not_explained_by_a_usage_line(void **state)
+static void a_missing_file_is_not_explained_by_a_usage_line(void **)
 {
 	static const struct session_case cases[] = {
 	    {{"snapshot restore none.db"}, "The path does not exist", "Usage"},
@@ -665,11 +641,10 @@ static void a_missing_file_is_not_explained_by_a_usage_line(void **state)
 	    {{"snapshot restore"}, "Usage", "The path does not exist"},
 	};
 
-	(void)state;
 	expect_screens(cases, sizeof cases / sizeof *cases);
 }
 
-static void every_member_that_caught_up_is_named(void **state)
+static void every_member_that_caught_up_is_named(void **)
 {
 	static const char few_entries[] =
 	    "new --members=5 --snapshot-count=2 --snapshot-catchup-entries=1";
@@ -689,7 +664,6 @@ static void every_member_that_caught_up_is_named(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_stories(cases, sizeof cases / sizeof *cases);
 }
 

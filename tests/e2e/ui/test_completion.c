@@ -4,11 +4,10 @@
 /* Its only key that begins with "key1" is key10: see plain.txt. */
 #define SNAPSHOT "tests/fixtures/plain.db"
 
-static void the_repl_completes(void **state)
+static void the_repl_completes(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"repl", NULL});
 
-	(void)state;
 	wait_for(s, "S1> ");
 	type(s, "put /colour green\r");
 	wait_for(s, "OK");
@@ -21,11 +20,10 @@ static void the_repl_completes(void **state)
 	stop(s);
 }
 
-static void the_plain_prompt_of_open_completes(void **state)
+static void the_plain_prompt_of_open_completes(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"open", "--plain", SNAPSHOT, NULL});
 
-	(void)state;
 	wait_for(s, "open> ");
 	type(s, "ge\tkey1\t--print-v\t\r");
 	wait_for(s, "value-100");
@@ -33,11 +31,10 @@ static void the_plain_prompt_of_open_completes(void **state)
 	stop(s);
 }
 
-static void the_screen_of_open_completes(void **state)
+static void the_screen_of_open_completes(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"open", SNAPSHOT, NULL});
 
-	(void)state;
 	wait_until_shown(s, "KEYS 12"); /* TAB offers keys only after the file has been read */
 	press(s, ":ge\tkey1\t--print-v\t");
 	assert_shows(s, "get key10 --print-value-only");
@@ -47,7 +44,7 @@ static void the_screen_of_open_completes(void **state)
 }
 
 /* The snapshot has a key that begins with "unicode/". */
-static void no_key_completes_an_argument_of_a_screen_command(void **state)
+static void no_key_completes_an_argument_of_a_screen_command(void **)
 {
 	static const char *const cases[][2] = {
 	    {"get u\t", "get unicode/"},
@@ -60,7 +57,6 @@ static void no_key_completes_an_argument_of_a_screen_command(void **state)
 	};
 	struct seen *s = start(80, 24, (const char *[]){"open", SNAPSHOT, NULL});
 
-	(void)state;
 	wait_until_shown(s, "KEYS 12");
 	press(s, ":");
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -71,11 +67,10 @@ static void no_key_completes_an_argument_of_a_screen_command(void **state)
 	stop(s);
 }
 
-static void candidates_replace_the_request_for_an_answer(void **state)
+static void candidates_replace_the_request_for_an_answer(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"demo", "e1", NULL});
 
-	(void)state;
 	wait_until_shown(s, "type your answer");
 	press(s, "\t");
 	assert_shows(s, " put  get  del  txn  compaction ");

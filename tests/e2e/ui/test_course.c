@@ -34,11 +34,10 @@ static const char *count_text(const char *before, int n, const char *after)
 	return text;
 }
 
-static void the_course_mixes_demos_and_exercises(void **state)
+static void the_course_mixes_demos_and_exercises(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, "d");
 	assert_shows(s, "►Course◄");
@@ -67,11 +66,10 @@ static void the_course_mixes_demos_and_exercises(void **state)
 	stop(s);
 }
 
-static void another_lesson_does_not_end_the_course(void **state)
+static void another_lesson_does_not_end_the_course(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, " ");
 	assert_shows(s, "Writes: Demo 1 ");
@@ -82,34 +80,31 @@ static void another_lesson_does_not_end_the_course(void **state)
 	stop(s);
 }
 
-static void without_the_course_demos_follow_by_number(void **state)
+static void without_the_course_demos_follow_by_number(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "5", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, "D");
 	assert_shows(s, "etcdscope  Demo 6 ");
 	stop(s);
 }
 
-static void space_starts_the_course_during_the_opening_animation(void **state)
+static void space_starts_the_course_during_the_opening_animation(void **)
 {
 	static const char *const motion[] = {"ETCDSCOPE_MOTION", "on", NULL};
 	struct seen *s = start_as("xterm-256color", 80, 24, NULL, motion);
 
-	(void)state;
 	wait_for(s, "is committed");
 	press(s, " ");
 	assert_shows(s, "Writes: Demo 1 ");
 	stop(s);
 }
 
-static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **state)
+static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "7", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, "Gend\r");
 	assert_shows(s, "WHAT IF");
@@ -119,11 +114,10 @@ static void a_final_whatif_table_names_the_key_for_the_next_lesson(void **state)
 	stop(s);
 }
 
-static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
+static void a_whatif_table_keeps_the_header_of_its_lesson(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, " :demo 8\rgoto 11\r");
 	assert_shows(s, "Demo 8 Leader crash   step 11 of 12");
@@ -134,11 +128,10 @@ static void a_whatif_table_keeps_the_header_of_its_lesson(void **state)
 	stop(s);
 }
 
-static void a_solved_prediction_ticks_every_answer(void **state)
+static void a_solved_prediction_ticks_every_answer(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "e1", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, "3\r3\r4\r1\r4\r");
 	assert_shows(s, "√ A put of an unchanged value");
@@ -147,11 +140,10 @@ static void a_solved_prediction_ticks_every_answer(void **state)
 	stop(s);
 }
 
-static void space_does_not_promise_to_replay_an_undone_answer(void **state)
+static void space_does_not_promise_to_replay_an_undone_answer(void **)
 {
 	struct seen *s = start(100, 30, (const char *const[]){"demo", "e1", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, "3\r4\r\033OD"); /* the left arrow */
 	assert_shows(s, "question 2 of");
@@ -162,22 +154,20 @@ static void space_does_not_promise_to_replay_an_undone_answer(void **state)
 	stop(s);
 }
 
-static void the_first_help_page_says_how_to_look_up_a_term(void **state)
+static void the_first_help_page_says_how_to_look_up_a_term(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "?");
 	assert_shows(s, "`help TERM`");
 	stop(s);
 }
 
-static void scrolling_stops_when_the_end_of_a_text_is_visible(void **state)
+static void scrolling_stops_when_the_end_of_a_text_is_visible(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "1", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":help quorum\r");
 	assert_shows(s, "A quorum is");
@@ -235,11 +225,10 @@ static void press_space_until(struct seen *s, const char *text)
 	assert_shows(s, text);
 }
 
-static void slow_space_leads_through_the_whole_course(void **state)
+static void slow_space_leads_through_the_whole_course(void **)
 {
 	struct seen *s = start_in_course(":demo 1\rleave\r");
 
-	(void)state;
 	for (int n = 1; n <= LESSONS; n++) {
 		assert_shows(s, count_text("Lesson ", n, ""));
 		if (lessons[n - 1][0] == 'e')
@@ -252,11 +241,10 @@ static void slow_space_leads_through_the_whole_course(void **state)
 	stop(s);
 }
 
-static void space_names_the_next_lesson_before_it_starts_it(void **state)
+static void space_names_the_next_lesson_before_it_starts_it(void **)
 {
 	struct seen *s = start_in_course(":demo 3\rgoto end\rleave\r ");
 
-	(void)state;
 	assert_shows(s, count_text("SPACE starts lesson ", position_of("e2"), ""));
 	press(s, "?q "); /* another key came between */
 	assert_shows(s, count_text("SPACE starts lesson ", position_of("e2"), ""));
@@ -269,11 +257,10 @@ static void space_names_the_next_lesson_before_it_starts_it(void **state)
 	stop(s);
 }
 
-static void space_goes_on_only_at_the_end_of_a_lesson_of_the_course(void **state)
+static void space_goes_on_only_at_the_end_of_a_lesson_of_the_course(void **)
 {
 	struct seen *s = start_in_course(":demo 2\rgoto end\rput a 1\r   ");
 
-	(void)state;
 	assert_shows(s, "You left the demo");
 	press(s, "demo e14\r   ");
 	assert_shows(s, "Exercise 14");
@@ -287,12 +274,11 @@ static void space_goes_on_only_at_the_end_of_a_lesson_of_the_course(void **state
 	stop(s);
 }
 
-static void the_title_names_the_version_once_the_student_types(void **state)
+static void the_title_names_the_version_once_the_student_types(void **)
 {
 	static const char *const keys[] = {":demo 4\r", ":demo i1\r", ":demo e25\r", ":demo e4\r"};
 	struct seen *s = start_in_course("");
 
-	(void)state;
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		press(s, keys[i]);
 		assert_lacks(screen_text(s), "etcd 3.4  ");

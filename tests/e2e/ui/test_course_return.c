@@ -13,9 +13,8 @@
 
 static const char *const course[] = {"demo", "course", NULL};
 
-static int clean_up(void **state)
+static int clean_up(void **)
 {
-	(void)state;
 	return chdir(state_dir) || system("rm -rf ./*");
 }
 
@@ -79,36 +78,32 @@ static void check_every_start(size_t position)
 	}
 }
 
-static void restore_continues_the_course(void **state)
+static void restore_continues_the_course(void **)
 {
-	(void)state;
 	check_every_start(1);
 	assert_restores_into_course(start_with_keys(NULL, ":dem  'course' \r"), 1);
 }
 
-static void slow_restore_continues_the_course_in_every_lesson(void **state)
+static void slow_restore_continues_the_course_in_every_lesson(void **)
 {
-	(void)state;
 	for (size_t position = 2; position <= course_length(); position++)
 		check_every_start(position);
 }
 
-static void restore_finds_the_lesson_although_the_course_has_advanced(void **state)
+static void restore_finds_the_lesson_although_the_course_has_advanced(void **)
 {
 	struct seen *s = start_with_keys(course, "Gend\rDGend\r");
 
-	(void)state;
 	quit(s);
 	stop(s);
 	assert_restores_into_course(start_with_keys(course, ""), 3);
 	assert_restores_into_course(start_with_keys(course, "Gend\rDGend\r"), 2);
 }
 
-static void restore_does_not_enter_the_course(void **state)
+static void restore_does_not_enter_the_course(void **)
 {
 	struct seen *s = start_with_keys((const char *const[]){"demo", "2", NULL}, ":get /a\r");
 
-	(void)state;
 	stop(s);
 	s = start_with_keys((const char *const[]){"--restore", NULL}, "D");
 	assert_shows(s, "etcdscope  Demo 3 ");
@@ -133,11 +128,10 @@ static void assert_work_file_leaves_demo_1_unplayed(const char *keys)
 	assert_int_equal(clean_up(NULL), 0);
 }
 
-static void a_work_file_does_not_mark_its_demo_as_played(void **state)
+static void a_work_file_does_not_mark_its_demo_as_played(void **)
 {
 	struct buf many = {0};
 
-	(void)state;
 	assert_work_file_leaves_demo_1_unplayed("  :put a 1\rlesson\r");
 	buf_putc(&many, ':');
 	for (int i = 0; i < 20; i++) /* each command is a step */
@@ -159,9 +153,8 @@ static bool advises_course(const char *const *args)
 	return advises;
 }
 
-static void the_advice_at_quitting_names_the_course_only_in_the_course(void **state)
+static void the_advice_at_quitting_names_the_course_only_in_the_course(void **)
 {
-	(void)state;
 	assert_true(advises_course(course));
 	assert_false(advises_course((const char *const[]){"demo", "1", NULL}));
 	assert_false(advises_course(NULL));
@@ -169,7 +162,7 @@ static void the_advice_at_quitting_names_the_course_only_in_the_course(void **st
 
 /* ---- names ---- */
 
-static void a_directory_does_not_hide_a_lesson(void **state)
+static void a_directory_does_not_hide_a_lesson(void **)
 {
 	static const struct {
 		const char *directory, *args[4], *keys, *title;
@@ -183,7 +176,6 @@ static void a_directory_does_not_hide_a_lesson(void **state)
 	    {"list", {NULL}, ":demo list\r", "Write path"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		assert_int_equal(mkdir(cases[i].directory, 0700), 0);
 		struct seen *s = start_with_keys(cases[i].args, cases[i].keys);
@@ -196,11 +188,10 @@ static void a_directory_does_not_hide_a_lesson(void **state)
 	assert_restores_into_course(start_with_keys(NULL, " "), 1);
 }
 
-static void a_file_does_not_replace_the_next_exercise_of_the_course(void **state)
+static void a_file_does_not_replace_the_next_exercise_of_the_course(void **)
 {
 	struct seen *s = start_with_keys(course, "Gend\rDGend\r");
 
-	(void)state;
 	quit(s);
 	stop(s);
 	create_file("e1", "put a 1\n");

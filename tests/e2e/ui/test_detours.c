@@ -10,9 +10,8 @@
 #define LESSON "# Title\n#? One?\n# The lesson's text.\nput a 1\n"
 #define STEPPED_LESSON "#? One?\nstepping on\nput a 1\n"
 
-static int clean_up(void **state)
+static int clean_up(void **)
 {
-	(void)state;
 	return chdir(state_dir) || system("rm -rf ./*");
 }
 
@@ -64,16 +63,14 @@ static void check_files(const char *lesson, const char *keys, const char *expect
 	stop(s);
 }
 
-static void each_command_gets_a_bare_question(void **state)
+static void each_command_gets_a_bare_question(void **)
 {
-	(void)state;
 	check_files(LESSON, "goto 1\rput x 1\rdel x\rkill S1\r",
 		    LESSON "#?\nput x 1\n#?\ndel x\n#?\nkill S1\n");
 }
 
-static void typed_narration_is_in_the_step_of_the_next_command(void **state)
+static void typed_narration_is_in_the_step_of_the_next_command(void **)
 {
-	(void)state;
 	check_files(LESSON, "goto 1\r# a\rput x 1\r# b\r# c\rdel x\rget x\r# d\r",
 		    LESSON "#?\n# a\nput x 1\n#?\n# b\n# c\ndel x\n#?\nget x\n# d\n");
 	/* The second `record` writes the release's line after the narration. */
@@ -81,54 +78,48 @@ static void typed_narration_is_in_the_step_of_the_next_command(void **state)
 		    LESSON "#?\nput x 1\n#?\n# a\ndel x\n");
 }
 
-static void a_typed_question_groups_the_commands_after_it(void **state)
+static void a_typed_question_groups_the_commands_after_it(void **)
 {
-	(void)state;
 	check_files(LESSON, "goto 1\rput x 1\r#? Gone?\rdel x\r# a\rget x\rget a\r",
 		    LESSON "#?\nput x 1\n#? Gone?\ndel x\n# a\nget x\nget a\n");
 	check_files(LESSON "#? Two?\nget a\n", "goto 1\r#? Why?\rgoto 2\rput x 1\rdel x\r",
 		    LESSON "#? Why?\n#? Two?\nget a\n#?\nput x 1\n#?\ndel x\n");
 }
 
-static void no_command_becomes_set_up(void **state)
+static void no_command_becomes_set_up(void **)
 {
-	(void)state;
 	check_files("#? One?\nput a 1\n", "# a\rput x 1\rdel x\r", "#?\n# a\nput x 1\n#?\ndel x\n");
 	check_files("put s 1\n#? One?\nput a 1\n", "put x 1\rdel x\r",
 		    "put s 1\n#?\nput x 1\n#?\ndel x\n");
 }
 
-static void an_added_stepping_off_is_no_step(void **state)
+static void an_added_stepping_off_is_no_step(void **)
 {
-	(void)state;
 	check_files(STEPPED_LESSON, "goto 1\r# a\rget a\rstepping on\rstepping off\rget b\r",
 		    STEPPED_LESSON
 		    "#?\n# a\nstepping off\nget a\n#?\nstepping on\n#?\nstepping off\n#?\nget b\n");
 }
 
-static void free_play_gets_no_questions(void **state)
+static void free_play_gets_no_questions(void **)
 {
-	(void)state;
 	check_files("put a 1\n", "goto 1\rput x 1\rdel x\r", "put a 1\nput x 1\ndel x\n");
 	check_files(LESSON, "goto 1\rnew --etcd=3.5\rput x 1\rdel x\r",
 		    "new --etcd=3.5\nput x 1\ndel x\n");
 }
 
-static void a_run_of_whatif_leaves_no_backup(void **state)
+static void a_run_of_whatif_leaves_no_backup(void **)
 {
 	struct seen *s = start_recording(LESSON, "goto 1\rput x 1\rwhatif --open=1,1\r");
 
-	(void)state;
 	assert_shows(s, "replays this run");
 	assert_int_not_equal(access("r-1.scope", F_OK), 0);
 	stop(s);
 }
 
-static void the_kept_file_has_the_steps(void **state)
+static void the_kept_file_has_the_steps(void **)
 {
 	struct seen *s = start_recording(LESSON, "record off\rgoto 1\rput x 1\rdel x\r");
 
-	(void)state;
 	type(s, "quit\r");
 	assert_int_equal(ended(s), 0);
 	stop(s);

@@ -184,11 +184,10 @@ static unsigned check_session(uint64_t seed, unsigned *causes)
 	return wrong;
 }
 
-static void every_answer_agrees_with_the_trace(void **state)
+static void every_answer_agrees_with_the_trace(void **)
 {
 	unsigned wrong = 0, causes[LEADERSHIP_TIMEOUT + 1] = {0};
 
-	(void)state;
 	for (unsigned long n = 1; n <= SESSIONS; n++)
 		wrong += check_session(n, causes);
 	assert_int_equal(wrong, 0);
@@ -198,7 +197,7 @@ static void every_answer_agrees_with_the_trace(void **state)
 
 /* ---- the checks themselves ---- */
 
-static void the_checks_reject_a_wrong_cause(void **state)
+static void the_checks_reject_a_wrong_cause(void **)
 {
 	const struct obstacle cut = {.kind = OBSTACLE_LINK_CUT, .from = 1, .address = 2};
 	const struct obstacle paused = {.kind = OBSTACLE_PAUSED, .address = 1};
@@ -216,7 +215,6 @@ static void the_checks_reject_a_wrong_cause(void **state)
 	};
 	struct run run;
 
-	(void)state;
 	run_begin(&run);
 	type(&run, "partition S1");
 	type(&run, "wait 3");
@@ -232,7 +230,7 @@ static void the_checks_reject_a_wrong_cause(void **state)
 
 /* ---- a member's state ---- */
 
-static void a_member_is_held_by_a_short_fsync(void **state)
+static void a_member_is_held_by_a_short_fsync(void **)
 {
 	static const char *const cases[][5] = {
 	    {"disk S3 --delay=300ms", "put a 1"},
@@ -241,7 +239,6 @@ static void a_member_is_held_by_a_short_fsync(void **state)
 	    {"move-leader S3", "disk S3 --delay=300ms", "put a 1 --endpoints=S3 &", "wait 0.1"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct run run;
 
@@ -253,25 +250,23 @@ static void a_member_is_held_by_a_short_fsync(void **state)
 	}
 }
 
-static void sending_heartbeats_needs_no_fsync(void **state)
+static void sending_heartbeats_needs_no_fsync(void **)
 {
 	static const char *const commands[] = {"disk S1 --delay=5ms", "stepping on",
 					       "step until tick", NULL};
 	struct run run;
 
-	(void)state;
 	run_session(&run, commands);
 	assert_true(world_member(run.shell->w, 1)->cycle.busy);
 	assert_null(strstr(execute(&run, "why S1"), "fsync"));
 	run_end(&run);
 }
 
-static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void **state)
+static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void **)
 {
 	static const char *const faults[] = {"disk S2 --wipe", "disk S2 --full",
 					     "disk S2 --delay=1s", "clock S2 --skew=2x"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
 		struct run run;
 
@@ -295,7 +290,7 @@ static void the_faults_of_members_that_a_restore_left_out_are_not_in_force(void 
 	}
 }
 
-static void a_member_is_shutting_down_until_it_exits(void **state)
+static void a_member_is_shutting_down_until_it_exits(void **)
 {
 	static const char *const cases[][4] = {
 	    {"kill --term S1 S2 S3"},
@@ -303,7 +298,6 @@ static void a_member_is_shutting_down_until_it_exits(void **state)
 	    {"wait 6", "member remove S1"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct run run;
 
@@ -316,7 +310,7 @@ static void a_member_is_shutting_down_until_it_exits(void **state)
 	}
 }
 
-static void a_fault_names_the_member_that_had_the_role(void **state)
+static void a_fault_names_the_member_that_had_the_role(void **)
 {
 	static const struct {
 		const char *commands[4], *faults;
@@ -331,7 +325,6 @@ static void a_fault_names_the_member_that_had_the_role(void **state)
 	     "`partition S4`"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct run run;
 
@@ -341,11 +334,10 @@ static void a_fault_names_the_member_that_had_the_role(void **state)
 	}
 }
 
-static void a_members_state_includes_its_store_and_alarms(void **state)
+static void a_members_state_includes_its_store_and_alarms(void **)
 {
 	struct run run;
 
-	(void)state;
 	run_begin(&run);
 	type(&run, "put k a");
 	type(&run, "disk S3 --flip=db");
@@ -372,7 +364,7 @@ static void put_answer(struct buf *out, struct rig *rig)
 	buf_free(&err);
 }
 
-static void an_answer_is_the_same_after_going_back(void **state)
+static void an_answer_is_the_same_after_going_back(void **)
 {
 	static const char *const commands[] = {
 	    "partition S1", "wait 1.5",	  "kill S2", "heal",
@@ -382,7 +374,6 @@ static void an_answer_is_the_same_after_going_back(void **state)
 	struct buf answers[COUNT] = {0};
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	for (size_t i = 0; i < COUNT; i++) {
 		rig_type(&rig, commands[i]);

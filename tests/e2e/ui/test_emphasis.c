@@ -11,7 +11,7 @@ static void expect_styled(struct rig *r, const char *text, enum style style)
 		fail_msg("no \"%s\" in style %d:\n%s", text, style, buf_str(&r->picture));
 }
 
-static void the_subject_of_a_step_stands_out(void **state)
+static void the_subject_of_a_step_stands_out(void **)
 {
 	static const struct {
 		int demo;
@@ -39,7 +39,6 @@ static void the_subject_of_a_step_stands_out(void **state)
 	    {28, 2, "×APPLY", STYLE_ERROR}, /* the alarm rejects it */
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -68,12 +67,11 @@ static void append_highlight(struct buf *out, const struct rig *r)
 	buf_putc(out, ' ');
 }
 
-static void the_timeline_highlights_what_a_demo_narrates(void **state)
+static void the_timeline_highlights_what_a_demo_narrates(void **)
 {
 	static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 35}, {200, 55}};
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
 		struct buf seen = {0};
@@ -91,7 +89,7 @@ static void the_timeline_highlights_what_a_demo_narrates(void **state)
 }
 
 /* Each case goes through its last command as the down arrow does, until STORY has the sentence. */
-static void the_timeline_highlights_the_event_in_story(void **state)
+static void the_timeline_highlights_the_event_in_story(void **)
 {
 	static const struct {
 		const char *commands, *sentence, *highlight;
@@ -102,7 +100,6 @@ static void the_timeline_highlights_the_event_in_story(void **state)
 		     {"kill S1; wait 2", "S3 votes for S2", "yes "},
 		     {"lease grant 2; wait 3", "S1 applies entry 3", "apply3 "}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf seen = {0};
 		struct rig r;
@@ -129,7 +126,7 @@ static void expect_highlight(struct rig *r, const char *highlight)
 	buf_free(&seen);
 }
 
-static void a_step_highlights_its_replication_or_election(void **state)
+static void a_step_highlights_its_replication_or_election(void **)
 {
 	static const struct {
 		int demo;
@@ -142,7 +139,6 @@ static void a_step_highlights_its_replication_or_election(void **state)
 		     {18, 2, "MsgApp2 "}};
 	struct rig r;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		rig_open_demo(&r, cases[i].demo);
 		player_goto(r.p, cases[i].step, 0);
@@ -151,7 +147,7 @@ static void a_step_highlights_its_replication_or_election(void **state)
 	}
 }
 
-static void a_stepped_command_ends_on_its_outcome_or_last_event(void **state)
+static void a_stepped_command_ends_on_its_outcome_or_last_event(void **)
 {
 	static const char *const cases[][2] = {
 	    {"kill S3; put a 1; stepping on; restart S3; wait 100ms", "apply2 "},
@@ -159,7 +155,6 @@ static void a_stepped_command_ends_on_its_outcome_or_last_event(void **state)
 	    {"stepping on; put a 1", "OK "}};
 	struct rig r;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		rig_open_bare(&r, 3);
 		rig_type_each(&r, cases[i][0]);
@@ -172,11 +167,10 @@ static void a_stepped_command_ends_on_its_outcome_or_last_event(void **state)
 	}
 }
 
-static void blank_and_old_values_can_be_read_without_colour(void **state)
+static void blank_and_old_values_can_be_read_without_colour(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put a v1");
 	for (int i = 0; i < 20; i++)
@@ -187,11 +181,10 @@ static void blank_and_old_values_can_be_read_without_colour(void **state)
 	rig_close(&r);
 }
 
-static void a_current_serializable_read_is_not_called_stale(void **state)
+static void a_current_serializable_read_is_not_called_stale(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 7);
 	player_goto(r.p, 9, 0);
 	rig_draw(&r, 80, 24);
@@ -199,11 +192,10 @@ static void a_current_serializable_read_is_not_called_stale(void **state)
 	rig_close(&r);
 }
 
-static void a_table_of_four_rows_moves_no_pane_on_a_large_screen(void **state)
+static void a_table_of_four_rows_moves_no_pane_on_a_large_screen(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "kube on --nodes=4");
 	rig_draw(&r, 120, 40);
@@ -215,12 +207,11 @@ static void a_table_of_four_rows_moves_no_pane_on_a_large_screen(void **state)
 	rig_close(&r);
 }
 
-static void an_old_theme_with_muted_loads(void **state)
+static void an_old_theme_with_muted_loads(void **)
 {
 	struct buf err = {0};
 	struct theme t;
 
-	(void)state;
 	assert_true(theme_builtin(&t, "dark"));
 	assert_true(theme_parse(&t, "old.json",
 				"{\"muted\": {\"bg\": 235}, \"term1\": {\"bg\": 51}}", &err));

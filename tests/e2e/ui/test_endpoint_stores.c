@@ -8,11 +8,10 @@ static const char *draw_with_key(struct rig *r, const char *key)
 	return rig_draw(r, 100, 30);
 }
 
-static void a_selection_keeps_the_table_of_kine(void **state)
+static void a_selection_keeps_the_table_of_kine(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "set store kine; put /a 1; put /a 2; put /b 1; watch /a --rev=3");
 	const char *screen = draw_with_key(&r, "/a");
@@ -25,11 +24,10 @@ static void a_selection_keeps_the_table_of_kine(void **state)
 	rig_close(&r);
 }
 
-static void the_table_of_kine_scrolls_to_the_selected_key(void **state)
+static void the_table_of_kine_scrolls_to_the_selected_key(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "set store kine; put /a 1");
 	for (int i = 0; i < 30; i++)
@@ -39,11 +37,10 @@ static void the_table_of_kine_scrolls_to_the_selected_key(void **state)
 	rig_close(&r);
 }
 
-static void the_view_of_e1_has_its_events(void **state)
+static void the_view_of_e1_has_its_events(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "set etcd 3.6; kube on --etcd-servers-overrides=/events#E1; set view E1");
 	assert_lacks(rig_draw(&r, 120, 40), "no keys");

@@ -206,28 +206,25 @@ static bool try_row(const struct command_row *row)
 	return is_flag_rejected || is_name_rejected;
 }
 
-static int begin(void **unused)
+static int begin(void **)
 {
-	(void)unused;
 	missing = 0;
 	return chdir(state_dir);
 }
 
 /* One command that the shell rejects, and one that the session does. */
-static void two_errors_are_shown_in_every_way(void **unused)
+static void two_errors_are_shown_in_every_way(void **)
 {
-	(void)unused;
 	assert_true(try_command("kill 1"));
 	assert_true(try_command("save"));
 	assert_int_equal(missing, 0);
 }
 
 /* A pipe does not check the arguments of the screen's commands. */
-static void slow_every_error_is_shown_in_every_way(void **unused)
+static void slow_every_error_is_shown_in_every_way(void **)
 {
 	size_t rows = 0, tried = 0;
 
-	(void)unused;
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command_row *row = command_at(i);
 

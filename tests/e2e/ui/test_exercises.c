@@ -15,11 +15,10 @@ static struct seen *start_with(const char *first, const char *second)
 	return s;
 }
 
-static void goals_follow_commands_and_undo(void **state)
+static void goals_follow_commands_and_undo(void **)
 {
 	struct seen *s = start_with("demo", "e14");
 
-	(void)state;
 	assert_shows(s, "? Change /color to blue.");
 	assert_shows(s, "> put /color red");
 	assert_shows(s, "Allowed: get, put /color blue");
@@ -46,11 +45,10 @@ static void goals_follow_commands_and_undo(void **state)
 }
 
 /* The grader rejects so large a value. */
-static void goals_says_that_a_solution_is_not_kept(void **state)
+static void goals_says_that_a_solution_is_not_kept(void **)
 {
 	struct seen *s = start_with("demo", "e15");
 
-	(void)state;
 	press(s, "put a @repeat(1100000,x)\rpartition S1\rwait 1\r");
 	assert_shows(s, "GOALS solved, not kept");
 	press(s, ":back 3\r");
@@ -60,11 +58,10 @@ static void goals_says_that_a_solution_is_not_kept(void **state)
 	stop(s);
 }
 
-static void space_names_the_keys_after_a_failure(void **state)
+static void space_names_the_keys_after_a_failure(void **)
 {
 	struct seen *s = start_with("demo", "e1");
 
-	(void)state;
 	press(s, "9\r9\r9\r9\r9\r ");
 	assert_shows(s, "! Not solved. r starts again; D opens the next lesson.");
 	press(s, "r");
@@ -77,11 +74,10 @@ static void space_names_the_keys_after_a_failure(void **state)
 	stop(s);
 }
 
-static void the_menu_opens_a_prediction(void **state)
+static void the_menu_opens_a_prediction(void **)
 {
 	struct seen *s = start_with(NULL, NULL);
 
-	(void)state;
 	assert_shows(s, "exercises");
 	press(s, "d\t\t\t\r");
 	assert_shows(s, "GOALS question 1 of 5");
@@ -103,12 +99,11 @@ static void the_menu_opens_a_prediction(void **state)
 }
 
 /* SPACE fills in "submit ". */
-static void a_request_for_help_is_no_answer(void **state)
+static void a_request_for_help_is_no_answer(void **)
 {
 	static const char *const requests[] = {" hint\r",     " =\r", " Hint!\r", " why\r",
 					       " help put\r", " ?\r", " hint?\r", "why?\r"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
 		struct seen *s = start_with("demo", "e1");
 
@@ -140,11 +135,10 @@ static void a_word_is_rejected_where_the_answer_is_a_number(void **)
 	stop(s);
 }
 
-static void undo_is_no_answer_but_back_is(void **state)
+static void undo_is_no_answer_but_back_is(void **)
 {
 	struct seen *s = start_with("demo", "e16");
 
-	(void)state;
 	press(s, "4\r");
 	press(s, " back\r");
 	assert_shows(s, "× Not back, but S3.");
@@ -153,11 +147,10 @@ static void undo_is_no_answer_but_back_is(void **state)
 	stop(s);
 }
 
-static void a_listed_answer_is_no_request_for_help(void **state)
+static void a_listed_answer_is_no_request_for_help(void **)
 {
 	struct buf path = {0};
 
-	(void)state;
 	buf_printf(&path, "%s/words.scope", state_dir);
 	create_file(path.p, "# Words\n#! exercise words predict\n#? Which word?\nput a 1\n"
 			    "#! goal The word is right.\n#!   answer undo\n");
@@ -169,11 +162,10 @@ static void a_listed_answer_is_no_request_for_help(void **state)
 	buf_free(&path);
 }
 
-static void a_lease_of_zero_meets_no_goal(void **state)
+static void a_lease_of_zero_meets_no_goal(void **)
 {
 	struct seen *s = start_with("demo", "e26");
 
-	(void)state;
 	press(s, "put /services/web up --lease=0\r");
 	assert_shows(s, "GOALS 0 of 2");
 	press(s, "lease grant 5\rput /services/web up --lease=01\r");
@@ -181,11 +173,10 @@ static void a_lease_of_zero_meets_no_goal(void **state)
 	stop(s);
 }
 
-static void a_counterexample_is_stepped_through(void **state)
+static void a_counterexample_is_stepped_through(void **)
 {
 	struct seen *s = start_with("demo", "e4");
 
-	(void)state;
 	press(s, ":get /n\rput /n $((VALUE+1))\r");
 	assert_shows(s, "2  put /n $((VALUE+1))");
 	assert_shows(s, "Write a program that adds 1 to /n.");
@@ -203,11 +194,10 @@ static void a_counterexample_is_stepped_through(void **state)
 }
 
 /* The first letter of `remove` is also the key that starts again. */
-static void typing_is_input_before_and_after_a_counterexample(void **state)
+static void typing_is_input_before_and_after_a_counterexample(void **)
 {
 	struct seen *s = start_with("demo", "e19");
 
-	(void)state;
 	assert_shows(s, "= hint");
 	press(s, "get /n\rput /n 7\rsubmit\r");
 	assert_false(s->cursor_visible);
@@ -221,11 +211,10 @@ static void typing_is_input_before_and_after_a_counterexample(void **state)
 	stop(s);
 }
 
-static void an_exercise_has_the_clock(void **state)
+static void an_exercise_has_the_clock(void **)
 {
 	struct seen *s = start_with("demo", "e14");
 
-	(void)state;
 	assert_shows(s, "ESC a clock");
 	press(s, "partition S3\r\033");
 	press(s, "a:");
@@ -238,11 +227,10 @@ static void an_exercise_has_the_clock(void **state)
 	stop(s);
 }
 
-static void an_unfinished_program_comes_back(void **state)
+static void an_unfinished_program_comes_back(void **)
 {
 	struct seen *s = start_with("demo", "e13");
 
-	(void)state;
 	press(s, ":get /lock\rinsert 1 get /report\r");
 	type(s, "quit\r");
 	ended(s);
@@ -266,11 +254,10 @@ static void an_unfinished_program_comes_back(void **state)
 	stop(s);
 }
 
-static void the_next_exercise_follows_the_menu(void **state)
+static void the_next_exercise_follows_the_menu(void **)
 {
 	struct seen *s = start_with("demo", "e3");
 
-	(void)state;
 	press(s, "\033");
 	press(s, "D");
 	assert_shows(s, "Exercise 25");
@@ -280,22 +267,20 @@ static void the_next_exercise_follows_the_menu(void **state)
 	stop(s);
 }
 
-static void a_demo_offers_its_exercise(void **state)
+static void a_demo_offers_its_exercise(void **)
 {
 	struct seen *s = start_with("demo", "3");
 
-	(void)state;
 	assert_false(shows(s, "`exercise "));
 	press(s, END);
 	assert_shows(s, "`exercise 2`");
 	stop(s);
 }
 
-static void the_journal_restores_an_attempt(void **state)
+static void the_journal_restores_an_attempt(void **)
 {
 	struct seen *s = start_with("demo", "e20");
 
-	(void)state;
 	press(s, ":get /n\r" COMPARE_AND_SWAP);
 	kill(s->pid, SIGKILL);
 	ended(s);

@@ -21,13 +21,12 @@ static void strip(struct buf *out, const char *p)
 	}
 }
 
-static void text_with_colours_is_the_text(void **state)
+static void text_with_colours_is_the_text(void **)
 {
 	struct rig r;
 	struct theme t;
 	struct buf ans = {0}, plain = {0}, txt = {0};
 
-	(void)state;
 	assert_true(theme_builtin(&t, "dark"));
 	rig_open_demo(&r, 8);
 	player_goto(r.p, 6, 0);
@@ -55,13 +54,12 @@ static size_t count(const char *text, const char *what)
 	return n;
 }
 
-static void svg_has_every_word(void **state)
+static void svg_has_every_word(void **)
 {
 	struct rig r;
 	struct theme t;
 	struct buf svg = {0};
 
-	(void)state;
 	theme_builtin(&t, "dark");
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put /a <&>");
@@ -83,12 +81,11 @@ static void svg_has_every_word(void **state)
 static const struct export_request as_cast = {.form = "cast"};
 
 /* The start and each step up to here; the player stands where it stood. */
-static void casts_go_from_the_start_to_here(void **state)
+static void casts_go_from_the_start_to_here(void **)
 {
 	struct rig r;
 	struct buf before = {0}, cast = {0};
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 4, 0);
 	buf_puts(&before, rig_draw(&r, 80, 24));
@@ -115,12 +112,11 @@ static void casts_go_from_the_start_to_here(void **state)
 }
 
 /* In free play each command is a step. */
-static void casts_of_free_play(void **state)
+static void casts_of_free_play(void **)
 {
 	struct rig r;
 	struct buf cast = {0};
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put a 1");
 	rig_type(&r, "put b 2");
@@ -136,12 +132,11 @@ static void casts_of_free_play(void **state)
 }
 
 /* A cast is JSON, which is UTF-8; the title of a script may be anything. */
-static void titles_of_casts_are_utf_8(void **state)
+static void titles_of_casts_are_utf_8(void **)
 {
 	struct rig r;
 	struct buf cast = {0};
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	player_set_title(r.p, "Demo 77: caf\351");
 	assert_true(screen_export(r.p, &as_cast, &cast));
@@ -151,14 +146,13 @@ static void titles_of_casts_are_utf_8(void **state)
 	rig_close(&r);
 }
 
-static void an_svg_moves_at_the_size_asked_for(void **state)
+static void an_svg_moves_at_the_size_asked_for(void **)
 {
 	struct export_request request = {
 	    .form = "svg", .animated = true, .columns = 132, .rows = 40};
 	struct buf svg = {0};
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put '<a>' 1");
 	assert_true(screen_export(r.p, &request, &svg));

@@ -14,11 +14,10 @@ static void draw(struct rig *r, size_t i, bool ascii)
 	rig_draw(r, sizes[i][0], sizes[i][1]);
 }
 
-static void faults_are_seen(void **state)
+static void faults_are_seen(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put a 1");
 	rig_type(&r, "disk S2 --delay=20ms");
@@ -43,12 +42,11 @@ static void faults_are_seen(void **state)
 }
 
 /* A broken rule stays until it is dismissed; before it, nothing is said. */
-static void broken_rules_are_told(void **state)
+static void broken_rules_are_told(void **)
 {
 	struct rig r;
 	struct config cfg;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	player_free(r.p);
 	config_init(&cfg);

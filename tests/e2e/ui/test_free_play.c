@@ -440,7 +440,7 @@ static double percent(unsigned part, unsigned whole)
 	return 100.0 * part / whole;
 }
 
-static void random_sessions(void **state)
+static void random_sessions(void **)
 {
 	constexpr int TIMELINES_MIN = 98;
 	/* The bounds are percentages that were measured in the default sessions.  moves_up_max is higher
@@ -453,7 +453,6 @@ static void random_sessions(void **state)
 		     {120, 35, 11.2, 2.0, 89.0, 20.0},
 		     {120, 40, 9.3, 2.2, 92.9, 8.0}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
 		struct tally n = run_random_sessions(sizes[i].columns, sizes[i].rows);
 
@@ -475,14 +474,13 @@ static void random_sessions(void **state)
 }
 
 /* The random sessions seldom have more than one row can name. */
-static void a_crowded_session(void **state)
+static void a_crowded_session(void **)
 {
 	enum { ROUNDS = 14 };
 	struct tally tally = {0};
 	struct session_under_test t = {80, 24, &tally, .prng = {test_seed(1)}};
 	char put[NAME];
 
-	(void)state;
 	begin_session(&t);
 	for (int i = 0; i < ROUNDS; i++) {
 		run_command(&t, "watch /k --prefix");
@@ -496,13 +494,12 @@ static void a_crowded_session(void **state)
 	rig_close(&t.r);
 }
 
-static void the_first_put_has_a_whole_timeline(void **state)
+static void the_first_put_has_a_whole_timeline(void **)
 {
 	static const char *const parts[] = {"─ put ─", "append 2", "MsgApp 2",
 					    "ack 2",   "commit 2", "─ OK ─"};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put a 1");
 	for (int large = 0; large <= 1; large++) {
@@ -515,14 +512,13 @@ static void the_first_put_has_a_whole_timeline(void **state)
 	rig_close(&r);
 }
 
-static void an_expiry_comes_before_a_keep_alive(void **state)
+static void an_expiry_comes_before_a_keep_alive(void **)
 {
 	static const char *const commands[] = {
 	    "lease grant 5",	      "put a 1 --lease=1",	"watch a",
 	    "as A lock j --ttl=10 &", "as B lock j --ttl=10 &", "wait 8"};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
 		rig_type(&r, commands[i]);

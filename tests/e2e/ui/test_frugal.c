@@ -46,9 +46,8 @@ static size_t median_step(int columns, int rows)
 	return bytes[n / 2];
 }
 
-static void a_step_is_few_bytes(void **state)
+static void a_step_is_few_bytes(void **)
 {
-	(void)state;
 	size_t small = median_step(80, 24), large = median_step(120, 40);
 	print_message("median bytes per step: %zu at 80x24, %zu at 120x40\n", small, large);
 	if (small > 1400 || large > 1800)
@@ -74,7 +73,7 @@ static void take_cells(struct seen *s, struct buf *out)
 }
 
 /* The changes alone lead to the same screen as all of it sent anew. */
-static void changes_add_up(void **state)
+static void changes_add_up(void **)
 {
 	static const char *const keys[] = {
 	    " ",	" ",	" ",	    " ", "\033[D",
@@ -83,7 +82,6 @@ static void changes_add_up(void **state)
 	    " ",	" "};
 	struct buf sent = {0}, anew = {0};
 
-	(void)state;
 	for (int wide = 0; wide < 2; wide++) {
 		const char *const args[] = {"demo", "8", NULL};
 		struct seen *s = start(wide ? 120 : 80, wide ? 40 : 24, args);
@@ -103,14 +101,13 @@ static void changes_add_up(void **state)
 
 /* Whoever holds a key down gets a frame now and then, not one for each press.  While keys wait, one
  * is due every 100 ms, so a slow machine gets more of them. */
-static void keys_that_wait_share_a_frame(void **state)
+static void keys_that_wait_share_a_frame(void **)
 {
 	enum { FRAME_BYTES = 2500, FRAME_INTERVAL_MS = 100, EXTRA_FRAMES = 4 };
 	const char *const args[] = {"demo", "1", NULL};
 	struct seen *s = start(120, 40, args);
 	struct buf keys = {0};
 
-	(void)state;
 	sync_screen(s);
 	for (int i = 0; i < 60; i++)
 		buf_puts(&keys, "  \033[D\033[D ");

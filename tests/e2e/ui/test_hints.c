@@ -134,7 +134,7 @@ static void solve(const struct sitting *sitting, const struct exercise *e)
 	stop(s);
 }
 
-static void slow_the_hints_solve_the_course_after_a_wrong_start(void **state)
+static void slow_the_hints_solve_the_course_after_a_wrong_start(void **)
 {
 	static const char *const course[] = {
 #define UNIT(name, ...) __VA_ARGS__,
@@ -143,7 +143,6 @@ static void slow_the_hints_solve_the_course_after_a_wrong_start(void **state)
 	struct catalog all = {.fill = exercises_add_builtin};
 	size_t solved = 0, count = sizeof sittings / sizeof *sittings;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof course / sizeof *course; i++) {
 		const struct exercise *e = catalog_named(&all, bytes_of(course[i]));
 
@@ -158,7 +157,7 @@ static void slow_the_hints_solve_the_course_after_a_wrong_start(void **state)
 }
 
 /* The first action of these sittings is their wrong start. */
-static void slow_the_hints_solve_a_program_after_other_wrong_starts(void **state)
+static void slow_the_hints_solve_a_program_after_other_wrong_starts(void **)
 {
 	static const char *const starts[][2] = {
 	    {"e4", ""},
@@ -173,7 +172,6 @@ static void slow_the_hints_solve_a_program_after_other_wrong_starts(void **state
 	};
 	struct catalog all = {.fill = exercises_add_builtin};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
 		const struct sitting *usual = sittings;
 
@@ -198,9 +196,8 @@ static void expect(const char *exercise, const char *keys, const char *shown)
 	stop(s);
 }
 
-static void a_command_after_the_last_goal_arrives_whole(void **state)
+static void a_command_after_the_last_goal_arrives_whole(void **)
 {
-	(void)state;
 	expect("e3", SWAP "get /primary\r", "> get /primary");
 	expect("e3", SWAP "get /primary\r", "GOALS solved");
 	expect("e3", SWAP "kill S3\r", "> kill S3");
@@ -211,9 +208,8 @@ static void a_command_after_the_last_goal_arrives_whole(void **state)
 	expect("e3", SWAP "h", "GOALS 0 of 1");
 }
 
-static void edit_returns_from_outside_the_program(void **state)
+static void edit_returns_from_outside_the_program(void **)
 {
-	(void)state;
 	expect("e4", UNSAFE_COUNTER "retry if $TXN = FAILURE\r", OUTSIDE);
 	expect("e4", UNSAFE_COUNTER "get /n\r", OUTSIDE);
 	expect("e4", UNSAFE_COUNTER "get /n\redit\r", "2 lines, par 3");
@@ -221,9 +217,8 @@ static void edit_returns_from_outside_the_program(void **state)
 	expect("e4", UNSAFE_COUNTER "get /n\rsubmit\redit 2 get /other\r", "2  get /other");
 }
 
-static void only_a_lost_attempt_is_told_to_go_back(void **state)
+static void only_a_lost_attempt_is_told_to_go_back(void **)
 {
-	(void)state;
 	expect("e14", "kill S3\rput /color blue\rrestart S3\rwait 3\r", "red. Go back.");
 	expect("e14", "put /color blue\rget /color --rev=2\r", "Go back.");
 	expect("e18", "put /x new\r", "got OK, and not a timeout. Go back.");
@@ -233,11 +228,10 @@ static void only_a_lost_attempt_is_told_to_go_back(void **state)
 	expect("e18", "kill S2 S3\rput /x new\r", "no leader has committed it yet");
 }
 
-static void rewind_follows_the_last_hint_of_a_begun_attempt(void **state)
+static void rewind_follows_the_last_hint_of_a_begun_attempt(void **)
 {
 	struct seen *s = open_exercise("e21");
 
-	(void)state;
 	press(s, "==");
 	assert_shows(s, "Hint 2 of 2");
 	assert_false(shows(s, FRESH_START));
@@ -249,16 +243,14 @@ static void rewind_follows_the_last_hint_of_a_begun_attempt(void **state)
 	stop(s);
 }
 
-static void a_keep_alive_of_the_set_up_counts(void **state)
+static void a_keep_alive_of_the_set_up_counts(void **)
 {
-	(void)state;
 	expect("e10", " ", "Nothing happens within a minute. Type a command.");
 	expect("e10", "why lease 1\r", "A keep-alive last");
 }
 
-static void no_letter_key_is_advised_at_an_open_prompt(void **state)
+static void no_letter_key_is_advised_at_an_open_prompt(void **)
 {
-	(void)state;
 	expect("e3", "put /primary db2\r ", "`rewind` starts again");
 	expect("e3", SWAP, "par 1  D next");
 	expect("e3", SWAP ":get /primary\r", "ESC D next");

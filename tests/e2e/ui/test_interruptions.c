@@ -121,9 +121,8 @@ static void start_animation(struct seen *s, enum pane_number focus)
 	press(s, keys);
 }
 
-static void slow_every_input_with_every_focus(void **state)
+static void slow_every_input_with_every_focus(void **)
 {
-	(void)state;
 	for (enum pane_number focus = PANE_STAGE; focus < PANE_COUNT; focus++) {
 		struct seen *s = NULL;
 		size_t interrupted = 0;
@@ -150,11 +149,10 @@ static void slow_every_input_with_every_focus(void **state)
 	}
 }
 
-static void quitting_during_an_animation(void **state)
+static void quitting_during_an_animation(void **)
 {
 	static const char *const keys[] = {"q", "\033[21~"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		struct seen *s = start_as("xterm-256color", 100, 30, demo4, motion_on);
 
@@ -167,11 +165,10 @@ static void quitting_during_an_animation(void **state)
 	}
 }
 
-static void a_crash_names_restore(void **state)
+static void a_crash_names_restore(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put a 1\r");
 	kill(s->pid, SIGABRT);
@@ -215,9 +212,8 @@ static void random_session(unsigned long seed)
 	stop(s);
 }
 
-static void random_input_at_random_moments(void **state)
+static void random_input_at_random_moments(void **)
 {
-	(void)state;
 	for (unsigned long seed = 1; seed <= sessions; seed++) {
 		print_message("seed %lu\n", seed);
 		random_session(seed);

@@ -10,11 +10,10 @@ static struct seen *create_deployment(void)
 	return s;
 }
 
-static void a_hidden_heartbeat_is_not_selected(void **state)
+static void a_hidden_heartbeat_is_not_selected(void **)
 {
 	struct seen *s = create_deployment();
 
-	(void)state;
 	press(s, "wait 5\r\033");
 	press(s, "\t");
 	assert_shows(s, "selected: key /registry/deployments/");
@@ -28,11 +27,10 @@ static void a_hidden_heartbeat_is_not_selected(void **state)
 	stop(s);
 }
 
-static void a_row_of_kine_selects_its_key(void **state)
+static void a_row_of_kine_selects_its_key(void **)
 {
 	struct seen *s = start(200, 55, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":set store kine\rkube on\rkubectl create deployment web --image=web:1.4\r");
 	press(s, "wait 1\r\033");
@@ -41,11 +39,10 @@ static void a_row_of_kine_selects_its_key(void **state)
 	stop(s);
 }
 
-static void pending_work_ends(void **state)
+static void pending_work_ends(void **)
 {
 	struct seen *s = create_deployment();
 
-	(void)state;
 	assert_shows(s, "pending");
 	press(s, "wait 0\r");
 	assert_shows(s, "`wait 3`");

@@ -93,11 +93,10 @@ static int click_every_object(struct rig *r, int columns, int rows)
 	return n;
 }
 
-static void a_click_selects_an_object_a_group_or_a_deleted_object(void **state)
+static void a_click_selects_an_object_a_group_or_a_deleted_object(void **)
 {
 	struct rig r;
 
-	(void)state;
 	create_deployment(&r);
 	rig_type(&r, "wait 5");
 	assert_int_equal(click_every_object(&r, 200, 55), 5);
@@ -107,12 +106,11 @@ static void a_click_selects_an_object_a_group_or_a_deleted_object(void **state)
 	rig_close(&r);
 }
 
-static void slow_a_click_selects_every_object_of_the_demos(void **state)
+static void slow_a_click_selects_every_object_of_the_demos(void **)
 {
 	static const int demos[] = {13, 14, 15, 16, 23, 24, 25, 26, 27, 28, 29, 33, 34, 35};
 	int clicks = 0;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof demos / sizeof *demos; i++) {
 		struct rig r;
 
@@ -129,12 +127,11 @@ static void slow_a_click_selects_every_object_of_the_demos(void **state)
 
 /* --- rows */
 
-static void a_lease_has_its_newest_renewal_after_a_takeover(void **state)
+static void a_lease_has_its_newest_renewal_after_a_takeover(void **)
 {
 	struct rig r;
 	char revision[32];
 
-	(void)state;
 	create_deployment(&r);
 	rig_type_each(&r, "kill scheduler-1; wait 25; wait 6");
 	rig_draw(&r, 120, 36);
@@ -149,11 +146,10 @@ static void a_lease_has_its_newest_renewal_after_a_takeover(void **state)
 	rig_close(&r);
 }
 
-static void zoomed_members_keep_the_lanes(void **state)
+static void zoomed_members_keep_the_lanes(void **)
 {
 	struct rig r;
 
-	(void)state;
 	create_deployment(&r);
 	rig_type(&r, "wait 5");
 	r.v.focus = PANE_MEMBERS;
@@ -165,11 +161,10 @@ static void zoomed_members_keep_the_lanes(void **state)
 	rig_close(&r);
 }
 
-static void watch_does_not_deny_the_leases_that_it_counts(void **state)
+static void watch_does_not_deny_the_leases_that_it_counts(void **)
 {
 	struct rig r;
 
-	(void)state;
 	create_deployment(&r);
 	rig_type_each(&r, "wait 5; kill apiserver-1");
 	assert_contains(rig_draw(&r, 100, 30), " 4 leases ");
@@ -177,11 +172,10 @@ static void watch_does_not_deny_the_leases_that_it_counts(void **state)
 	rig_close(&r);
 }
 
-static void a_watcher_names_the_type_of_its_last_event(void **state)
+static void a_watcher_names_the_type_of_its_last_event(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "set etcd 3.6; kube on; kubectl create configmap c");
 	assert_contains(rig_draw(&r, 100, 30), "/configmaps/  synced  [PUT rev ");
@@ -190,11 +184,10 @@ static void a_watcher_names_the_type_of_its_last_event(void **state)
 	rig_close(&r);
 }
 
-static void the_count_of_hidden_nodes_is_whole_at_every_width(void **state)
+static void the_count_of_hidden_nodes_is_whole_at_every_width(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo_at(&r, 29, 1);
 	for (int columns = 60; columns <= 130; columns++) {
 		const char *nodes = strstr(rig_draw(&r, columns, 30), "NODES");

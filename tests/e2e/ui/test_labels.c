@@ -17,11 +17,10 @@ static const char *choose(struct rig *r, enum selection_kind kind, int64_t id)
 	return rig_draw(r, 130, 40);
 }
 
-static void demo_11_draws_the_snapshot_of_its_answer(void **state)
+static void demo_11_draws_the_snapshot_of_its_answer(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 11);
 	player_goto(r.p, 3, 0);
 	assert_contains(player_next_answer(r.p), "12");
@@ -30,11 +29,10 @@ static void demo_11_draws_the_snapshot_of_its_answer(void **state)
 }
 
 /* etcd 3.6 takes a snapshot in memory once it has applied more than 100 entries. */
-static void a_snapshot_in_memory_has_its_own_index(void **state)
+static void a_snapshot_in_memory_has_its_own_index(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "kill S3");
 	for (int i = 0; i < 100; i++)
 		rig_type(&r, "put a 1");
@@ -46,21 +44,19 @@ static void a_snapshot_in_memory_has_its_own_index(void **state)
 	rig_close(&r);
 }
 
-static void a_learner_is_one_from_its_start(void **state)
+static void a_learner_is_one_from_its_start(void **)
 {
 	struct rig r;
 
-	(void)state;
 	assert_contains(play(&r, LEARNER), "◌S4 learner");
 	assert_contains(choose(&r, SELECT_MEMBER, 4), "S4 is a learner");
 	rig_close(&r);
 }
 
-static void a_learner_does_not_count_towards_a_quorum(void **state)
+static void a_learner_does_not_count_towards_a_quorum(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, LEARNER "wait 1; kill S2 S3; put a 1");
 	assert_contains(rig_draw(&r, 100, 40), "on S1 (1 of 3 voters, quorum 2)");
 	assert_contains(choose(&r, SELECT_ENTRY, 3), "fsync 1 of 3");
@@ -70,11 +66,10 @@ static void a_learner_does_not_count_towards_a_quorum(void **state)
 	rig_close(&r);
 }
 
-static void the_strip_counts_no_learner(void **state)
+static void the_strip_counts_no_learner(void **)
 {
 	struct rig r;
 
-	(void)state;
 	assert_contains(play(&r, LEARNER "kill S2 S3; get a"), "1 of 3");
 	assert_false(rig_shows(&r, "majority√"));
 	rig_close(&r);
@@ -86,12 +81,11 @@ static void the_strip_counts_no_learner(void **state)
 }
 
 /* The command began at 0 s, and the server appended these entries later. */
-static void an_entry_is_not_dated_by_its_command(void **state)
+static void an_entry_is_not_dated_by_its_command(void **)
 {
 	static const char *const sessions[] = {"lease grant 5; wait 10",
 					       "put a 1; kill S1; wait 3"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		struct rig r;
 
@@ -102,21 +96,19 @@ static void an_entry_is_not_dated_by_its_command(void **state)
 	}
 }
 
-static void a_stale_value_is_only_its_members_newest(void **state)
+static void a_stale_value_is_only_its_members_newest(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, "put a 1; partition S3; put a 2; get a --endpoints=S3 --consistency=s");
 	assert_contains(choose(&r, SELECT_ENTRY, 2), "It is S3's newest value.");
 	rig_close(&r);
 }
 
-static void the_label_of_t_names_the_next_mode(void **state)
+static void the_label_of_t_names_the_next_mode(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put k a");
 	r.v.focus = PANE_TRACE;

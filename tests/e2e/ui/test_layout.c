@@ -16,12 +16,11 @@ static void type_all(struct rig *r, const char *const *commands)
 		rig_type(r, *commands++);
 }
 
-static void no_title_moves_within_a_demo(void **state)
+static void no_title_moves_within_a_demo(void **)
 {
 	static const int sizes[][2] = {{80, 24}, {120, 40}, {200, 55}};
 	static const int demos[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 17, 20, 25, 34};
 
-	(void)state;
 	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {
 		struct layout first[3];
 		struct rig r;
@@ -45,7 +44,7 @@ static void no_title_moves_within_a_demo(void **state)
 	}
 }
 
-static void the_subject_has_more_rows_than_healthy_members(void **state)
+static void the_subject_has_more_rows_than_healthy_members(void **)
 {
 	static const struct {
 		int demo;
@@ -54,7 +53,6 @@ static void the_subject_has_more_rows_than_healthy_members(void **state)
 	/* On larger screens the subject has all that it can use, and the timeline gets the rest. */
 	static const int sizes[][2] = {{100, 30}, {120, 40}};
 
-	(void)state;
 	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {
 		struct rig r;
 
@@ -68,11 +66,10 @@ static void the_subject_has_more_rows_than_healthy_members(void **state)
 	}
 }
 
-static void keys_stay_whole_where_a_command_can_be_wrapped(void **state)
+static void keys_stay_whole_where_a_command_can_be_wrapped(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 8, 0);
 	rig_draw(&r, 200, 55);
@@ -81,11 +78,10 @@ static void keys_stay_whole_where_a_command_can_be_wrapped(void **state)
 	rig_close(&r);
 }
 
-static void the_first_of_many_pre_votes_stays_in_the_diagram(void **state)
+static void the_first_of_many_pre_votes_stays_in_the_diagram(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 20);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 120, 40);
@@ -93,11 +89,10 @@ static void the_first_of_many_pre_votes_stays_in_the_diagram(void **state)
 	rig_close(&r);
 }
 
-static void panes_never_overlap(void **state)
+static void panes_never_overlap(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 5);
 	rig_type(&r, "put /a 1");
 	for (int columns = 98; columns <= 210; columns += 7)
@@ -119,11 +114,10 @@ static void panes_never_overlap(void **state)
 	rig_close(&r);
 }
 
-static void a_member_that_is_cut_off_is_behind(void **state)
+static void a_member_that_is_cut_off_is_behind(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"put k old", "partition S3", "put k new", NULL});
 	rig_draw(&r, 200, 55);
@@ -134,11 +128,10 @@ static void a_member_that_is_cut_off_is_behind(void **state)
 	rig_close(&r);
 }
 
-static void a_partition_of_five_is_drawn(void **state)
+static void a_partition_of_five_is_drawn(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 5);
 	rig_type(&r, "partition S1,S2");
 	rig_draw(&r, 80, 24);
@@ -149,11 +142,10 @@ static void a_partition_of_five_is_drawn(void **state)
 	rig_close(&r);
 }
 
-static void each_command_of_a_step_has_its_own_reply(void **state)
+static void each_command_of_a_step_has_its_own_reply(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 20);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 80, 24);
@@ -164,11 +156,10 @@ static void each_command_of_a_step_has_its_own_reply(void **state)
 	rig_close(&r);
 }
 
-static void a_watch_event_hides_no_later_command(void **state)
+static void a_watch_event_hides_no_later_command(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 9);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 120, 40);
@@ -177,11 +168,10 @@ static void a_watch_event_hides_no_later_command(void **state)
 	rig_close(&r);
 }
 
-static void a_waiting_lock_and_a_removed_member_say_so(void **state)
+static void a_waiting_lock_and_a_removed_member_say_so(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "lock m &");
 	rig_draw(&r, 80, 24);
@@ -197,11 +187,10 @@ static void a_waiting_lock_and_a_removed_member_say_so(void **state)
 }
 
 /* etcdctl prints this line and exits with 0, although its last request has timed out. */
-static void client_shows_what_the_command_printed(void **state)
+static void client_shows_what_the_command_printed(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"lease grant 4", "lease keep-alive 1 &", "wait 1",
 				      "kill S2 S3", "wait 9", NULL});
@@ -211,11 +200,10 @@ static void client_shows_what_the_command_printed(void **state)
 	rig_close(&r);
 }
 
-static void a_table_is_whole_or_cut_at_the_edge(void **state)
+static void a_table_is_whole_or_cut_at_the_edge(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "endpoint status --cluster -w table");
 	for (int columns = 80; columns <= 200; columns += 40) {
@@ -231,12 +219,11 @@ static void a_table_is_whole_or_cut_at_the_edge(void **state)
 }
 
 /* The web page has the demos without their output. */
-static void a_lesson_without_recorded_output_shows_its_table(void **state)
+static void a_lesson_without_recorded_output_shows_its_table(void **)
 {
 	struct buf err = {0};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	assert_true(scope_parse(&r.scope, "lesson",
 				BYTES("#? Who?\nmember list -w table\n# Three.\n"), &err));
@@ -247,11 +234,10 @@ static void a_lesson_without_recorded_output_shows_its_table(void **state)
 	rig_close(&r);
 }
 
-static void a_removed_member_is_not_called_down(void **state)
+static void a_removed_member_is_not_called_down(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"kill S3", "wait 6", "member remove S3", NULL});
 	rig_draw(&r, 80, 24);
@@ -259,11 +245,10 @@ static void a_removed_member_is_not_called_down(void **state)
 	rig_close(&r);
 }
 
-static void the_store_marks_previous_rows_and_late_writes(void **state)
+static void the_store_marks_previous_rows_and_late_writes(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"put a 1", "put a 2 --prev-kv", NULL});
 	rig_draw(&r, 120, 40);
@@ -295,7 +280,7 @@ static struct layout layout_of_demo(const char *last)
 	return l;
 }
 
-static void spelling_does_not_change_the_layout(void **state)
+static void spelling_does_not_change_the_layout(void **)
 {
 	static const char *const same[][2] = {{"partition S3", "part S3"},
 					      {"put b 1", "put b \"use --lease here\""},
@@ -309,7 +294,6 @@ static void spelling_does_not_change_the_layout(void **state)
 					     "pause-member S1",
 					     "clock S1 --skew=1%"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof same / sizeof *same; i++) {
 		struct layout a = layout_of_demo(same[i][0]), b = layout_of_demo(same[i][1]);
 
@@ -319,7 +303,7 @@ static void spelling_does_not_change_the_layout(void **state)
 		assert_true(layout_of_demo(faults[i]).part[PART_SEQUENCE].h > 7);
 }
 
-static void in_free_play_a_pane_does_not_jump_back(void **state)
+static void in_free_play_a_pane_does_not_jump_back(void **)
 {
 	static const char *const commands[] = {
 	    "put a 1",	     "get a",	      "watch a",	   "put a 2",
@@ -329,7 +313,6 @@ static void in_free_play_a_pane_does_not_jump_back(void **state)
 	    "get a",	     "del a"};
 	static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 40}, {200, 55}};
 
-	(void)state;
 	for (size_t z = 0; z < sizeof sizes / sizeof *sizes; z++) {
 		struct layout seen[8];
 		size_t n = 0;
@@ -351,11 +334,10 @@ static void in_free_play_a_pane_does_not_jump_back(void **state)
 	}
 }
 
-static void the_diagram_appears_whenever_it_fits(void **state)
+static void the_diagram_appears_whenever_it_fits(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"put a 1", "get a", "put a 2", NULL});
 	rig_draw(&r, 100, 30);
@@ -363,11 +345,10 @@ static void the_diagram_appears_whenever_it_fits(void **state)
 	rig_close(&r);
 }
 
-static void only_a_message_on_a_cut_link_ends_at_a_wall(void **state)
+static void only_a_message_on_a_cut_link_ends_at_a_wall(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"partition S2", "put a 1", NULL});
 	rig_draw(&r, 120, 40);
@@ -386,11 +367,10 @@ static void only_a_message_on_a_cut_link_ends_at_a_wall(void **state)
 	rig_close(&r);
 }
 
-static void a_txn_is_tied_only_to_a_key_that_it_compares(void **state)
+static void a_txn_is_tied_only_to_a_key_that_it_compares(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	type_all(&r, (const char *[]){"put a 1", "put b 1", "as A get a", "as B get b",
 				      "as A txn if 'value(\"b\") = \"9\"' then 'put b 3'",
@@ -401,11 +381,10 @@ static void a_txn_is_tied_only_to_a_key_that_it_compares(void **state)
 	rig_close(&r);
 }
 
-static void the_store_names_the_rows_that_it_omits(void **state)
+static void the_store_names_the_rows_that_it_omits(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 3);
 	player_goto(r.p, 5, 0);
 	rig_draw(&r, 80, 24);
@@ -416,11 +395,10 @@ static void the_store_names_the_rows_that_it_omits(void **state)
 	rig_close(&r);
 }
 
-static void a_watcher_of_all_keys_says_so(void **state)
+static void a_watcher_of_all_keys_says_so(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "watch '' --prefix");
 	rig_draw(&r, 80, 24);
@@ -428,11 +406,10 @@ static void a_watcher_of_all_keys_says_so(void **state)
 	rig_close(&r);
 }
 
-static void the_title_of_members_has_the_direction_of_a_cut(void **state)
+static void the_title_of_members_has_the_direction_of_a_cut(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "cut S2 S1 --oneway; cut S2 S3 --oneway");
 	rig_draw(&r, 120, 40);
@@ -440,11 +417,10 @@ static void the_title_of_members_has_the_direction_of_a_cut(void **state)
 	rig_close(&r);
 }
 
-static void the_title_of_client_has_the_exit_status(void **state)
+static void the_title_of_client_has_the_exit_status(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "put a 1; put a 2; compact 3; watch a --rev=2");
 	rig_draw(&r, 120, 40);

@@ -154,15 +154,14 @@ static int count_files(const char *pattern)
 	return count;
 }
 
-static void demos_are_shown_whole(void **state)
+static void demos_are_shown_whole(void **)
 {
-	(void)state;
 	for (int number = count_files("demos/*.scope"); number > 0; number--)
 		check_demo(number);
 }
 
 /* Most people meet etcd through Kubernetes, so a rewrite of these demos must keep its terms. */
-static void core_demos_keep_their_key_phrases(void **state)
+static void core_demos_keep_their_key_phrases(void **)
 {
 	static const struct {
 		int demo;
@@ -177,7 +176,6 @@ static void core_demos_keep_their_key_phrases(void **state)
 	    {13, 0, "Only the API server talks to etcd; all the others write through it."},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++) {
 		struct rig r;
 
@@ -189,18 +187,16 @@ static void core_demos_keep_their_key_phrases(void **state)
 	}
 }
 
-static void incidents_are_shown_whole(void **state)
+static void incidents_are_shown_whole(void **)
 {
-	(void)state;
 	for (int number = count_files("demos/incidents/*.scope"); number > 0; number--)
 		check_demo(-number);
 }
 
-static void tasks_are_shown_whole(void **state)
+static void tasks_are_shown_whole(void **)
 {
 	struct catalog catalog = {.fill = exercises_add_builtin};
 
-	(void)state;
 	for (int number = count_files("demos/exercises/*.scope"); number > 0; number--)
 		check_exercise(&catalog, number);
 	catalog_free(&catalog);

@@ -63,13 +63,12 @@ static int next_key(void *arg, wchar_t *c)
 	return next_key(arg, c);
 }
 
-static void complete(void *arg, struct bytes line, size_t cursor, size_t *start, struct buf *out)
+static void complete(void *, struct bytes line, size_t cursor, size_t *start, struct buf *out)
 {
 	static const char *const words[] = {"put", "pause",	    "partition",
 					    "get", "/a/b\xc3\xa4r", "/a/b\xc3\xb6r"};
 	size_t from = cursor;
 
-	(void)arg;
 	while (from > 0 && line.p[from - 1] != ' ')
 		from--;
 	*start = from;
@@ -88,12 +87,11 @@ static void full(void *arg, bool first)
 
 static struct typist typist;
 
-static int setup(void **state)
+static int setup(void **)
 {
 	struct line_calls calls = {
 	    .key = next_key, .complete = complete, .full = full, .arg = &typist};
 
-	(void)state;
 	unsetenv("EDITRC");
 	setenv("HOME", "/nonexistent", 1);
 	typist = (struct typist){.keys = L""};
@@ -102,9 +100,8 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-	(void)state;
 	line_close(typist.line);
 	buf_free(&typist.why);
 	return 0;
@@ -123,20 +120,18 @@ static const char *typed(const wchar_t *keys, int expect)
 	return copy;
 }
 
-static void plain_text(void **state)
+static void plain_text(void **)
 {
-	(void)state;
 	assert_string_equal(typed(L"put a 1\n", 1), "put a 1");
 	assert_string_equal(typed(L"put \xe4\u4e2d x\n", 1), "put \xc3\xa4\xe4\xb8\xad x");
 	assert_string_equal(typed(L"\n", 1), "");
 	typed(L"", 0);
 }
 
-static void editing(void **state)
+static void editing(void **)
 {
 	wchar_t keys[64];
 
-	(void)state;
 	swprintf(keys, 64, L"puta 1%lc%lc%lc \n", LINE_LEFT, LINE_LEFT, LINE_LEFT);
 	assert_string_equal(typed(keys, 1), "put a 1");
 	swprintf(keys, 64, L"ut a%lcp\n", LINE_HOME);
@@ -149,11 +144,10 @@ static void editing(void **state)
 			    "put a c");
 }
 
-static void cancelling(void **state)
+static void cancelling(void **)
 {
 	wchar_t keys[64];
 
-	(void)state;
 	struct buf out = {0};
 	swprintf(keys, 64, L"put a%lcget a\n", LINE_CANCEL);
 	typed(keys, -1);
@@ -162,11 +156,10 @@ static void cancelling(void **state)
 	buf_free(&out);
 }
 
-static void history_is_unique(void **state)
+static void history_is_unique(void **)
 {
 	wchar_t keys[64];
 
-	(void)state;
 	line_history_add(typist.line, "put a 1");
 	line_history_add(typist.line, "get a");
 	line_history_add(typist.line, "put a 1");
@@ -199,12 +192,11 @@ static const char *typed_later(const char *path, const wchar_t *keys)
 	return typed(keys, 1);
 }
 
-static void history_survives(void **state)
+static void history_survives(void **)
 {
 	char path[] = "/tmp/etcdscope-history-XXXXXX", text[200];
 	wchar_t keys[8];
 
-	(void)state;
 	close(mkstemp(path));
 	line_history_load(typist.line, path);
 	line_history_add(typist.line, "put \xc3\xa4 'b \\c'");
@@ -220,14 +212,13 @@ static void history_survives(void **state)
 }
 
 /* The file as libedit itself writes it, which earlier versions left to it. */
-static void a_history_of_libedit_goes_on(void **state)
+static void a_history_of_libedit_goes_on(void **)
 {
 	char path[] = "/tmp/etcdscope-history-XXXXXX";
 	wchar_t keys[8];
 	HistEvent ev;
 	History *h = history_init();
 
-	(void)state;
 	close(mkstemp(path));
 	history(h, &ev, H_SETSIZE, 10);
 	history(h, &ev, H_ENTER, "put a 'x\\y' \xc3\xa4");
@@ -245,13 +236,12 @@ static void a_history_of_libedit_goes_on(void **state)
 	unlink(path);
 }
 
-static void two_sessions_keep_each_others_lines(void **state)
+static void two_sessions_keep_each_others_lines(void **)
 {
 	char path[] = "/tmp/etcdscope-history-XXXXXX";
 	struct line_calls calls = {.key = next_key, .arg = &typist};
 	wchar_t keys[8];
 
-	(void)state;
 	close(mkstemp(path));
 	struct line *other = line_open(&calls, NULL);
 	line_history_load(typist.line, path);
@@ -267,13 +257,12 @@ static void two_sessions_keep_each_others_lines(void **state)
 }
 
 /* People keep such files in a repository, and link them. */
-static void a_long_history_is_shortened_where_it_lies(void **state)
+static void a_long_history_is_shortened_where_it_lies(void **)
 {
 	char path[] = "/tmp/etcdscope-history-XXXXXX", name[64], text[200];
 	struct stat st;
 	FILE *f = fdopen(mkstemp(path), "w");
 
-	(void)state;
 	fputs("_HiStOrY_V2_\n", f);
 	for (int i = 0; i < 2001; i++)
 		fprintf(f, "put\\040a\\040%d\n", i);
@@ -289,13 +278,12 @@ static void a_long_history_is_shortened_where_it_lies(void **state)
 }
 
 /* A list of commands that somebody put there is read as one, and stays one. */
-static void a_plain_history_stays_plain(void **state)
+static void a_plain_history_stays_plain(void **)
 {
 	char path[] = "/tmp/etcdscope-history-XXXXXX", text[200];
 	wchar_t keys[8];
 	FILE *f = fdopen(mkstemp(path), "w");
 
-	(void)state;
 	fputs("put a 1\nget a --hex", f);
 	fclose(f);
 	line_history_load(typist.line, path);
@@ -306,9 +294,8 @@ static void a_plain_history_stays_plain(void **state)
 	unlink(path);
 }
 
-static void completion(void **state)
+static void completion(void **)
 {
-	(void)state;
 	assert_string_equal(typed(L"ge\t/x\n", 1), "get /x");
 	assert_string_equal(typed(L"p\t\t\x01u\t1\n", 1), "put 1");
 	assert_string_equal(typist.seen, "put\npause\npartition\n");
@@ -316,9 +303,8 @@ static void completion(void **state)
 	assert_string_equal(typed(L"get /\t\x01\n", 1), "get /a/b");
 }
 
-static void search(void **state)
+static void search(void **)
 {
-	(void)state;
 	line_history_add(typist.line, "put alpha 1");
 	line_history_add(typist.line, "put beta 2");
 	assert_string_equal(typed(L"\x12"
@@ -332,19 +318,17 @@ static void search(void **state)
 	assert_string_equal(typed(L"\x12\x17x\n", 1), "x");
 }
 
-static void search_for_a_long_number(void **state)
+static void search_for_a_long_number(void **)
 {
-	(void)state;
 	line_history_add(typist.line, "put k1000 a");
 	line_history_add(typist.line, "put k1001 b");
 	assert_string_equal(typed(L"\x12k1000\n", 1), "put k1000 a");
 }
 
-static void long_lines(void **state)
+static void long_lines(void **)
 {
 	static wchar_t keys[3002];
 
-	(void)state;
 	wmemset(keys, L'x', 3000);
 	wcscpy(keys + 3000, L"\n");
 	assert_non_null(
@@ -364,14 +348,13 @@ static const char *pasted(const wchar_t *text, const wchar_t *keys, int expect)
 	return typed(keys, expect);
 }
 
-static void pasting(void **state)
+static void pasting(void **)
 {
 	static const wchar_t here[] = {LINE_PASTE, 0},
 			     inside[] = {'a', 'b', LINE_LEFT, LINE_PASTE, '\n', 0};
 	static const wchar_t searching[] = {0x12, 'x', LINE_PASTE, '\n', 0};
 	static const wchar_t after_escape[] = {0x1b, LINE_PASTE, '\n', 0};
 
-	(void)state;
 	assert_string_equal(pasted(L"put a 1\nput b\t2\r\n\rget \x1b[31m\x9b", here, 1), "put a 1");
 	assert_string_equal(typed(L"", 1), "put b\t2");
 	assert_string_equal(typed(L"", 1), "");
@@ -385,11 +368,10 @@ static void pasting(void **state)
 	assert_string_equal(pasted(L"put a", after_escape, 1), "put a");
 }
 
-static void pastes_that_do_not_fit(void **state)
+static void pastes_that_do_not_fit(void **)
 {
 	static wchar_t text[1101], keys[] = {'a', 'b', LINE_PASTE, 'c', '\n', 0};
 
-	(void)state;
 	wmemset(text, L'y', 1000);
 	assert_string_equal(pasted(text, keys, 1), "abc");
 	assert_string_equal(
@@ -407,11 +389,10 @@ static void pastes_that_do_not_fit(void **state)
 	typed(L"", 0); /* nothing of it waits */
 }
 
-static void cancelling_a_paste(void **state)
+static void cancelling_a_paste(void **)
 {
 	static const wchar_t keys[] = {LINE_PASTE, LINE_CANCEL, 0};
 
-	(void)state;
 	assert_string_equal(pasted(L"put a 1\nput b 2\nput c", keys, 1), "put a 1");
 	line_drop_pasted(typist.line);
 	typed(L"", 0);
@@ -420,11 +401,10 @@ static void cancelling_a_paste(void **state)
 }
 
 /* A pipe could keep us waiting for ever, a device has no end. */
-static void settings_from_a_device(void **state)
+static void settings_from_a_device(void **)
 {
 	struct line_calls calls = {.key = next_key, .arg = &typist};
 
-	(void)state;
 	setenv("EDITRC", "/dev/zero", 1);
 	struct line *l = line_open(&calls, NULL);
 	assert_non_null(l);
@@ -461,21 +441,19 @@ static void use_editrc(const char *settings)
 	assert_non_null(typist.line);
 }
 
-static void editing_cannot_be_turned_off(void **state)
+static void editing_cannot_be_turned_off(void **)
 {
 	static const wchar_t cancelled[] = {L'x', LINE_CANCEL, L'\n', 0};
 	static const wchar_t moved[] = {L'a', L'c', LINE_LEFT, L'b', L'\n', 0};
 
-	(void)state;
 	use_editrc("edit off\n");
 	assert_string_equal(typed(L"put k ab\177c\n", LINE_READ), "put k ac");
 	assert_string_equal(typed(moved, LINE_READ), "abc");
 	typed(cancelled, LINE_CANCELLED);
 }
 
-static void digits_that_replace_text_in_vi_are_no_repeat_count(void **state)
+static void digits_that_replace_text_in_vi_are_no_repeat_count(void **)
 {
-	(void)state;
 	use_editrc("bind -v\n");
 	assert_string_equal(typed(L"000000\033^R123456\n", LINE_READ), "123456");
 	assert_string_equal(typed(L"0000\033^R12345678\n", LINE_READ), "12345678");

@@ -22,22 +22,20 @@ static struct seen *open_script(const char *first, const char *last)
 	return start(120, 40, (const char *const[]){path, NULL});
 }
 
-static void the_first_frame_comes_before_the_rest(void **state)
+static void the_first_frame_comes_before_the_rest(void **)
 {
 	struct seen *s = open_script("", "");
 
-	(void)state;
 	wait_for(s, "+: ");
 	press(s, "  ");
 	assert_shows(s, "step 2 of 20000");
 	stop(s);
 }
 
-static void a_jump_shows_its_way_and_stops(void **state)
+static void a_jump_shows_its_way_and_stops(void **)
 {
 	struct seen *s = open_script("put a 1\nwait 100000h\n", "");
 
-	(void)state;
 	sync_screen(s);
 	type(s, "\033OF");
 	wait_for(s, "Ctrl-C stops");
@@ -49,11 +47,10 @@ static void a_jump_shows_its_way_and_stops(void **state)
 	stop(s);
 }
 
-static void a_late_mistake_ends_the_program(void **state)
+static void a_late_mistake_ends_the_program(void **)
 {
 	struct seen *s = open_script("", "nonsense\n");
 
-	(void)state;
 	wait_for(s, "long.scope:20001: ");
 	assert_int_equal(ended(s), 2);
 	assert_restored(s);

@@ -60,11 +60,10 @@ static void expect_legend_explains(const struct rig *help, const struct rig *r)
 		}
 }
 
-static void the_first_page_of_help_has_each_symbol_of_the_first_demos(void **state)
+static void the_first_page_of_help_has_each_symbol_of_the_first_demos(void **)
 {
 	struct rig help, r;
 
-	(void)state;
 	rig_open_bare(&help, 3);
 	help.v.overlay = OVERLAY_HELP;
 	rig_draw(&help, 80, 24);
@@ -82,11 +81,10 @@ static void the_first_page_of_help_has_each_symbol_of_the_first_demos(void **sta
 	rig_close(&help);
 }
 
-static void a_key_shows_its_lease_beside_a_short_bar(void **state)
+static void a_key_shows_its_lease_beside_a_short_bar(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, (const char *[]){"lease grant 10", "put a 1 --lease=1", "put b 1",
 				  "put a 2 --lease=1", NULL});
 	assert_non_null(strstr(row_with(&r, PANE_STORE, " {2 4}"), "lease 1"));
@@ -98,11 +96,10 @@ static void a_key_shows_its_lease_beside_a_short_bar(void **state)
 	rig_close(&r);
 }
 
-static void long_keys_with_one_ending_have_different_labels(void **state)
+static void long_keys_with_one_ending_have_different_labels(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, (const char *[]){"put alpha-with-the-same-long-ending 1",
 				  "put beta-with-the-same-long-ending 1",
 				  "put same-long-beginning-7-with-the-same-long-ending 1",
@@ -115,11 +112,10 @@ static void long_keys_with_one_ending_have_different_labels(void **state)
 	rig_close(&r);
 }
 
-static void a_stopped_lease_and_a_lost_session_are_named(void **state)
+static void a_stopped_lease_and_a_lost_session_are_named(void **)
 {
 	struct rig r;
 
-	(void)state;
 	play(&r, (const char *[]){"as A lock j --ttl=5 &", "kill S1 S2", NULL});
 	assert_non_null(strstr(row_with(&r, PANE_WATCH, "A holds"), "█ stopped "));
 	rig_type(&r, "wait 10");
@@ -135,13 +131,12 @@ static struct rgb fill_as_seen(const struct theme *t, enum style style, enum vis
 }
 
 /* Most sessions show only these two.  `theme --check` asks less, of all eight. */
-static void terms_1_and_2_differ_for_everybody(void **state)
+static void terms_1_and_2_differ_for_everybody(void **)
 {
 	constexpr int DISTANCE_MIN = 20;
 	static const char *const names[] = {"dark", "light", "page"};
 	struct theme t;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		assert_true(theme_builtin(&t, names[i]));
 		for (enum vision v = 0; v < VISION_COUNT; v++)
@@ -151,7 +146,7 @@ static void terms_1_and_2_differ_for_everybody(void **state)
 	}
 }
 
-static void the_stale_mark_and_the_story_agree(void **state)
+static void the_stale_mark_and_the_story_agree(void **)
 {
 	static const struct {
 		const char *read;
@@ -163,7 +158,6 @@ static void the_stale_mark_and_the_story_agree(void **state)
 	struct buf text = {0};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "new --etcd=3.6; put same 1; put changed 1; put deleted 1; partition S3; "
 			  "put new 1; put changed 2; del deleted");
@@ -184,7 +178,7 @@ static void the_stale_mark_and_the_story_agree(void **state)
 	rig_close(&r);
 }
 
-static void a_read_is_stale_also_after_the_deletion_was_compacted(void **state)
+static void a_read_is_stale_also_after_the_deletion_was_compacted(void **)
 {
 	static const struct {
 		const char *read;
@@ -202,7 +196,6 @@ static void a_read_is_stale_also_after_the_deletion_was_compacted(void **state)
 	struct buf text = {0}, expected = {0};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r,
 		      "new --etcd=3.6; put k1 1; put k2 1; put s1 1; put s2 1; lease grant 2; "
@@ -231,11 +224,10 @@ static void a_read_is_stale_also_after_the_deletion_was_compacted(void **state)
 	rig_close(&r);
 }
 
-static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **state)
+static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 5);
 	rig_type_each(&r, "partition S1,S2; put a 1 &");
 	assert_contains(rig_draw(&r, 120, 36), "(2 put    )  ◄ 2 of 5 confirmed");
@@ -251,7 +243,7 @@ static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **
 	rig_close(&r);
 }
 
-static void a_long_title_of_members_is_shortened(void **state)
+static void a_long_title_of_members_is_shortened(void **)
 {
 	static const struct {
 		const char *commands, *end;
@@ -267,7 +259,6 @@ static void a_long_title_of_members_is_shortened(void **state)
 	     "alarm NOSPACE", 80, 24},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 

@@ -10,14 +10,13 @@ static void assert_every_member(struct rig *r, int columns, int rows)
 	assert_contains(picture, ":32379");
 }
 
-static void endpoint_commands_show_every_member(void **state)
+static void endpoint_commands_show_every_member(void **)
 {
 	static const char *const inputs[] = {
 	    "set etcd 3.6; endpoint health --cluster", "kill S3; endpoint health --cluster",
 	    "endpoint status --cluster", "endpoint hashkv --cluster -w table"};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
 		rig_type_each(&r, inputs[i]);
@@ -27,11 +26,10 @@ static void endpoint_commands_show_every_member(void **state)
 	rig_close(&r);
 }
 
-static void an_exported_step_shows_every_member(void **state)
+static void an_exported_step_shows_every_member(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_script(&r, "# Failover\nset etcd 3.6\n\n# Look at the column IS LEADER.\n"
 			    "kill S1\nwait 3\nendpoint status --cluster -w table\n");
 	player_seek(r.p, player_end(r.p));
@@ -41,14 +39,13 @@ static void an_exported_step_shows_every_member(void **state)
 	rig_close(&r);
 }
 
-static void other_failures_keep_the_timeline(void **state)
+static void other_failures_keep_the_timeline(void **)
 {
 	static const char *const inputs[] = {
 	    "lease grant 5; lease keep-alive 1",
 	    "lease grant 3; lease keep-alive 1 &; partition S3; get a --endpoints=S3",
 	    "kill S2 S3; put a 1"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
 		struct rig r;
 
@@ -61,11 +58,10 @@ static void other_failures_keep_the_timeline(void **state)
 	}
 }
 
-static void an_expired_lock_blocks_nobody(void **state)
+static void an_expired_lock_blocks_nobody(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "set etcd 3.6; lock m --ttl=5 &; kill r1; partition S3; wait 1");
 	assert_contains(rig_draw(&r, 120, 40), "contenders");

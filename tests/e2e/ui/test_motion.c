@@ -9,12 +9,11 @@ static const char *const demo8[] = {"demo", "8", NULL};
 static const char *const on[] = {"ETCDSCOPE_MOTION", "on", NULL};
 static const char *const off[] = {"ETCDSCOPE_MOTION", "off", NULL};
 
-static void it_ends_where_the_step_ends(void **state)
+static void it_ends_where_the_step_ends(void **)
 {
 	struct seen *moves = start_as("xterm-256color", 120, 40, demo8, on);
 	struct seen *stands = start_as("xterm-256color", 120, 40, demo8, off);
 
-	(void)state;
 	sync_screen(moves);
 	sync_screen(stands);
 	for (int step = 1; step <= 10; step++) {
@@ -28,11 +27,10 @@ static void it_ends_where_the_step_ends(void **state)
 }
 
 /* Each key is obeyed at once, from where the step would have led. */
-static void any_key_ends_it(void **state)
+static void any_key_ends_it(void **)
 {
 	struct seen *moves = start_as("xterm-256color", 80, 24, demo8, on);
 
-	(void)state;
 	sync_screen(moves);
 	press(moves, "    \033[D");
 	assert_shows(moves, "step 3 of 12");
@@ -43,11 +41,10 @@ static void any_key_ends_it(void **state)
 	stop(moves);
 }
 
-static void a_typed_command_moves_and_ends_by_itself(void **state)
+static void a_typed_command_moves_and_ends_by_itself(void **)
 {
 	struct seen *s = start_as("xterm-256color", 80, 24, NULL, on);
 
-	(void)state;
 	sync_screen(s);
 	type(s, ":put /a 1\r");
 	wait_for(s, "skips ahead");
@@ -57,11 +54,10 @@ static void a_typed_command_moves_and_ends_by_itself(void **state)
 	stop(s);
 }
 
-static void a_rejected_line_replaces_the_previous_reply(void **state)
+static void a_rejected_line_replaces_the_previous_reply(void **)
 {
 	struct seen *s = start_as("xterm-256color", 80, 24, NULL, on);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put /a 1\rkill S9\r");
 	assert_shows(s, "> kill S9");
@@ -73,13 +69,12 @@ static void a_rejected_line_replaces_the_previous_reply(void **state)
 	stop(s);
 }
 
-static void the_start_page_rests_on_a_write(void **state)
+static void the_start_page_rests_on_a_write(void **)
 {
 	static const char *const shown[] = {"─ put ─", "─ w1 PUT ─", "5 of 5 s", "\n\n   SPACE",
 					    "version for free play"};
 	static const char *const absent[] = {"S1>", "← back", " more", "DOWN"};
 
-	(void)state;
 	for (int moves = 0; moves <= 1; moves++) {
 		struct seen *s = start_as("xterm-256color", 80, 24, NULL, moves ? on : off);
 
@@ -96,11 +91,10 @@ static void the_start_page_rests_on_a_write(void **state)
 	}
 }
 
-static void a_notice_covers_no_choice_of_the_start_page(void **state)
+static void a_notice_covers_no_choice_of_the_start_page(void **)
 {
 	struct seen *s = start_as("xterm-256color", 80, 24, NULL, off);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "v");
 	assert_shows(s, " ! ");

@@ -20,11 +20,10 @@ static void press_on(struct seen *s, int button, const char *words)
 	press_below(s, button, words, 0);
 }
 
-static void words_and_cells_of_the_pictures(void **state)
+static void words_and_cells_of_the_pictures(void **)
 {
 	struct seen *s = start(120, 40, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "     ");
 	press_on(s, 0, ", fsync");
@@ -35,11 +34,10 @@ static void words_and_cells_of_the_pictures(void **state)
 	stop(s);
 }
 
-static void words_of_the_key_bar(void **state)
+static void words_of_the_key_bar(void **)
 {
 	struct seen *s = start(100, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press_on(s, 0, "next");
 	press_on(s, 0, "SPACE");
@@ -71,11 +69,10 @@ static void words_of_the_key_bar(void **state)
 }
 
 /* Who wants to select text hears how. */
-static void dragging_says_how_text_is_selected(void **state)
+static void dragging_says_how_text_is_selected(void **)
 {
 	struct seen *s = start(100, 30, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "\033[<0;5;12M\033[<0;5;12m");
 	assert_false(shows(s, "Hold SHIFT"));
@@ -84,11 +81,10 @@ static void dragging_says_how_text_is_selected(void **state)
 	stop(s);
 }
 
-static void panes_rows_and_the_timeline(void **state)
+static void panes_rows_and_the_timeline(void **)
 {
 	struct seen *s = start(120, 40, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "       ");
 	assert_shows(s, "step 7 of 10");
@@ -107,11 +103,10 @@ static void panes_rows_and_the_timeline(void **state)
 	stop(s);
 }
 
-static void the_wheel_scrolls(void **state)
+static void the_wheel_scrolls(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":show limits\r");
 	assert_shows(s, "more: PgDn");
@@ -145,7 +140,7 @@ static void the_wheel_scrolls(void **state)
 
 /* M gives it back at once, and it stays so. */
 /* No key may follow a report, because that would end a blocked read. */
-static void unused_buttons_do_not_stop_a_demo(void **state)
+static void unused_buttons_do_not_stop_a_demo(void **)
 {
 	static const char *const play_and_report[] = {
 	    "a\033[<2;40;10M\033[<2;40;10m", /* the right button */
@@ -156,7 +151,6 @@ static void unused_buttons_do_not_stop_a_demo(void **state)
 	enum { REPORTS = sizeof play_and_report / sizeof *play_and_report };
 	struct seen *demos[REPORTS];
 
-	(void)state;
 	for (int i = 0; i < REPORTS; i++) {
 		demos[i] = start(80, 24, demo1);
 		sync_screen(demos[i]);
@@ -169,11 +163,10 @@ static void unused_buttons_do_not_stop_a_demo(void **state)
 	}
 }
 
-static void it_can_be_off(void **state)
+static void it_can_be_off(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	buf_clear(&s->raw);
 	press(s, "M");

@@ -133,27 +133,24 @@ static void check_demo(int number, bool quiz)
 }
 
 /* Its step 5 has no command. */
-static void space_follows_the_arrows_in_demo_5(void **state)
+static void space_follows_the_arrows_in_demo_5(void **)
 {
-	(void)state;
 	check_demo(5, true);
 }
 
-static void slow_space_follows_the_arrows_at_every_step(void **state)
+static void slow_space_follows_the_arrows_at_every_step(void **)
 {
-	(void)state;
 	for (int number = 1; number <= 8; number++) {
 		check_demo(number, false);
 		check_demo(number, true);
 	}
 }
 
-static void keys_move_on_after_the_last_command_of_a_step(void **state)
+static void keys_move_on_after_the_last_command_of_a_step(void **)
 {
 	static const char *const keys[] = {"] ", "]l", "G4.1\r ", "G4.1\r\r"};
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "1", NULL});
 
-	(void)state;
 	sync_screen(s);
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		press(s, "G3\r");
@@ -164,11 +161,10 @@ static void keys_move_on_after_the_last_command_of_a_step(void **state)
 }
 
 /* No command follows, so playing moves without a delay. */
-static void playing_moves_on_after_the_last_command_of_a_step(void **state)
+static void playing_moves_on_after_the_last_command_of_a_step(void **)
 {
 	struct buf path = {0};
 
-	(void)state;
 	buf_printf(&path, "%s/lesson.scope", state_dir);
 	create_file(path.p, "#? First?\nput a 1\n\n#? Second?\n# It has no command.\n");
 	struct seen *s = start(80, 24, (const char *const[]){"demo", path.p, NULL});
@@ -204,9 +200,8 @@ static void check_arrows(const char *option, const char *const labels[4])
 	stop(s);
 }
 
-static void a_click_on_an_arrow_presses_it(void **state)
+static void a_click_on_an_arrow_presses_it(void **)
 {
-	(void)state;
 	check_arrows(NULL, (const char *const[]){"← ↑ → ↓ ch", "↑ → ↓ ch", "→ ↓ ch", "↓ ch"});
 	check_arrows("--ascii",
 		     (const char *const[]){"- ^ -> v ch", "^ -> v ch", "> v ch", "v ch"});

@@ -21,11 +21,10 @@ static struct seen *start_with(const char *lines)
 	return s;
 }
 
-static void space_runs_to_the_election_and_the_catch_up(void **state)
+static void space_runs_to_the_election_and_the_catch_up(void **)
 {
 	struct seen *s = start_with("put a 1\rkill S1\r");
 
-	(void)state;
 	assert_shows(s, "SPACE election");
 	press(s, " ");
 	assert_shows(s, "S2 LEADER");
@@ -40,11 +39,10 @@ static void space_runs_to_the_election_and_the_catch_up(void **state)
 	stop(s);
 }
 
-static void space_runs_to_an_expiry_or_names_the_wait(void **state)
+static void space_runs_to_an_expiry_or_names_the_wait(void **)
 {
 	struct seen *s = start_with("lease grant 60\rlease grant 600\rput a 1 --lease=1\r");
 
-	(void)state;
 	assert_shows(s, "SPACE expiry");
 	press(s, " ");
 	assert_shows(s, "EXPIRED at 60 s");
@@ -54,22 +52,20 @@ static void space_runs_to_an_expiry_or_names_the_wait(void **state)
 	stop(s);
 }
 
-static void space_runs_to_a_step_down(void **state)
+static void space_runs_to_a_step_down(void **)
 {
 	struct seen *s = start_with("kill S2 S3\r");
 
-	(void)state;
 	assert_shows(s, "SPACE step-down");
 	press(s, " ");
 	assert_shows(s, "S1 is no longer the leader");
 	stop(s);
 }
 
-static void stepping_goes_through_an_election(void **state)
+static void stepping_goes_through_an_election(void **)
 {
 	struct seen *s = start_with("kill S1\rstepping on\r" RIGHT RIGHT RIGHT);
 
-	(void)state;
 	assert_shows(s, "clock 0 s");
 	press(s, " ");
 	assert_shows(s, "S2's election timer runs out");
@@ -84,11 +80,10 @@ static void stepping_goes_through_an_election(void **state)
 	stop(s);
 }
 
-static void enter_and_right_do_not_move_the_clock(void **state)
+static void enter_and_right_do_not_move_the_clock(void **)
 {
 	struct seen *s = start_with("kill S1\r" RIGHT "\033");
 
-	(void)state;
 	press(s, "\r" RIGHT "]");
 	assert_shows(s, "> kill S1");
 	assert_shows(s, "clock 0 s");
@@ -132,7 +127,7 @@ static bool check_forecast(struct rig *r)
 	return true;
 }
 
-static void a_forecast_comes_true(void **state)
+static void a_forecast_comes_true(void **)
 {
 	enum { SESSIONS = 6, COMMANDS = 8 };
 	static const char *const commands[] = {"kill S1",
@@ -149,7 +144,6 @@ static void a_forecast_comes_true(void **state)
 					       "restart S3"};
 	unsigned forecasts = 0;
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= SESSIONS; seed++) {
 		struct prng prng = {test_seed(seed)};
 		struct rig r;
@@ -178,11 +172,10 @@ static struct seen *reopen(void)
 	return s;
 }
 
-static void a_continued_script_runs_to_the_election(void **state)
+static void a_continued_script_runs_to_the_election(void **)
 {
 	struct seen *s = reopen();
 
-	(void)state;
 	press(s, " ");
 	assert_shows(s, "This is the end.");
 	assert_shows(s, "the second key");
@@ -200,11 +193,10 @@ static void a_continued_script_runs_to_the_election(void **state)
 	stop(s);
 }
 
-static void a_continued_script_goes_through_a_stepped_command(void **state)
+static void a_continued_script_goes_through_a_stepped_command(void **)
 {
 	struct seen *s = reopen();
 
-	(void)state;
 	press(s, "stepping on\rput c 3\rleave\r");
 	assert_shows(s, "SPACE next");
 	for (int i = 0; i < 20 && !shows(s, "header.revision 4"); i++) {
@@ -215,11 +207,10 @@ static void a_continued_script_goes_through_a_stepped_command(void **state)
 	stop(s);
 }
 
-static void the_clock_runs_in_a_continued_script(void **state)
+static void the_clock_runs_in_a_continued_script(void **)
 {
 	struct seen *s = reopen();
 
-	(void)state;
 	press(s, "kill S1\rplay 4\r");
 	wait_until_shown(s, "S2 LEADER");
 	assert_shows(s, "step 2 of 2");

@@ -19,9 +19,8 @@ static const char *const lessons[] = {
 #include "session/interactive/course.def"
 };
 
-static int clean_up(void **state)
+static int clean_up(void **)
 {
-	(void)state;
 	return chdir(state_dir) || system("rm -rf etcdscope *.txt");
 }
 
@@ -100,20 +99,18 @@ static void check_lesson(const char *lesson, int columns, int rows)
 	buf_free(&reopen);
 }
 
-static void a_demo_and_an_exercise_keep_their_text(void **state)
+static void a_demo_and_an_exercise_keep_their_text(void **)
 {
-	(void)state;
 	check_lesson("2", 80, 24);
 	check_lesson("e2", 80, 24);
 }
 
-static void slow_every_lesson_of_the_course_keeps_its_text(void **state)
+static void slow_every_lesson_of_the_course_keeps_its_text(void **)
 {
 	static const struct {
 		int columns, rows;
 	} sizes[] = {{80, 24}, {100, 30}, {120, 35}, {140, 40}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++)
 		for (size_t k = 0; k < sizeof sizes / sizeof *sizes; k++)
 			check_lesson(lessons[i], sizes[k].columns, sizes[k].rows);
@@ -130,19 +127,17 @@ static void assert_is_near_prompt(const char *keys, const char *notice)
 	assert_int_equal(clean_up(NULL), 0);
 }
 
-static void errors_and_the_notices_of_free_play_stay_at_the_prompt(void **state)
+static void errors_and_the_notices_of_free_play_stay_at_the_prompt(void **)
 {
-	(void)state;
 	assert_is_near_prompt(":demo 2\rkill S7\r", "! ");
 	assert_is_near_prompt(":demo e2\rget a --rev=x\r", "! ");
 	assert_is_near_prompt(":put a 1\rexport " LONG_FILE "\r", EXPORT_NOTICE);
 }
 
-static void a_zoomed_story_keeps_its_text(void **state)
+static void a_zoomed_story_keeps_its_text(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "2", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, "5z:export " LONG_FILE "\r");
 	assert_int_equal(shown_row(s, " STORY "), 3);
@@ -170,18 +165,16 @@ static void check_restore(const char *lesson)
 	buf_free(&after);
 }
 
-static void a_restored_demo_keeps_its_conclusion(void **state)
+static void a_restored_demo_keeps_its_conclusion(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++)
 		if (lessons[i][0] != 'e')
 			check_restore(lessons[i]);
 }
 
 /* From the third start on, the offer to restore has two lines. */
-static void each_notice_of_the_start_has_its_own_row(void **state)
+static void each_notice_of_the_start_has_its_own_row(void **)
 {
-	(void)state;
 	for (int starts = 1; starts <= 3; starts++) {
 		struct seen *s = start(100, 30, (const char *const[]){"demo", "e4", NULL});
 

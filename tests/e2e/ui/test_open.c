@@ -46,11 +46,10 @@ static void key_shows(struct browser *b, uint32_t key, const char *words)
 	assert_drawn(b, 80, 24, words);
 }
 
-static void test_keys_walk_through_revisions(void **state)
+static void test_keys_walk_through_revisions(void **)
 {
 	struct browser b;
 
-	(void)state;
 	begin(&b, (const char *[]){FIXTURES "history.db", NULL});
 	key_shows(&b, K_DOWN, "create 7  version 2");
 	key_shows(&b, K_LEFT, "del e1  and 2 more");
@@ -67,11 +66,10 @@ static void test_keys_walk_through_revisions(void **state)
 	end(&b);
 }
 
-static void test_keys_are_a_tree(void **state)
+static void test_keys_are_a_tree(void **)
 {
 	struct browser b;
 
-	(void)state;
 	begin(&b, (const char *[]){FIXTURES "kubernetes.db", NULL});
 	assert_drawn(&b, 80, 24, "+ pods/");
 	struct key_node *root = &b.tree.v[0];
@@ -90,11 +88,10 @@ static void test_keys_are_a_tree(void **state)
 	end(&b);
 }
 
-static void test_lanes_show_what_was_lost(void **state)
+static void test_lanes_show_what_was_lost(void **)
 {
 	struct browser b;
 
-	(void)state;
 	begin(&b, (const char *[]){FIXTURES "conflict-and-tail.wal", NULL});
 	key_shows(&b, '[', "[ 4 ][ 5 ]( 5 )( 5 )");
 	key_shows(&b, '[', "entry 12 of term 3: put k ghost1");
@@ -103,7 +100,7 @@ static void test_lanes_show_what_was_lost(void **state)
 	end(&b);
 }
 
-static void test_any_keys_at_any_size(void **state)
+static void test_any_keys_at_any_size(void **)
 {
 	static const uint32_t special[] = {K_UP,   K_DOWN, K_LEFT,     K_RIGHT,
 					   K_HOME, K_END,  K_PAGE_DOWN};
@@ -111,7 +108,6 @@ static void test_any_keys_at_any_size(void **state)
 	struct prng chance = {test_seed(1)};
 	struct browser b;
 
-	(void)state;
 	begin(&b, (const char *[]){FIXTURES "kubernetes.db", FIXTURES "membership-snap.wal",
 				   FIXTURES "single-member.wal", NULL});
 	for (int i = 0; i < 1500; i++) {
@@ -129,11 +125,10 @@ static void test_any_keys_at_any_size(void **state)
 	end(&b);
 }
 
-static void test_on_a_terminal(void **state)
+static void test_on_a_terminal(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"open", FIXTURES "plain.db", NULL});
 
-	(void)state;
 	type(s, "hist\tkey02\r");
 	sync_screen(s);
 	assert_shows(s, "put key02 value-4");
@@ -149,11 +144,10 @@ static void line_shows(struct browser *b, const char *line, const char *words)
 	assert_drawn(b, 120, 40, words);
 }
 
-static void test_commands_are_found_as_in_the_simulator(void **state)
+static void test_commands_are_found_as_in_the_simulator(void **)
 {
 	struct browser b;
 
-	(void)state;
 	begin(&b, (const char *[]){FIXTURES "history.db", NULL});
 	line_shows(&b, "mem l", "started");
 	line_shows(&b, "w a --rev=16", "PUT");
@@ -168,11 +162,10 @@ static void test_commands_are_found_as_in_the_simulator(void **state)
 	end(&b);
 }
 
-static void test_all_pasted_lines_run(void **state)
+static void test_all_pasted_lines_run(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"open", FIXTURES "plain.db", NULL});
 
-	(void)state;
 	press(s, "\033[200~history key02\rgte\rmember list\r\033[201~");
 	assert_shows(s, "put key02 value-4");
 	assert_shows(s, "did you mean get?");
@@ -180,13 +173,12 @@ static void test_all_pasted_lines_run(void **state)
 	stop(s);
 }
 
-static void test_all_warnings_of_a_rescue_are_shown(void **state)
+static void test_all_warnings_of_a_rescue_are_shown(void **)
 {
 	const char *archive = FIXTURES "recovery/lost-lease.tar.gz";
 	struct buf line = {0};
 	struct browser b;
 
-	(void)state;
 	skip_without_libarchive(archive);
 	begin(&b, (const char *[]){archive, NULL});
 	buf_printf(&line, "snapshot save %s/rescued.db", state_dir);

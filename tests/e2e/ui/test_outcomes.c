@@ -43,11 +43,10 @@ static bool is_stored(struct rig *rig, const char *key)
 }
 
 /* Puts that are in flight together pass the first check of the quota. */
-static void a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is(void **state)
+static void a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is(void **)
 {
 	unsigned stored = 0, rejected = 0;
 
-	(void)state;
 	for (int earlier = 3; earlier < 9; earlier++) {
 		for (int is_parallel = 0; is_parallel < 2; is_parallel++) {
 			struct rig rig;
@@ -72,13 +71,12 @@ static void a_put_over_the_quota_is_shown_as_stored_exactly_if_it_is(void **stat
 	assert_true(stored && rejected);
 }
 
-static void an_unanswered_write_takes_effect_only_if_the_store_changes(void **state)
+static void an_unanswered_write_takes_effect_only_if_the_store_changes(void **)
 {
 	static const char *const faults[] = {"kill S1 --at=reply", "kill S1 --at=apply"};
 	static const char *const writes[] = {"put b 1", "put b 1 --lease=9", "del a",
 					     "del z",	"compact 2",	     "compact 99"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
 		for (size_t k = 0; k < sizeof writes / sizeof *writes; k++) {
 			struct rig rig;
@@ -144,7 +142,7 @@ static void check_effect_claims(const char *damage, const char *faults, const ch
 }
 
 /* A corrupt member decides a transaction differently, and a change of users may be rejected. */
-static void no_effect_is_claimed_or_denied_without_evidence(void **state)
+static void no_effect_is_claimed_or_denied_without_evidence(void **)
 {
 	static const char *const writes[] = {"txn if 'value(\"a\") = \"1\"' then 'put w 1'",
 					     "txn if 'value(\"a\") != \"1\"' then 'put w 1'",
@@ -162,7 +160,6 @@ static void no_effect_is_claimed_or_denied_without_evidence(void **state)
 	    {"disk S1 --flip=db", "kill S2 S3", "restart S2; wait 5"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		for (size_t k = 0; k < sizeof writes / sizeof *writes; k++)
 			check_effect_claims(cases[i].damage, cases[i].faults, writes[k],
@@ -195,14 +192,13 @@ static bool show_path_agrees(struct rig *rig)
 	return agrees;
 }
 
-static void show_path_prints_the_strip_of_the_latest_request(void **state)
+static void show_path_prints_the_strip_of_the_latest_request(void **)
 {
 	static const char *const sessions[] = {
 	    "partition S1; put a 1 --endpoints=S1", "partition S1; get a --endpoints=S1",
 	    "pause-member S1; lease grant 5 --endpoints=S1", "lock m &",
 	    "partition S1; put a 1 --endpoints=S1 &; wait 6"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		struct rig rig;
 
@@ -213,14 +209,13 @@ static void show_path_prints_the_strip_of_the_latest_request(void **state)
 	}
 }
 
-static void the_story_says_once_how_to_undo_the_faults(void **state)
+static void the_story_says_once_how_to_undo_the_faults(void **)
 {
 	static const char *const sessions[] = {
 	    "disk S1 --full; lock m &", "net S2 --loss=50; disk S1 --delay=2s; put a 1 &; kill S1",
 	    "disk S2 --delay=8s; watch a; partition S1; endpoint health --cluster",
 	    "disk S2 --delay=8s; watch a; partition S1; wait 8", "disk S2 --delay=2s; kill S1"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		struct rig rig;
 		struct buf story = {0};
@@ -244,13 +239,12 @@ static const char *failed_station(const struct strip *strip)
 	return current->state == STATION_FAILED ? current->name : "none";
 }
 
-static void a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank(void **state)
+static void a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank(void **)
 {
 	static const char *const faults[] = {"cut S2 client --oneway", "kill S2 --at=reply",
 					     "cut client S2", "pause-member S2", "kill S2"};
 	unsigned executed = 0;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
 		struct rig rig;
 
@@ -271,7 +265,7 @@ static void a_failed_defrag_is_shown_as_executed_exactly_if_the_file_shrank(void
 	assert_int_equal(executed, 2);
 }
 
-static void a_request_that_a_member_cannot_finish_fails_there(void **state)
+static void a_request_that_a_member_cannot_finish_fails_there(void **)
 {
 	static const struct {
 		const char *commands, *station;
@@ -281,7 +275,6 @@ static void a_request_that_a_member_cannot_finish_fails_there(void **state)
 	    {"set etcd 3.6; kill S2 S3; member list", "execute", 0},
 	    {"net --delay=100ms; move-leader S2 &; cut S1 client --oneway; wait 6", "reply", 2}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct strip strip;
 		struct rig rig;
@@ -296,12 +289,11 @@ static void a_request_that_a_member_cannot_finish_fails_there(void **state)
 	}
 }
 
-static void a_background_command_shows_the_member_that_failed(void **state)
+static void a_background_command_shows_the_member_that_failed(void **)
 {
 	static const char *const commands[] = {"defrag", "endpoint status", "endpoint hashkv",
 					       "endpoint health"};
 
-	(void)state;
 	for (unsigned member = 1; member <= 3; member++) {
 		for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 			struct rig rig;
@@ -322,14 +314,13 @@ static void a_background_command_shows_the_member_that_failed(void **state)
 }
 
 /* etcdctl repeats a grant at another member, but the entry may be that of the first try. */
-static void only_an_entry_that_came_from_a_follower_is_shown_as_forwarded(void **state)
+static void only_an_entry_that_came_from_a_follower_is_shown_as_forwarded(void **)
 {
 	static const char *const sessions[] = {"kill S1 --at=reply; lease grant 5",
 					       "kill S1 --at=apply; lease grant 5",
 					       "kill S1 --at=commit; lease grant 5",
 					       "kill S2 --at=reply; lease grant 5 --endpoints=S2"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		struct rig rig;
 
@@ -347,11 +338,10 @@ static void only_an_entry_that_came_from_a_follower_is_shown_as_forwarded(void *
 }
 
 /* The second write waits for the first one's fsync, and meanwhile the leader steps down. */
-static void a_former_leader_that_writes_an_entry_has_appended_it(void **state)
+static void a_former_leader_that_writes_an_entry_has_appended_it(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig, "kill S2 S3; wait 1.9; disk S1 --delay=4s; put a 1 &; put b 1");
 	const struct member *m = world_member(player_world(rig.p), 1);
 
@@ -363,11 +353,10 @@ static void a_former_leader_that_writes_an_entry_has_appended_it(void **state)
 }
 
 /* The followers write the first revoke after the second lease has expired, and before the leader's fsync. */
-static void a_followers_fsync_of_a_revoke_is_not_the_leaders(void **state)
+static void a_followers_fsync_of_a_revoke_is_not_the_leaders(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig, "set leader-send parallel; lease grant 5; wait 500ms; lease grant 5; wait 4; "
 		   "net --delay=600ms; disk S1 --delay=900ms; wait 1100ms");
 	const struct world *w = player_world(rig.p);
@@ -380,14 +369,13 @@ static void a_followers_fsync_of_a_revoke_is_not_the_leaders(void **state)
 }
 
 /* The new leader's log is shorter than the old one's, so no other entry has the write's index yet. */
-static void an_entry_after_one_of_a_later_term_is_never_committed(void **state)
+static void an_entry_after_one_of_a_later_term_is_never_committed(void **)
 {
 	static const char *const faults[] = {"partition S1", "cut S1 S2; cut S1 S3",
 					     "cut S1 S2 --oneway; cut S1 S3 --oneway",
 					     "kill S2 S3"};
 	unsigned lost = 0;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
 		struct rig rig;
 
@@ -405,11 +393,10 @@ static void an_entry_after_one_of_a_later_term_is_never_committed(void **state)
 	assert_int_equal(lost, 3);
 }
 
-static void a_failed_keep_alive_in_the_background_has_the_strip(void **state)
+static void a_failed_keep_alive_in_the_background_has_the_strip(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig,
 	     "lease grant 5; partition S3; lease keep-alive --once 1 --endpoints=S3 &; wait 12");
 	assert_true(rig_shows(&rig, "no leader"));
@@ -418,13 +405,12 @@ static void a_failed_keep_alive_in_the_background_has_the_strip(void **state)
 	rig_close(&rig);
 }
 
-static void a_request_fails_at_a_member_that_has_not_caught_up(void **state)
+static void a_request_fails_at_a_member_that_has_not_caught_up(void **)
 {
 	static const char *const requests[] = {
 	    "get a --consistency=s --endpoints=S3", "get a --endpoints=S3",
 	    "put a 1 --endpoints=S3", "compact 1 --endpoints=S3", "endpoint status --endpoints=S3"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
 		struct strip strip;
 		struct rig rig;
@@ -442,12 +428,11 @@ static void a_request_fails_at_a_member_that_has_not_caught_up(void **state)
 }
 
 /* A restarted member is handed the entry again, and skips it. */
-static void a_restart_does_not_put_an_effect_in_doubt(void **state)
+static void a_restart_does_not_put_an_effect_in_doubt(void **)
 {
 	struct buf why = {0};
 	struct rig rig;
 
-	(void)state;
 	play(&rig, "kill S1 --at=reply; put a 1; wait 3; restart S1; wait 1");
 	story_put_why(&why, player_mutable_shell(rig.p));
 	assert_true(is_stored(&rig, "a"));
@@ -456,11 +441,10 @@ static void a_restart_does_not_put_an_effect_in_doubt(void **state)
 	rig_close(&rig);
 }
 
-static void every_late_write_is_marked(void **state)
+static void every_late_write_is_marked(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig,
 	     "put k a; kill S2 S3; put k b &; put j c &; del k &; wait 6; restart S2; wait 5");
 	assert_int_equal(leader_store(&rig)->current_rev, 5);
@@ -471,11 +455,10 @@ static void every_late_write_is_marked(void **state)
 	rig_close(&rig);
 }
 
-static void an_expiry_during_a_lost_write_is_not_taken_for_it(void **state)
+static void an_expiry_during_a_lost_write_is_not_taken_for_it(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig,
 	     "lease grant 3; put l x --lease=1; cut client S1 --oneway; put l v --endpoints=S1");
 	assert_false(is_stored(&rig, "l"));
@@ -484,11 +467,10 @@ static void an_expiry_during_a_lost_write_is_not_taken_for_it(void **state)
 	rig_close(&rig);
 }
 
-static void a_repair_by_a_repeated_message_reaches_its_ack(void **state)
+static void a_repair_by_a_repeated_message_reaches_its_ack(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig, "put k a; disk S1 --delay=8s; put k b; disk S1 --reset; get k; wait 5");
 	const struct world *w = player_world(rig.p);
 
@@ -498,11 +480,10 @@ static void a_repair_by_a_repeated_message_reaches_its_ack(void **state)
 	rig_close(&rig);
 }
 
-static void a_slow_link_does_not_prolong_the_advice_on_nospace(void **state)
+static void a_slow_link_does_not_prolong_the_advice_on_nospace(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig,
 	     "set quota-backend-bytes 600000; put a @repeat(200000,x); put a @repeat(200000,x); "
 	     "put a @repeat(200000,x); net S3 --delay=1ms; compact 3 --physical; wait 5; defrag "
@@ -515,11 +496,10 @@ static void a_slow_link_does_not_prolong_the_advice_on_nospace(void **state)
 	rig_close(&rig);
 }
 
-static void the_advice_without_a_leader_names_the_faults(void **state)
+static void the_advice_without_a_leader_names_the_faults(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	play(&rig, "disk S2 S3 --delay=6s; put k b; wait 3");
 	assert_int_equal(world_leader(player_world(rig.p)), 0);
 	assert_true(story_has(&rig, "`disk S2 S3 --reset`"));

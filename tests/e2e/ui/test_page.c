@@ -70,11 +70,10 @@ static void compare_demo(const char *demo)
 	buf_free(&screens);
 }
 
-static void demos_as_in_the_terminal(void **state)
+static void demos_as_in_the_terminal(void **)
 {
 	glob_t demos;
 
-	(void)state;
 	if (access(engine, R_OK) != 0 || system("command -v node >/dev/null") != 0) {
 		print_message("`make web` was not run, or node is missing\n");
 		skip();

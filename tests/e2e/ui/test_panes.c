@@ -93,11 +93,10 @@ static void expect_key_count(struct rig *r, const struct mvcc *store)
 		expect(r, PANE_STORE, " %" PRIu64 " more", mvcc_index_count(store) - shown);
 }
 
-static void members_says_how_far_one_is_behind(void **state)
+static void members_says_how_far_one_is_behind(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "partition S3; put a 1; put a 2; put a 3");
 	rig_draw(&r, 120, 40);
@@ -105,11 +104,10 @@ static void members_says_how_far_one_is_behind(void **state)
 	rig_close(&r);
 }
 
-static void a_cache_counts_stale_and_missing_keys_separately(void **state)
+static void a_cache_counts_stale_and_missing_keys_separately(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (int i = 1; i <= 6; i++)
 		run(&r, "put /a/%d old", i);
@@ -120,12 +118,11 @@ static void a_cache_counts_stale_and_missing_keys_separately(void **state)
 	rig_close(&r);
 }
 
-static void four_titles_at_every_size(void **state)
+static void four_titles_at_every_size(void **)
 {
 	static const int sizes[][2] = {{80, 24},  {100, 30}, {120, 35},
 				       {120, 40}, {200, 55}, {44, 40}};
 
-	(void)state;
 	for (unsigned members = 1; members <= 9; members += 2) {
 		struct rig r;
 		rig_open(&r, members);
@@ -140,11 +137,10 @@ static void four_titles_at_every_size(void **state)
 	}
 }
 
-static void entry_revision_and_event_share_a_column(void **state)
+static void entry_revision_and_event_share_a_column(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 8, 0);
 	for (int columns = 80; columns <= 220; columns++) {
@@ -190,9 +186,8 @@ static const struct {
     {7, 5, "Why is the value stale?", PANE_STORE, "of S3  revision 2"},
 };
 
-static void panes_answer_exam_questions(void **state)
+static void panes_answer_exam_questions(void **)
 {
-	(void)state;
 	for (size_t i = 0; i < sizeof exam / sizeof *exam; i++) {
 		struct rig r;
 		rig_open_demo(&r, exam[i].demo);
@@ -205,12 +200,11 @@ static void panes_answer_exam_questions(void **state)
 	}
 }
 
-static void what_the_story_names_is_in_a_pane(void **state)
+static void what_the_story_names_is_in_a_pane(void **)
 {
 	static const char *const names[] = {"web-1",   "web-2", "web-3",     "w1", "w2", "lease 1",
 					    "lease 2", "(2,0)", "tombstone", "v1", "v2", "n1"};
 
-	(void)state;
 	for (int demo = 1; demo <= 8; demo++) {
 		struct rig r;
 		rig_open_demo(&r, demo);
@@ -257,9 +251,8 @@ static const struct row *run_random_command(struct rig *r, struct prng *g, unsig
 	return choice == 5 ? mvcc_get(store, bytes_of(key), 0) : NULL;
 }
 
-static void random_sessions_match_the_store(void **state)
+static void random_sessions_match_the_store(void **)
 {
-	(void)state;
 	for (uint64_t seed = 1; seed <= 20; seed++) {
 		struct prng g = {test_seed(seed)};
 		struct rig r;
@@ -285,11 +278,10 @@ static void random_sessions_match_the_store(void **state)
 }
 
 /* The line's past is reconstructed.  It must show what the leader's lessor had at the time. */
-static void random_lease_lines_match_the_lessor(void **state)
+static void random_lease_lines_match_the_lessor(void **)
 {
 	enum { SECONDS = 16 };
 
-	(void)state;
 	for (uint64_t seed = 1; seed <= 20; seed++) {
 		struct prng g = {test_seed(seed)};
 		int64_t left[SECONDS];
@@ -320,11 +312,10 @@ static void random_lease_lines_match_the_lessor(void **state)
 }
 
 /* After a restore, entries 2 to 4 are no longer the puts that made revisions 2 to 4. */
-static void a_restore_clears_the_revision_ruler(void **state)
+static void a_restore_clears_the_revision_ruler(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 22);
 	player_goto(r.p, 3, 0);
 	rig_draw(&r, 120, 40);
@@ -335,11 +326,10 @@ static void a_restore_clears_the_revision_ruler(void **state)
 	rig_close(&r);
 }
 
-static void a_timeout_is_not_a_message_from_a_dead_member(void **state)
+static void a_timeout_is_not_a_message_from_a_dead_member(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 8);
 	player_goto(r.p, 7, 0);
 	rig_draw(&r, 120, 40);
@@ -350,11 +340,10 @@ static void a_timeout_is_not_a_message_from_a_dead_member(void **state)
 }
 
 /* The sanitizers check the arithmetic on the revision before the step. */
-static void a_question_marks_no_revision_as_new(void **state)
+static void a_question_marks_no_revision_as_new(void **)
 {
 	static const int demos[] = {2, 13};
 
-	(void)state;
 	for (size_t d = 0; d < sizeof demos / sizeof *demos; d++) {
 		struct rig r;
 
@@ -371,11 +360,10 @@ static void a_question_marks_no_revision_as_new(void **state)
 	}
 }
 
-static void a_failed_revoke_draws_no_lease(void **state)
+static void a_failed_revoke_draws_no_lease(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	run(&r, "lease revoke 7");
 	rig_draw(&r, 80, 24);
@@ -383,11 +371,10 @@ static void a_failed_revoke_draws_no_lease(void **state)
 	rig_close(&r);
 }
 
-static void the_subject_stays_visible_among_a_thousand(void **state)
+static void the_subject_stays_visible_among_a_thousand(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (unsigned i = 1; i <= 1000; i++) {
 		run(&r, "watch /k%u", i);
@@ -409,7 +396,7 @@ static void the_subject_stays_visible_among_a_thousand(void **state)
 	rig_close(&r);
 }
 
-static void down_moves_along_the_strip(void **state)
+static void down_moves_along_the_strip(void **)
 {
 	static const struct {
 		const char *demo, *keys, *stations[7];
@@ -421,7 +408,6 @@ static void down_moves_along_the_strip(void **state)
 	    {"6", "       ", {"►EXPIRY", "►REVOKE", "►DELETE", "►WATCH"}},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
 		struct seen *s = start(80, 24, (const char *const[]){"demo", paths[i].demo, NULL});
 
@@ -436,7 +422,7 @@ static void down_moves_along_the_strip(void **state)
 	}
 }
 
-static void plain_mode_states_the_same_facts(void **state)
+static void plain_mode_states_the_same_facts(void **)
 {
 	static const struct {
 		int demo;
@@ -452,7 +438,6 @@ static void plain_mode_states_the_same_facts(void **state)
 	    {13, 4, ") /registry/pods/default/web-"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof facts / sizeof *facts; i++) {
 		struct rig r;
 		rig_open_demo(&r, facts[i].demo);
@@ -463,7 +448,7 @@ static void plain_mode_states_the_same_facts(void **state)
 	}
 }
 
-static void demos_draw_what_happened(void **state)
+static void demos_draw_what_happened(void **)
 {
 	static const struct {
 		int demo;
@@ -483,7 +468,6 @@ static void demos_draw_what_happened(void **state)
 	    {21, 5, "202──102"}, /* at 500 s and 600 s; it ends at 702 s */
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 		rig_open_demo(&r, cases[i].demo);
@@ -494,7 +478,7 @@ static void demos_draw_what_happened(void **state)
 	}
 }
 
-static void demos_draw_nothing_that_did_not_happen(void **state)
+static void demos_draw_nothing_that_did_not_happen(void **)
 {
 	static const struct {
 		int demo;
@@ -506,7 +490,6 @@ static void demos_draw_nothing_that_did_not_happen(void **state)
 	    {35, 6, "a direct etcd client"}, /* it created the restored objects */
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 		rig_open_demo(&r, cases[i].demo);
@@ -516,11 +499,10 @@ static void demos_draw_nothing_that_did_not_happen(void **state)
 	}
 }
 
-static void a_deposed_leader_does_not_end_the_lease_line(void **state)
+static void a_deposed_leader_does_not_end_the_lease_line(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	run(&r, "lease grant 5");
 	run(&r, "disk S1 --delay=8s");
@@ -535,11 +517,10 @@ static void a_deposed_leader_does_not_end_the_lease_line(void **state)
 	rig_close(&r);
 }
 
-static void defrag_shows_both_file_sizes(void **state)
+static void defrag_shows_both_file_sizes(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 1);
 	for (int i = 0; i < 200; i++)
 		run(&r, "put a %0100d", i);
@@ -554,11 +535,10 @@ static void defrag_shows_both_file_sizes(void **state)
 	rig_close(&r);
 }
 
-static void a_revoke_shows_the_key_that_survives(void **state)
+static void a_revoke_shows_the_key_that_survives(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	run(&r, "lease grant 10");
 	run(&r, "put a 1 --lease=1");
@@ -572,11 +552,10 @@ static void a_revoke_shows_the_key_that_survives(void **state)
 	rig_close(&r);
 }
 
-static void a_late_response_is_in_etcdctls_words(void **state)
+static void a_late_response_is_in_etcdctls_words(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	run(&r, "lease grant 10");
 	run(&r, "disk S1 --delay=100ms");

@@ -58,12 +58,11 @@ static size_t occurrences(const char *text, const char *of)
 	return n;
 }
 
-static void enter_goes_through_a_demo(void **state)
+static void enter_goes_through_a_demo(void **)
 {
 	const char *text =
 	    said("demo 1", "\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n\\n");
 
-	(void)state;
 	assert_int_equal(occurrences(text, "Demo 1 Write path. Step "), 10);
 	assert_contains(text, "Step 10 of 10.");
 	assert_int_equal(occurrences(text, "Question: "), occurrences(text, "Answer: "));
@@ -72,18 +71,16 @@ static void enter_goes_through_a_demo(void **state)
 	assert_null(strchr(text, '\033'));
 }
 
-static void a_demo_without_input_is_told(void **state)
+static void a_demo_without_input_is_told(void **)
 {
-	(void)state;
 	assert_non_null(strstr(said("demo 8", ""), "Step 12 of 12."));
 }
 
-static void errors_are_explained(void **state)
+static void errors_are_explained(void **)
 {
 	const char *text = said(
 	    "--plain", "put /a 1\\nget /a --rev=9\\nput \"/x\" \"\\\\x1b[31m\\\\x9b\"\\nget /x\\n");
 
-	(void)state;
 	assert_non_null(
 	    strstr(text, "Error: etcdserver: mvcc: required revision is a future revision\n"
 			 "Why: The store is at revision 2; revision 9 does not exist yet.\n"));
@@ -92,27 +89,24 @@ static void errors_are_explained(void **state)
 	assert_non_null(strstr(text, "\\x1b[31m\\x9b"));
 }
 
-static void only_what_changed_is_said(void **state)
+static void only_what_changed_is_said(void **)
 {
 	const char *text = said("--plain", "put /a 1\\nget /a\\n");
 
-	(void)state;
 	assert_int_equal(
 	    occurrences(text, "S2: follower, term 1, last 2, committed 2, applied 2, revision 2."),
 	    1);
 }
 
-static int prepare(void **state)
+static int prepare(void **)
 {
-	(void)state;
 	return mkdtemp(state_dir) ? 0 : -1;
 }
 
-static int clean_up(void **state)
+static int clean_up(void **)
 {
 	char command[128];
 
-	(void)state;
 	buf_free(&out);
 	snprintf(command, sizeof command, "rm -rf %s", state_dir);
 	return system(command);

@@ -38,11 +38,10 @@ static void leave(struct seen *s)
 	stop(s);
 }
 
-static void each_pasted_line_is_a_line(void **state)
+static void each_pasted_line_is_a_line(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	enter(s, PASTE "put a 1\rput b 2\rtxn\r\rput c 3\r\r\rend\rget" PASTED);
 	assert_shows(s, "S1> put a 1\nOK\nS1> put b 2\nOK\nS1> txn\n"
 			"compares: (an empty line ends them)\n"
@@ -56,11 +55,10 @@ static void each_pasted_line_is_a_line(void **state)
 }
 
 /* Lines that commands read end as in etcdctl, or are dropped. */
-static void a_transaction_ends_or_is_dropped(void **state)
+static void a_transaction_ends_or_is_dropped(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	enter(s, "txn -i\r");
 	enter(s, "\r");
 	enter(s, "put a 1\r");
@@ -79,11 +77,10 @@ static void a_transaction_ends_or_is_dropped(void **state)
 }
 
 /* Of a pasted page only the commands run; a text that cannot be understood does not run in part. */
-static void a_pasted_page(void **state)
+static void a_pasted_page(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	enter(s, PASTE "$ etcdctl put a 1\rOK\r$ etcdctl get a\ra\r1\r" PASTED);
 	assert_shows(s, "S1> $ etcdctl put a 1\nOK\nS1> $ etcdctl get a\na\n1\nS1>");
 	enter(s, PASTE "$ etcdctl put b 1\rOK\retcdctl put c 2\r" PASTED);
@@ -98,11 +95,10 @@ static void a_pasted_page(void **state)
 	leave(s);
 }
 
-static void a_pasted_user_add_loses_no_command(void **state)
+static void a_pasted_user_add_loses_no_command(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	type(s, PASTE "$ etcdctl user add al\rPassword of al:\rType password of al again:\r"
 		      "$ etcdctl put a 1\r$ etcdctl user add bo\r$ etcdctl put b 2\r"
 		      "$ etcdctl user add cy\rsecret\rsecret\r" PASTED);
@@ -113,11 +109,10 @@ static void a_pasted_user_add_loses_no_command(void **state)
 	leave(s);
 }
 
-static void a_pasted_exit_ends_only_the_paste(void **state)
+static void a_pasted_exit_ends_only_the_paste(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	type(s, PASTE "$ etcdctl put a 1\r$ exit\r$ etcdctl put a 2\r" PASTED);
 	wait_for(s, "any lines after line 2 did not run");
 	type(s, "get a\r");
@@ -128,11 +123,10 @@ static void a_pasted_exit_ends_only_the_paste(void **state)
 }
 
 /* The screen drops empty lines and indentation before the session sees them. */
-static void a_pasted_exit_keeps_the_screen(void **state)
+static void a_pasted_exit_keeps_the_screen(void **)
 {
 	struct seen *s = start(120, 30, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":" PASTE "etcdctl put a kept\r\r  exit\r\retcdctl put a changed\r" PASTED);
 	assert_shows(s, "any lines after line 3 did not run");
@@ -144,11 +138,10 @@ static void a_pasted_exit_keeps_the_screen(void **state)
 }
 
 /* The simulator saves passwords, so a hidden prompt would promise too much. */
-static void the_prompt_says_that_a_password_is_saved(void **state)
+static void the_prompt_says_that_a_password_is_saved(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	enter(s, "user add bob\r");
 	enter(s, "geheim\r");
 	enter(s, "geheim\r");
@@ -157,12 +150,11 @@ static void the_prompt_says_that_a_password_is_saved(void **state)
 	leave(s);
 }
 
-static void what_does_not_fit_is_refused(void **state)
+static void what_does_not_fit_is_refused(void **)
 {
 	struct seen *s = begin();
 	struct buf paste = {0};
 
-	(void)state;
 	buf_puts(&paste, PASTE "put a ");
 	for (int i = 0; i < 1100; i++)
 		buf_putc(&paste, 'x');
@@ -186,12 +178,11 @@ static size_t count(const struct buf *raw, const char *text)
 }
 
 /* Drawing looks at each character once: a thousand keys take no time. */
-static void a_full_line_says_so_once(void **state)
+static void a_full_line_says_so_once(void **)
 {
 	struct seen *s = begin();
 	char keys[1011];
 
-	(void)state;
 	memset(keys, 'x', sizeof keys);
 	keys[sizeof keys - 1] = 0;
 	type(s, keys);
@@ -203,11 +194,10 @@ static void a_full_line_says_so_once(void **state)
 }
 
 /* A terminal that forgets the end of a paste does not make the prompt deaf. */
-static void a_paste_without_end(void **state)
+static void a_paste_without_end(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	type(s, PASTE "put a 1");
 	wait_for(s, "put a 1");
 	enter(s, "\r");
@@ -226,11 +216,10 @@ static void wait_until_it_works(struct seen *s)
 	wait_until(s, tcgetattr(s->keep, &now) == 0 && (now.c_lflag & ISIG));
 }
 
-static void ctrl_c_stops_a_command(void **state)
+static void ctrl_c_stops_a_command(void **)
 {
 	struct seen *s = begin();
 
-	(void)state;
 	type(s, PASTE "put a 1\rwait 1000000000\rput a 2\r" PASTED);
 	wait_for(s, "wait 1000000000");
 	wait_until_it_works(s);
@@ -255,12 +244,11 @@ static int after_signal(int sig, bool working)
 	return status;
 }
 
-static void whatever_ends_it_restores_the_terminal(void **state)
+static void whatever_ends_it_restores_the_terminal(void **)
 {
 	static const int ends[] = {SIGTERM, SIGHUP, SIGQUIT, SIGSEGV, SIGABRT, SIGBUS,
 				   SIGFPE,  SIGILL, SIGPIPE, SIGALRM, SIGUSR1};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof ends / sizeof *ends; i++)
 		assert_int_equal(after_signal(ends[i], false), 256 + ends[i]);
 	for (size_t i = 0; i < 4; i++)

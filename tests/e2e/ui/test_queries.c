@@ -25,9 +25,8 @@ static bool chooses_light_theme(const char *response)
 	return is_light;
 }
 
-static void the_auto_theme_follows_the_background(void **state)
+static void the_auto_theme_follows_the_background(void **)
 {
-	(void)state;
 	assert_true(chooses_light_theme("\033]11;rgb:ffff/ffff/ffff\033\\"));
 	assert_true(chooses_light_theme("\033]11;rgb:fd/f6/e3\a"));
 	assert_false(chooses_light_theme("\033]11;rgb:0000/2b2b/3636\033\\"));
@@ -67,23 +66,21 @@ static size_t bytes_of_three_steps(const char *motion, unsigned delay_ms)
 	return n;
 }
 
-static void a_slow_link_turns_motion_off(void **state)
+static void a_slow_link_turns_motion_off(void **)
 {
 	size_t still = bytes_of_three_steps("off", 0);
 
-	(void)state;
 	assert_int_equal(bytes_of_three_steps("auto", 1200), still);
 	assert_true(bytes_of_three_steps("auto", 0) > still);
 	assert_true(bytes_of_three_steps("on", 1200) > still);
 }
 
-static void the_shell_gets_no_response(void **state)
+static void the_shell_gets_no_response(void **)
 {
 	struct seen *s = start_measuring("off");
 	struct termios modes;
 	char left;
 
-	(void)state;
 	type(s, "q");
 	usleep(100000);
 	type(s, identity);
@@ -96,12 +93,11 @@ static void the_shell_gets_no_response(void **state)
 	stop(s);
 }
 
-static void the_locale_name_of_macos_means_utf8(void **state)
+static void the_locale_name_of_macos_means_utf8(void **)
 {
 	static const char *const env[] = {"LC_ALL", "", "LC_CTYPE", "UTF-8", NULL};
 	struct seen *s = start_as("xterm-256color", 80, 24, demo1, env);
 
-	(void)state;
 	sync_screen(s);
 	assert_shows(s, "─");
 	stop(s);

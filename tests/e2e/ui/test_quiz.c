@@ -8,11 +8,10 @@
 
 static const char *const demo5[] = {"demo", "5", NULL};
 
-static void a_step_has_two_halves(void **state)
+static void a_step_has_two_halves(void **)
 {
 	struct seen *s = start(80, 24, demo5);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "   Q");
 	assert_shows(s, "step 3 of 7");
@@ -55,12 +54,11 @@ static void a_step_has_two_halves(void **state)
 }
 
 /* Of several commands the last one is what the client pane is about; a step may have none. */
-static void it_names_the_command(void **state)
+static void it_names_the_command(void **)
 {
 	static const char *const demo17[] = {"demo", "17", NULL};
 	struct seen *s = start(80, 24, demo17);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "  Q ");
 	assert_shows(s, "step 3 of 9");
@@ -74,11 +72,10 @@ static void it_names_the_command(void **state)
 	stop(s);
 }
 
-static void notes_show_what_comes(void **state)
+static void notes_show_what_comes(void **)
 {
 	struct seen *s = start(80, 30, demo5);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "   ");
 	assert_false(shows(s, "= Log index 4"));
@@ -95,11 +92,10 @@ static void notes_show_what_comes(void **state)
 	stop(s);
 }
 
-static void pgdn_can_step_everywhere(void **state)
+static void pgdn_can_step_everywhere(void **)
 {
 	struct seen *s = start(80, 24, demo5);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "2\033[6~");
 	assert_shows(s, "step 0 of 7");
@@ -108,11 +104,10 @@ static void pgdn_can_step_everywhere(void **state)
 	stop(s);
 }
 
-static void notes_omit_a_password(void **state)
+static void notes_omit_a_password(void **)
 {
 	struct seen *s = start(80, 30, demo5);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":user add kim\rhunter2\rhunter2\r");
 	press(s, "set notes on\rback\r");

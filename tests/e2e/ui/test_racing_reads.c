@@ -101,37 +101,32 @@ static void check_race(struct race race)
 	assert_true(seen.stale && seen.before_write && seen.after_write);
 }
 
-static void a_read_races_a_put(void **state)
+static void a_read_races_a_put(void **)
 {
-	(void)state;
 	check_race((struct race){"", "put k new"});
 	check_race((struct race){"put k old", "put k new --endpoints=S2"});
 }
 
-static void a_read_races_a_del(void **state)
+static void a_read_races_a_del(void **)
 {
-	(void)state;
 	check_race((struct race){"put k old", "del k"});
 }
 
-static void a_read_races_an_expiry(void **state)
+static void a_read_races_an_expiry(void **)
 {
-	(void)state;
 	check_race(
 	    (struct race){"lease grant 2; put k old --lease=1; wait 1.9", "step until lease"});
 }
 
-static void a_lag_outside_the_range_is_not_stale(void **state)
+static void a_lag_outside_the_range_is_not_stale(void **)
 {
-	(void)state;
 	check_race((struct race){"put k old; partition S3; put other 1", "put k new"});
 }
 
-static void a_member_that_is_down_counts(void **state)
+static void a_member_that_is_down_counts(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r,
 		      "partition S3; put k a; kill S1 S2; get k --consistency=s --endpoints=S3");
@@ -139,11 +134,10 @@ static void a_member_that_is_down_counts(void **state)
 	rig_close(&r);
 }
 
-static void a_revision_that_the_store_has_reached_is_not_in_the_future(void **state)
+static void a_revision_that_the_store_has_reached_is_not_in_the_future(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "stepping on; put k a; stepping off; get k --consistency=s --rev=2");
 	assert_contains(rig_draw(&r, 120, 36), "revision 2 was in the future");

@@ -25,11 +25,10 @@ static void open_with_dropped_informer(struct rig *r, int keys)
 	rig_type_each(r, "informer /p/;drop w1");
 }
 
-static void a_large_cache_is_not_called_sound(void **state)
+static void a_large_cache_is_not_called_sound(void **)
 {
 	struct rig r;
 
-	(void)state;
 	open_with_dropped_informer(&r, 1200);
 	rig_type(&r, "put /p/k1100 new");
 	assert_contains(rig_draw(&r, 130, 45), "cache partly checked");
@@ -38,11 +37,10 @@ static void a_large_cache_is_not_called_sound(void **state)
 	rig_close(&r);
 }
 
-static void a_stale_key_is_named_although_the_list_is_full(void **state)
+static void a_stale_key_is_named_although_the_list_is_full(void **)
 {
 	struct rig r;
 
-	(void)state;
 	open_with_dropped_informer(&r, 1000);
 	assert_contains(rig_draw(&r, 130, 45), "cache of 1000 keys");
 	rig_type(&r, "put /p/k0999 new");
@@ -52,11 +50,10 @@ static void a_stale_key_is_named_although_the_list_is_full(void **state)
 }
 
 /* The watcher misses 100 events, of which 48 are among the revision's first 2,048 rows. */
-static void a_count_of_some_events_is_a_lower_bound(void **state)
+static void a_count_of_some_events_is_a_lower_bound(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 1);
 	r.v.subject = SUBJECT_WATCH;
 	write_keys(&r, "/p/k", 2100);
@@ -66,11 +63,10 @@ static void a_count_of_some_events_is_a_lower_bound(void **state)
 	rig_close(&r);
 }
 
-static void hidden_objects_are_not_counted_beyond_the_limit(void **state)
+static void hidden_objects_are_not_counted_beyond_the_limit(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 1);
 	rig_type(&r, "kube on --nodes=1");
 	write_keys(&r, "/p/k", 200);
@@ -78,11 +74,10 @@ static void hidden_objects_are_not_counted_beyond_the_limit(void **state)
 	rig_close(&r);
 }
 
-static void forgotten_events_are_not_left_out_of_a_count(void **state)
+static void forgotten_events_are_not_left_out_of_a_count(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 1);
 	r.v.subject = SUBJECT_WATCH;
 	write_keys(&r, "/p/k", 600);
@@ -93,11 +88,10 @@ static void forgotten_events_are_not_left_out_of_a_count(void **state)
 	rig_close(&r);
 }
 
-static void the_newest_value_is_not_drawn_under_very_old_entries(void **state)
+static void the_newest_value_is_not_drawn_under_very_old_entries(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 1);
 	for (int i = 0; i < 4200; i++)
 		rig_type(&r, "put a v");

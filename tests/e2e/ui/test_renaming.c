@@ -82,7 +82,7 @@ static void type_and_compare(struct twins *t, const char *template)
 	fail_msg("the screens differ after %s", t->typed.p);
 }
 
-static void a_command_is_not_taken_for_one_that_contains_its_text(void **state)
+static void a_command_is_not_taken_for_one_that_contains_its_text(void **)
 {
 	static const char *const cases[][5] = {
 	    {"put $0 $0", "watch $2 -- put $0 $1"},
@@ -90,7 +90,6 @@ static void a_command_is_not_taken_for_one_that_contains_its_text(void **state)
 	    {"kill S2 S3", "put $0 $0 &", "put $0 $1"}};
 	struct twins t;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		open_twins(&t);
 		for (const char *const *command = cases[i]; *command; command++)
@@ -99,12 +98,11 @@ static void a_command_is_not_taken_for_one_that_contains_its_text(void **state)
 	}
 }
 
-static void random_sessions_differ_only_in_their_names(void **state)
+static void random_sessions_differ_only_in_their_names(void **)
 {
 	struct buf template = {0};
 	struct twins t;
 
-	(void)state;
 	for (unsigned long seed = 1; seed <= sessions; seed++) {
 		struct prng prng = {test_seed(seed)};
 

@@ -183,9 +183,8 @@ static void check_session(unsigned number, struct rect size, enum annotation ann
 	compare_with_replay(&t);
 }
 
-static void random_sessions_replay_as_typed(void **state)
+static void random_sessions_replay_as_typed(void **)
 {
-	(void)state;
 	for (unsigned number = 1; number <= SESSIONS; number++)
 		for (enum annotation annotation = NOTHING; annotation <= QUESTIONS; annotation++) {
 			check_session(number, small, annotation);
@@ -194,11 +193,10 @@ static void random_sessions_replay_as_typed(void **state)
 }
 
 /* The trace begins again at every 32nd step, unless a stepped command crosses it. */
-static void a_late_stepped_command_replays_whole(void **state)
+static void a_late_stepped_command_replays_whole(void **)
 {
 	struct rehearsal t;
 
-	(void)state;
 	begin_rehearsal(&t, framed, NARRATION);
 	while (t.nsteps < 28)
 		type_step(&t, "put k a");
@@ -206,11 +204,10 @@ static void a_late_stepped_command_replays_whole(void **state)
 	compare_with_replay(&t);
 }
 
-static void later_commands_move_no_pane_of_kubernetes(void **state)
+static void later_commands_move_no_pane_of_kubernetes(void **)
 {
 	struct rehearsal t;
 
-	(void)state;
 	begin_rehearsal(&t, small, NOTHING);
 	type_step(&t, "kube on");
 	type_step(&t, "watch k");
@@ -272,9 +269,8 @@ static void check_continuation(unsigned number, struct rect size)
 	rig_close(&continued);
 }
 
-static void client_shows_an_added_command_as_in_free_play(void **state)
+static void client_shows_an_added_command_as_in_free_play(void **)
 {
-	(void)state;
 	for (unsigned number = 1; number <= SESSIONS; number++) {
 		check_continuation(number, small);
 		check_continuation(number, number % 3 ? framed : large);
@@ -352,19 +348,17 @@ static void check_detour(unsigned number)
 	buf_free(&replayed_steps);
 }
 
-static void random_detours_replay_step_by_step(void **state)
+static void random_detours_replay_step_by_step(void **)
 {
-	(void)state;
 	for (unsigned number = 1; number <= 4 * SESSIONS; number++)
 		check_detour(number);
 }
 
-static void a_replayed_detour_has_generated_commentary(void **state)
+static void a_replayed_detour_has_generated_commentary(void **)
 {
 	struct buf script = {0};
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 2);
 	player_keep_lessons(r.p, true);
 	size_t last_of_lesson = player_steps(r.p);
@@ -407,9 +401,8 @@ static bool shows_election(const char *beginning)
 	return shows;
 }
 
-static void a_number_or_a_named_layout_fixes_the_layout(void **state)
+static void a_number_or_a_named_layout_fixes_the_layout(void **)
 {
-	(void)state;
 	assert_true(shows_election("# A crash"));
 	assert_true(shows_election("# Demo of a crash: three members"));
 	assert_true(shows_election("# Demo 3 members"));
@@ -422,11 +415,10 @@ static void a_number_or_a_named_layout_fixes_the_layout(void **state)
 	assert_false(shows_election("layout watch"));
 }
 
-static void story_does_not_repeat_a_title(void **state)
+static void story_does_not_repeat_a_title(void **)
 {
 	static const char *const titles[] = {"Demo 2b: Leases", "Demo 4:"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof titles / sizeof *titles; i++) {
 		struct buf script = {0};
 		struct rig r;
@@ -440,22 +432,20 @@ static void story_does_not_repeat_a_title(void **state)
 	}
 }
 
-static void story_keeps_a_sentence_that_begins_like_a_title(void **state)
+static void story_keeps_a_sentence_that_begins_like_a_title(void **)
 {
 	struct rig r;
 
-	(void)state;
 	open_at(&r, "# Demo of a lease.\n# It expires.\n#? When?\nput k a\n", 0, small);
 	assert_contains(rig_row(&r, r.s.l.body[PANE_STORY].y), "Demo of a lease.");
 	rig_close(&r);
 }
 
-static void the_outlook_answers_no_question(void **state)
+static void the_outlook_answers_no_question(void **)
 {
 	static const char outlook[] = "cannot commit";
 	struct rig r;
 
-	(void)state;
 	open_at(&r, "partition S1\nput k a\n", 1, large);
 	assert_contains(r.picture.p, outlook);
 	rig_close(&r);
@@ -464,23 +454,21 @@ static void the_outlook_answers_no_question(void **state)
 	rig_close(&r);
 }
 
-static void story_keeps_a_long_first_command(void **state)
+static void story_keeps_a_long_first_command(void **)
 {
 	char script[400];
 	struct rig r;
 
-	(void)state;
 	snprintf(script, sizeof script, "put k %0300d\n", 1);
 	open_at(&r, script, 0, small);
 	assert_contains(r.picture.p, "SPACE runs step 1 of 1: put k");
 	rig_close(&r);
 }
 
-static void a_framed_screen_has_room_for_an_authors_step(void **state)
+static void a_framed_screen_has_room_for_an_authors_step(void **)
 {
 	struct rig r;
 
-	(void)state;
 	open_at(&r, "#?\n# One.\n# Two.\n# Three.\nput k a\nget k\nget k2\n#? Next?\ndel k\n", 1,
 		framed);
 	assert_contains(r.picture.p, "Three.");

@@ -35,11 +35,10 @@ static void assert_in_order(struct seen *s, const char *const *texts)
 
 #define ASSERT_ORDER(s, ...) assert_in_order(s, (const char *const[]){__VA_ARGS__, NULL})
 
-static void errors_come_first_and_others_are_counted(void **state)
+static void errors_come_first_and_others_are_counted(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, PASTE("put a 1 2\nkill 1\nput d\ngte a\nput a 3 4\nput b 2\n"));
 	ASSERT_ORDER(s, "> put b 2", UNKNOWN_MEMBER, "warning: put stores only",
 		     "2 more errors and 1 more warning are not shown.");
@@ -48,14 +47,13 @@ static void errors_come_first_and_others_are_counted(void **state)
 	stop(s);
 }
 
-static void an_error_of_an_earlier_step_is_shown(void **state)
+static void an_error_of_an_earlier_step_is_shown(void **)
 {
 	static const char *const lines[] = {"get a --rev=9; put b 1\r",
 					    PASTE("get a --rev=9\nput b 1\n"), "source f.scope\r",
 					    PASTE("get a --rev=9\nptu b 1\n")};
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	create_file("f.scope", "get a --rev=9\nput b 1\n");
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		press(s, lines[i]);
@@ -68,12 +66,11 @@ static void an_error_of_an_earlier_step_is_shown(void **state)
 	stop(s);
 }
 
-static void a_view_after_the_last_step_is_shown(void **state)
+static void a_view_after_the_last_step_is_shown(void **)
 {
 	static const char *const lines[] = {"put a 1; show counters\r", "source f.scope\r",
 					    "help; put a 1; show counters; jobs\r"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		struct seen *s = enter(80, 24);
 
@@ -85,11 +82,10 @@ static void a_view_after_the_last_step_is_shown(void **state)
 	}
 }
 
-static void a_line_that_replaces_a_step_shows_the_new_one(void **state)
+static void a_line_that_replaces_a_step_shows_the_new_one(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, "put a 1\rundo; put b 2\r");
 	assert_shows(s, "> put b 2");
 	press(s, "undo; get a --rev=9\r");
@@ -98,11 +94,10 @@ static void a_line_that_replaces_a_step_shows_the_new_one(void **state)
 	stop(s);
 }
 
-static void a_condition_tests_the_command_before_it(void **state)
+static void a_condition_tests_the_command_before_it(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, "put a 1\rget a --rev=9\rback && put b 1\r");
 	assert_shows(s, "> put b 1");
 	press(s, "get a --rev=9\rsave new.scope || put c 1\r");
@@ -110,11 +105,10 @@ static void a_condition_tests_the_command_before_it(void **state)
 	stop(s);
 }
 
-static void commands_that_an_error_skips_are_mentioned(void **state)
+static void commands_that_an_error_skips_are_mentioned(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, "put a 1; save old.scope; save new.scope\r");
 	ASSERT_ORDER(s, "old.scope already exists", "The rest of the line was not run.");
 	create_file("f.scope", "put a 2\nptu b 2\nsave new.scope\n");
@@ -126,11 +120,10 @@ static void commands_that_an_error_skips_are_mentioned(void **state)
 	stop(s);
 }
 
-static void every_file_is_named(void **state)
+static void every_file_is_named(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, PASTE("put a 1\nkill 1\ndemo 1\nsave old.scope\nexport x.txt --size=1\nnext\n"));
 	ASSERT_ORDER(s, UNKNOWN_MEMBER, "old.scope already exists", "`export x.txt --size=1`",
 		     "Your 1 command is kept");
@@ -145,11 +138,10 @@ static void every_file_is_named(void **state)
 	stop(s);
 }
 
-static void every_copy_of_an_opened_script_is_named(void **state)
+static void every_copy_of_an_opened_script_is_named(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	create_file("one.scope", "# Mine\nput a 1\n");
 	create_file("two.scope", "# Mine too\nput b 1\n");
 	create_file("three.scope", "# And mine\nput c 1\n");
@@ -161,11 +153,10 @@ static void every_copy_of_an_opened_script_is_named(void **state)
 	stop(s);
 }
 
-static void a_long_report_opens_as_a_page(void **state)
+static void a_long_report_opens_as_a_page(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	type(s, "\033[200~");
 	for (int i = 0; i < 30; i++)
 		type(s, i < 29 ? "save no/a.scope\n" : "save no/last.scope\n");
@@ -176,7 +167,7 @@ static void a_long_report_opens_as_a_page(void **state)
 	stop(s);
 }
 
-static void a_later_command_does_not_cover_the_error(void **state)
+static void a_later_command_does_not_cover_the_error(void **)
 {
 	static const char *const lines[] = {"kill 1; put a 1; why\r",
 					    "kill 1; why\r",
@@ -189,7 +180,6 @@ static void a_later_command_does_not_cover_the_error(void **state)
 					    PASTE("kill 1\nput a 1") "\r",
 					    PASTE("kill 1\n$ etcdctl put a 1\nOK\nstray text\n")};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		struct seen *s = enter(80, 24);
 
@@ -199,11 +189,10 @@ static void a_later_command_does_not_cover_the_error(void **state)
 	}
 }
 
-static void errors_of_screen_commands_stay(void **state)
+static void errors_of_screen_commands_stay(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, "theme nosuch; put a 1\r");
 	assert_shows(s, "nosuch");
 	press(s, PASTE("entry x\nput a 2\n"));
@@ -211,11 +200,10 @@ static void errors_of_screen_commands_stay(void **state)
 	stop(s);
 }
 
-static void the_report_lasts_through_a_question(void **state)
+static void the_report_lasts_through_a_question(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	create_file("f.scope", "kill 1\nsave old.scope --force\nput b 2\n");
 	press(s, "source f.scope\r");
 	assert_shows(s, "Replace old.scope?");
@@ -224,32 +212,29 @@ static void the_report_lasts_through_a_question(void **state)
 	stop(s);
 }
 
-static void the_report_leaves_the_prompt_free(void **state)
+static void the_report_leaves_the_prompt_free(void **)
 {
 	struct seen *s = enter(200, 55);
 
-	(void)state;
 	press(s, "kill 1; kill 2; put a 1\r");
 	ASSERT_ORDER(s, UNKNOWN_MEMBER, "1 more error is not shown.", "\nS1>");
 	stop(s);
 }
 
-static void the_report_quotes_no_password(void **state)
+static void the_report_quotes_no_password(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, PASTE("user add eve --interactive=false --endpoints=S9\nswordfish\nput a 1\n"));
 	assert_shows(s, "`user add eve");
 	assert_false(shows(s, "swordfish"));
 	stop(s);
 }
 
-static void a_key_ends_the_report(void **state)
+static void a_key_ends_the_report(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	press(s, "kill 1; whatif put a 1\r");
 	assert_shows(s, UNKNOWN_MEMBER);
 	press(s, "\033OB"); /* DOWN */
@@ -260,11 +245,10 @@ static void a_key_ends_the_report(void **state)
 	stop(s);
 }
 
-static void the_report_is_printed_after_quit(void **state)
+static void the_report_is_printed_after_quit(void **)
 {
 	struct seen *s = enter(80, 24);
 
-	(void)state;
 	type(s, "kill 1; quit\r");
 	assert_int_equal(ended(s), 0);
 	assert_shows(s, UNKNOWN_MEMBER);
@@ -294,25 +278,22 @@ static void assert_same_export(const char *keys, const char *other_keys, const c
 	buf_free(&text);
 }
 
-static void an_export_omits_a_rejected_line(void **state)
+static void an_export_omits_a_rejected_line(void **)
 {
-	(void)state;
 	assert_same_export("put a 1\rexport x.svg\r", "put a 1\rkill 1\rexport x.svg\r", "x.svg");
 	assert_same_export("put a 1\rexport x.cast\r", "put a 1\rgte a\rexport x.cast\r", "x.cast");
 }
 
-static void the_first_command_ends_the_start_screen(void **state)
+static void the_first_command_ends_the_start_screen(void **)
 {
-	(void)state;
 	assert_same_export("put a 1\rexport x.txt\r", "put a 1; export x.txt\r", "x.txt");
 	assert_same_export("demo e14\rexport x.txt\r", "demo e14; export x.txt\r", "x.txt");
 }
 
-static void only_the_last_frame_has_what_was_said(void **state)
+static void only_the_last_frame_has_what_was_said(void **)
 {
 	struct buf plain = {0}, said = {0};
 
-	(void)state;
 	export_after("demo 1\rgoto 2\rexport x.cast\r", "x.cast", &plain);
 	export_after("demo 1\rgoto 2\rsay Thanks\rask Ready\rexport x.cast\r", "x.cast", &said);
 	const char *frame = strstr(buf_str(&said), "Thanks");
@@ -327,11 +308,10 @@ static void only_the_last_frame_has_what_was_said(void **state)
 	buf_free(&said);
 }
 
-static void a_cast_ends_with_a_visible_cursor_on_its_last_row(void **state)
+static void a_cast_ends_with_a_visible_cursor_on_its_last_row(void **)
 {
 	struct buf cast = {0};
 
-	(void)state;
 	export_after("put a 1\rexport x.cast --size=100x30\r", "x.cast", &cast);
 	assert_string_equal(strrchr(buf_str(&cast), ','), ", \"\\u001b[30H\\u001b[?25h\"]\n");
 	buf_free(&cast);

@@ -28,9 +28,8 @@ static void shell(const char *command)
 	assert_int_equal(system(command), 0);
 }
 
-static int clean_up(void **state)
+static int clean_up(void **)
 {
-	(void)state;
 	return chdir(state_dir) || system("rm -rf etcdscope before after && mkdir before after");
 }
 
@@ -161,9 +160,8 @@ static void random_sessions_restore_equal(void **state)
 }
 
 /* A restore reads each script's file to report changes.  A FIFO in its place holds it there. */
-static void an_interrupted_restore_loses_nothing(void **state)
+static void an_interrupted_restore_loses_nothing(void **)
 {
-	(void)state;
 	shell("echo 'put a 1' >lesson.scope");
 	struct seen *s = start(80, 24, (const char *[]){"lesson.scope", NULL});
 	sync_screen(s);
@@ -184,9 +182,8 @@ static void an_interrupted_restore_loses_nothing(void **state)
 	shell("diff -r before after && test $(ls etcdscope | grep -c journal) = 1");
 }
 
-static void a_step_that_was_stopped_restores_equal(void **state)
+static void a_step_that_was_stopped_restores_equal(void **)
 {
-	(void)state;
 	shell("printf 'put a 1\\nwait 1000000000\\nput b 2\\n' >long.scope");
 	struct seen *s = start(80, 24, (const char *[]){"long.scope", NULL});
 	sync_screen(s);
@@ -203,12 +200,11 @@ static void a_step_that_was_stopped_restores_equal(void **state)
 	shell("diff -r before after");
 }
 
-static void the_header_marks_a_session_without_journal(void **state)
+static void the_header_marks_a_session_without_journal(void **)
 {
 	static const char *const no_arguments[] = {NULL};
 	struct seen *s = start(80, 24, no_arguments);
 
-	(void)state;
 	command(s, "put a 1");
 	assert_false(shows(s, "NO JOURNAL"));
 	stop(s);

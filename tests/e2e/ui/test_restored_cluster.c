@@ -35,7 +35,7 @@ static void expect_each(const struct expectation *cases, size_t n)
 	}
 }
 
-static void the_bar_is_true_of_the_shown_store(void **state)
+static void the_bar_is_true_of_the_shown_store(void **)
 {
 	static const struct expectation cases[] = {
 	    {"del a", "not in it: deletion of a", NULL},
@@ -54,11 +54,10 @@ static void the_bar_is_true_of_the_shown_store(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_each(cases, sizeof cases / sizeof *cases);
 }
 
-static void story_tells_of_separate_clusters(void **state)
+static void story_tells_of_separate_clusters(void **)
 {
 	static const struct expectation cases[] = {
 	    {RESTORE(1) RESTORE(2) "kill S2",
@@ -79,11 +78,10 @@ static void story_tells_of_separate_clusters(void **state)
 	     "w1 has no connection", "moved w1"},
 	};
 
-	(void)state;
 	expect_each(cases, sizeof cases / sizeof *cases);
 }
 
-static void the_title_says_when_there_is_no_quorum(void **state)
+static void the_title_says_when_there_is_no_quorum(void **)
 {
 	static const struct expectation cases[] = {
 	    {"kill S3; partition S1", "up 2: NO QUORUM", NULL},
@@ -94,11 +92,10 @@ static void the_title_says_when_there_is_no_quorum(void **state)
 	    {RESTORE_S1_ALONE ADD_S2, "quorum 2 of 2, up 1: NO QUORUM", NULL},
 	};
 
-	(void)state;
 	expect_each(cases, sizeof cases / sizeof *cases);
 }
 
-static void kubernetes_shows_what_a_restore_has_left(void **state)
+static void kubernetes_shows_what_a_restore_has_left(void **)
 {
 	static const struct expectation cases[] = {
 	    {"kube on --nodes=1; " RESTORE_S1_ALONE, "not a member", "S1 ▲S2"},
@@ -108,7 +105,6 @@ static void kubernetes_shows_what_a_restore_has_left(void **state)
 	     "caches pods from before a restore", "restored etcd is at"},
 	};
 
-	(void)state;
 	expect_each(cases, sizeof cases / sizeof *cases);
 }
 

@@ -52,7 +52,7 @@ static void check_cases(const struct result_case *cases, enum source source)
 #define WATCH_S3 "watch a --endpoints=S3; "
 #define LOCK_PASSES "lock m --ttl=5 --endpoints=S3 &; lock m --endpoints=S2 &; partition S3; wait 7"
 
-static void results_come_before_their_causes(void **state)
+static void results_come_before_their_causes(void **)
 {
 	static const struct result_case cases[] = {
 	    {LOCK_PASSES,
@@ -98,13 +98,12 @@ static void results_come_before_their_causes(void **state)
 	    {"watch a; kill S1; wait 3", {"from revision 1", "resumes one revision early"}, NULL},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_STORY);
 }
 
 #define GIVEN_UP "lease grant 8; put a 1 --lease=1; lease keep-alive 1 &; kill S2 S3; wait 15"
 
-static void a_wait_tells_what_holds_a_background_command(void **state)
+static void a_wait_tells_what_holds_a_background_command(void **)
 {
 	static const struct result_case cases[] = {
 	    {"lease grant 8; lease keep-alive 1 --endpoints=S3 &; partition S3; wait 5",
@@ -121,11 +120,10 @@ static void a_wait_tells_what_holds_a_background_command(void **state)
 	     "waiting"},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_STORY);
 }
 
-static void an_abandoned_lease_needs_a_new_keep_alive(void **state)
+static void an_abandoned_lease_needs_a_new_keep_alive(void **)
 {
 	static const struct result_case cases[] = {
 	    {GIVEN_UP, {"needs a new `lease keep-alive 1 &`"}, NULL},
@@ -137,11 +135,10 @@ static void an_abandoned_lease_needs_a_new_keep_alive(void **state)
 	    {"lock m --ttl=8 &; kill S2 S3; wait 15", {"gave up"}, "needs a new"},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_WHY);
 }
 
-static void an_expiry_is_drawn_in_a_store_that_has_it(void **state)
+static void an_expiry_is_drawn_in_a_store_that_has_it(void **)
 {
 	static const struct result_case cases[] = {
 	    {LEASED_KEY WATCH_S3 "partition S3; wait 9", {"STORE of S1  revision 3"}, NULL},
@@ -154,11 +151,10 @@ static void an_expiry_is_drawn_in_a_store_that_has_it(void **state)
 	     NULL},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_SCREEN);
 }
 
-static void an_expiry_is_told_as_a_write(void **state)
+static void an_expiry_is_told_as_a_write(void **)
 {
 	static const struct result_case cases[] = {
 	    {ALMOST_EXPIRED "kill S2 S3; wait 1",
@@ -181,11 +177,10 @@ static void an_expiry_is_told_as_a_write(void **state)
 	     NULL},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_STORY);
 }
 
-static void the_panes_agree_with_story(void **state)
+static void the_panes_agree_with_story(void **)
 {
 	static const struct result_case cases[] = {
 	    {ALMOST_EXPIRED "kill S1 --at=commit; wait 3",
@@ -206,13 +201,12 @@ static void the_panes_agree_with_story(void **state)
 	    {WATCH_S3 "partition S3; wait 9; put a 1", {"missed"}, "not yet"},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_SCREEN);
 }
 
 #define TWO_LEASES LEASED_KEY "lease grant 6; put b 1 --lease=2; "
 
-static void story_tells_only_news_and_tells_it_once(void **state)
+static void story_tells_only_news_and_tells_it_once(void **)
 {
 	static const struct result_case cases[] = {
 	    {"kill S1 --at=apply; put a 1", {"S1 exited"}, "went down"},
@@ -237,15 +231,13 @@ static void story_tells_only_news_and_tells_it_once(void **state)
 	     NULL},
 	    {0}};
 
-	(void)state;
 	check_cases(cases, FROM_STORY);
 }
 
-static void a_larger_pane_gets_more_causes(void **state)
+static void a_larger_pane_gets_more_causes(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type_each(&rig, LOCK_PASSES);
 	assert_contains(rig_draw(&rig, 80, 24), "passes to r2");
@@ -263,11 +255,10 @@ static void a_larger_pane_gets_more_causes(void **state)
 	rig_close(&rig);
 }
 
-static void story_names_space_only_if_the_key_bar_does(void **state)
+static void story_names_space_only_if_the_key_bar_does(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type(&rig, "kill S1");
 	assert_contains(rig_draw(&rig, 100, 30), "`wait leader` advances");

@@ -11,9 +11,8 @@ static void answer(struct seen *s, const char *keys, const char *expected)
 	wait_for(s, expected);
 }
 
-static int write_lesson(void **state)
+static int write_lesson(void **)
 {
-	(void)state;
 	return chdir(state_dir) || system("echo mine >notes.txt; printf 'put a 1\\nsave notes.txt "
 					  "--force\\nput b 2\\n' >l.scope");
 }
@@ -23,11 +22,10 @@ static bool notes_are_untouched(void)
 	return system("grep -qx mine notes.txt") == 0;
 }
 
-static void the_screen_asks_before_a_script_replaces(void **state)
+static void the_screen_asks_before_a_script_replaces(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":source l.scope\r");
 	assert_shows(s, "Replace notes.txt? (y/N)");
@@ -41,11 +39,10 @@ static void the_screen_asks_before_a_script_replaces(void **state)
 	stop(s);
 }
 
-static void the_prompt_asks_before_a_script_replaces(void **state)
+static void the_prompt_asks_before_a_script_replaces(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"repl", NULL});
 
-	(void)state;
 	wait_for(s, "S1> ");
 	answer(s, "source l.scope\r", "Replace notes.txt? (y/N)");
 	answer(s, "\003", "S1> ");
@@ -54,11 +51,10 @@ static void the_prompt_asks_before_a_script_replaces(void **state)
 	stop(s);
 }
 
-static void plain_shows_progress_and_survives_ctrl_c(void **state)
+static void plain_shows_progress_and_survives_ctrl_c(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"--plain", NULL});
 
-	(void)state;
 	wait_for(s, "S1> ");
 	answer(s, "put a precious\r", "S1> ");
 	answer(s, "wait 1000000000\r", "hours left; Ctrl-C stops");
@@ -80,16 +76,14 @@ static void interrupt_and_save(const char *keys, const char *message)
 	stop(s);
 }
 
-static void ctrl_c_drops_the_rest_of_the_line(void **state)
+static void ctrl_c_drops_the_rest_of_the_line(void **)
 {
-	(void)state;
 	interrupt_and_save("wait 1000000000; put never 1\r", "interrupted: ");
 	assert_int_equal(system("grep -q '^wait' before.scope && ! grep -q never before.scope"), 0);
 }
 
-static void an_interrupted_set_up_is_restored(void **state)
+static void an_interrupted_set_up_is_restored(void **)
 {
-	(void)state;
 	assert_int_equal(system("printf 'wait 1000000000\\n#? Why?\\n' >slow.scope"), 0);
 	interrupt_and_save("demo slow.scope\r", "Stopped.");
 	assert_int_equal(system("echo save after.scope | XDG_STATE_HOME=$PWD \"$ETCDSCOPE\" repl "
@@ -98,11 +92,10 @@ static void an_interrupted_set_up_is_restored(void **state)
 			 0);
 }
 
-static void the_screen_shows_the_progress_of_a_set_up(void **state)
+static void the_screen_shows_the_progress_of_a_set_up(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	assert_int_equal(system("printf 'wait 1000000000\\n#? Why?\\n' >slow.scope"), 0);
 	sync_screen(s);
 	answer(s, ":demo slow.scope\r", "set-up:");
@@ -112,9 +105,8 @@ static void the_screen_shows_the_progress_of_a_set_up(void **state)
 }
 
 /* Each command has too few events to report progress by itself. */
-static void a_script_of_short_commands_shows_progress(void **state)
+static void a_script_of_short_commands_shows_progress(void **)
 {
-	(void)state;
 	assert_int_equal(system("yes 'wait 15' | head -n 1000000 >many.scope"), 0);
 	struct seen *s = start(80, 24, (const char *[]){"run", "many.scope", NULL});
 	wait_for(s, "still running: cluster time");

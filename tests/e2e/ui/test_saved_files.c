@@ -44,11 +44,10 @@ static void assert_shows_work(struct seen *s)
 	assert_lacks(screen_text(s), "not allowed");
 }
 
-static void work_after_an_exercise_opens_as_it_was_left(void **state)
+static void work_after_an_exercise_opens_as_it_was_left(void **)
 {
 	static const char *const one_of_each_kind[] = {"e1", "e4", "e10", "e14"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof one_of_each_kind / sizeof *one_of_each_kind; i++) {
 		keep_work_after(one_of_each_kind[i]);
 		struct seen *s = start_with(KEPT_FILE, NULL);
@@ -61,11 +60,10 @@ static void work_after_an_exercise_opens_as_it_was_left(void **state)
 	}
 }
 
-static void the_exercise_may_be_named_by_its_number(void **state)
+static void the_exercise_may_be_named_by_its_number(void **)
 {
 	static const char *const scripts[] = {"exercise 14\n", "exercise e14\n"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
 		create_file("numbered.scope", scripts[i]);
 		keep_work_after("numbered.scope");
@@ -76,9 +74,8 @@ static void the_exercise_may_be_named_by_its_number(void **state)
 	}
 }
 
-static void reopened_work_is_restored(void **state)
+static void reopened_work_is_restored(void **)
 {
-	(void)state;
 	keep_work_after("e14");
 	struct seen *s = start_with(KEPT_FILE, NULL);
 
@@ -103,13 +100,12 @@ static struct seen *start_with_branches(int branches)
 	return s;
 }
 
-static void the_notice_names_the_files_of_20_branches(void **state)
+static void the_notice_names_the_files_of_20_branches(void **)
 {
 	enum { BRANCHES = 20 };
 	struct seen *s = start_with_branches(BRANCHES);
 	struct buf text = {0};
 
-	(void)state;
 	buf_printf(&text, "save %s/talk.scope --all\r", state_dir);
 	press(s, text.p);
 	buf_clear(&text);
@@ -127,13 +123,12 @@ static void the_notice_names_the_files_of_20_branches(void **state)
 
 #define LONG_STEM "a-lesson-about-stale-reads-in-the-third-week"
 
-static void the_notice_counts_the_files_that_would_fill_the_screen(void **state)
+static void the_notice_counts_the_files_that_would_fill_the_screen(void **)
 {
 	enum { BRANCHES = 25 };
 	struct seen *s = start_with_branches(BRANCHES);
 	int named = 0;
 
-	(void)state;
 	press(s, "save " LONG_STEM ".scope --all\r");
 	assert_true(shown_row(s, "! saved 2 commands to " LONG_STEM ".scope;") >= s->rows / 2);
 	assert_shows(s, "S1>");

@@ -36,9 +36,8 @@ static void check_picture(struct rig *r, int columns, int rows)
 		assert_true(text_columns(bytes_of(rig_row(r, y))) <= columns);
 }
 
-static void every_step_at_every_size(void **state)
+static void every_step_at_every_size(void **)
 {
-	(void)state;
 	for (int demo = 1; demo <= 8; demo++) {
 		struct rig r;
 		rig_open_demo(&r, demo);
@@ -65,12 +64,11 @@ static const char *path_row(struct rig *r, size_t step, int columns, int rows)
 
 /* One stage stands out; names that have capitals keep them; what failed is the only
  * mark. */
-static void the_path_says_where(void **state)
+static void the_path_says_where(void **)
 {
 	struct rig r;
 	const char *row;
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	assert_non_null(strstr(path_row(&r, 4, 80, 24), " ►MsgApp◄ "));
 	assert_non_null(strstr(path_row(&r, 5, 80, 24), " ►ACK◄ "));
@@ -93,11 +91,10 @@ static void the_path_says_where(void **state)
 
 /* What happened, and what is asked before the next step; the answer takes the narration's place
  * where there is no room for both, and nothing is cut without a sign. */
-static void the_story_asks_first(void **state)
+static void the_story_asks_first(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
@@ -118,11 +115,10 @@ static void the_story_asks_first(void **state)
 	rig_close(&r);
 }
 
-static void a_notice_uses_the_free_part_of_the_prompt(void **state)
+static void a_notice_uses_the_free_part_of_the_prompt(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put a 1");
 	buf_puts(&r.v.notice, "Nothing to interrupt. Ctrl-D quits, ESC leaves the prompt.");
@@ -139,11 +135,10 @@ static void a_notice_uses_the_free_part_of_the_prompt(void **state)
 
 /* A lease that the step grants is there, however small the pane is; the client is the one who
  * asked. */
-static void new_leases_are_seen(void **state)
+static void new_leases_are_seen(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 3, 0);
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -156,11 +151,10 @@ static void new_leases_are_seen(void **state)
 }
 
 /* The entry that the repair throws away can be seen in its step. */
-static void what_went_is_seen(void **state)
+static void what_went_is_seen(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 8);
 	player_goto(r.p, 10, 0);
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -171,11 +165,10 @@ static void what_went_is_seen(void **state)
 }
 
 /* Any size draws without a word written outside, and help and quit stay from 40 columns on. */
-static void any_size(void **state)
+static void any_size(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 8);
 	player_goto(r.p, 9, 0);
 	for (int columns = 1; columns <= 130; columns += columns < 50 ? 1 : 7)
@@ -195,11 +188,10 @@ static void any_size(void **state)
 	rig_close(&r);
 }
 
-static void nine_members_on_a_small_screen(void **state)
+static void nine_members_on_a_small_screen(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 9);
 	rig_type(&r, "put /a 1");
 	rig_draw(&r, 80, 24);
@@ -208,11 +200,10 @@ static void nine_members_on_a_small_screen(void **state)
 	rig_close(&r);
 }
 
-static void numbers_of_the_client(void **state)
+static void numbers_of_the_client(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put /registry/pods/default/web-1 v1");
 	rig_draw(&r, 80, 24);
@@ -235,11 +226,10 @@ static void numbers_of_the_client(void **state)
 }
 
 /* Committed cells are filled in the colour of their term, others white. */
-static void cells_of_the_log(void **state)
+static void cells_of_the_log(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 6, 0);
 	rig_draw(&r, 80, 24);
@@ -259,11 +249,10 @@ static void cells_of_the_log(void **state)
 	rig_close(&r);
 }
 
-static void an_old_cell_keeps_the_colour_of_its_term(void **state)
+static void an_old_cell_keeps_the_colour_of_its_term(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "put a 1; move-leader S2; put a 2");
 	rig_draw(&r, 80, 24);
@@ -274,7 +263,7 @@ static void an_old_cell_keeps_the_colour_of_its_term(void **state)
 }
 
 /* After the last colour, the palette begins again. */
-static void a_cell_has_the_colour_of_its_term_in_every_term(void **state)
+static void a_cell_has_the_colour_of_its_term_in_every_term(void **)
 {
 	static const enum style styles[] = {STYLE_TERM1, STYLE_TERM2, STYLE_TERM3,
 					    STYLE_TERM4, STYLE_TERM5, STYLE_TERM6,
@@ -282,7 +271,6 @@ static void a_cell_has_the_colour_of_its_term_in_every_term(void **state)
 	char cell[32];
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (size_t term = 1; term <= sizeof styles / sizeof *styles; term++) {
 		rig_type(&r, "put a 1");
@@ -296,7 +284,7 @@ static void a_cell_has_the_colour_of_its_term_in_every_term(void **state)
 	rig_close(&r);
 }
 
-static void a_watched_range_is_drawn_differently_from_a_prefix(void **state)
+static void a_watched_range_is_drawn_differently_from_a_prefix(void **)
 {
 	static const struct {
 		const char *command, *label;
@@ -305,7 +293,6 @@ static void a_watched_range_is_drawn_differently_from_a_prefix(void **state)
 		     {"watch a bb", "w1 [a, bb)"},
 		     {"watch aa bb", "w1 [aa, bb)"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -317,11 +304,10 @@ static void a_watched_range_is_drawn_differently_from_a_prefix(void **state)
 }
 
 /* The put takes one round trip between the leader and a follower. */
-static void the_title_of_client_has_the_duration(void **state)
+static void the_title_of_client_has_the_duration(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "wait 2; net --delay=20ms; put a 1");
 	rig_draw(&r, 80, 24);
@@ -329,9 +315,8 @@ static void the_title_of_client_has_the_duration(void **state)
 	rig_close(&r);
 }
 
-static void there_and_back(void **state)
+static void there_and_back(void **)
 {
-	(void)state;
 	for (int demo = 1; demo <= 8; demo += 7) {
 		struct rig r;
 		struct buf seen[40] = {{0}};
@@ -349,11 +334,10 @@ static void there_and_back(void **state)
 	}
 }
 
-static void values_cannot_act(void **state)
+static void values_cannot_act(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put /registry/pods/x \"a\\x1b[31mb\\xe2\\x80\\xaec\"");
 	rig_draw(&r, 120, 40);
@@ -363,11 +347,10 @@ static void values_cannot_act(void **state)
 	rig_close(&r);
 }
 
-static void ascii_is_ascii(void **state)
+static void ascii_is_ascii(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 8);
 	r.c.ascii = true;
 	do
@@ -380,14 +363,13 @@ static void ascii_is_ascii(void **state)
 	rig_close(&r);
 }
 
-static void named_pictures(void **state)
+static void named_pictures(void **)
 {
 	static const char *const names[] = {"screen", "client", "members", "watch",
 					    "leases", "store",	"story",   "trace",
 					    "path",   "disk",	"S1",	   "S3"};
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put /a 1");
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
@@ -402,7 +384,7 @@ static void named_pictures(void **state)
 }
 
 /* Each key that the help names is bound, and each key of the stage has a command. */
-static void keys_have_commands(void **state)
+static void keys_have_commands(void **)
 {
 	static const uint32_t stage[] = {
 	    ' ',    K_RIGHT,	'l',  K_ENTER, K_PAGE_DOWN, K_LEFT, 'h',  K_BACKSPACE, K_PAGE_UP,
@@ -413,7 +395,6 @@ static void keys_have_commands(void **state)
 	    'B',    'L',	'T',  'M',     '.',	    '?',    K_F1, 'q',	       K_F10,
 	    3,	    12,		26};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof stage / sizeof *stage; i++)
 		assert_non_null(key_command(stage[i], ON_STAGE));
 	for (size_t i = 0; i < key_count(); i++)
@@ -426,11 +407,10 @@ static void keys_have_commands(void **state)
 	assert_string_equal(key_command(K_PAGE_DOWN, WHILE_TYPING), "next step");
 }
 
-static void errors_are_explained_without_covering_a_pane(void **state)
+static void errors_are_explained_without_covering_a_pane(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put /a 1");
 	rig_type(&r, "get /a --rev=9");
@@ -444,11 +424,10 @@ static void errors_are_explained_without_covering_a_pane(void **state)
 }
 
 /* A reply longer than its pane, without any error: nothing is explained. */
-static void long_replies_need_no_reason(void **state)
+static void long_replies_need_no_reason(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (int i = 1; i <= 9; i++) {
 		char line[32];
@@ -464,11 +443,10 @@ static void long_replies_need_no_reason(void **state)
 	rig_close(&r);
 }
 
-static void a_small_screen_tells_the_story(void **state)
+static void a_small_screen_tells_the_story(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 60, 24);
@@ -484,11 +462,10 @@ static void a_small_screen_tells_the_story(void **state)
 }
 
 /* A response is joined into one row; one that is still too long says so. */
-static void long_responses_are_joined_or_cut(void **state)
+static void long_responses_are_joined_or_cut(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "put /a 1");
 	rig_type(&r, "put /b 2");
@@ -506,11 +483,10 @@ static void long_responses_are_joined_or_cut(void **state)
 }
 
 /* In free play the story says who went down and who leads now. */
-static void free_play_is_told(void **state)
+static void free_play_is_told(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	rig_type(&r, "kill --at=fsync S2");
 	rig_draw(&r, 80, 24);
@@ -536,11 +512,10 @@ static void free_play_is_told(void **state)
 	rig_close(&r);
 }
 
-static void wrapped_help_is_not_wrapped_again(void **state)
+static void wrapped_help_is_not_wrapped_again(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	r.v.overlay = OVERLAY_TEXT;
 	buf_printf(&r.v.over_text, "%075d end\n", 0);
@@ -549,11 +524,10 @@ static void wrapped_help_is_not_wrapped_again(void **state)
 	rig_close(&r);
 }
 
-static void help_fits(void **state)
+static void help_fits(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	r.v.overlay = OVERLAY_HELP;
 	for (int page = 0; page < 2; page++) {

@@ -23,11 +23,10 @@ static const char session[] = "put /cfg/color red\rwatch /cfg/ --prefix\rlease g
 			      "put /svc/db x --lease=1\rwatch /svc/ --prefix\rput /cfg/color blue\r"
 			      "put /svc/db y --lease=1\rwait 35\r";
 
-static void every_pane_answers(void **state)
+static void every_pane_answers(void **)
 {
 	struct seen *s = start_with(100, 30, session);
 
-	(void)state;
 	press(s, "\033");
 	press(s, "\t");
 	assert_shows(s, "selected: key /svc/db");
@@ -54,25 +53,23 @@ static void every_pane_answers(void **state)
 	stop(s);
 }
 
-static void a_watch_with_a_password_has_the_strip_of_a_watch(void **state)
+static void a_watch_with_a_password_has_the_strip_of_a_watch(void **)
 {
 	struct seen *s = start_with(100, 30,
 				    "user add root:x\rrole add root\ruser grant-role root root\r"
 				    "auth enable\rwatch a --user=root:x\r");
 
-	(void)state;
 	assert_shows(s, "WATCH w1  from 2√");
 	assert_shows(s, "w1 watches from revision 2 ─");
 	stop(s);
 }
 
-static void faults_mark_their_members_and_watchers(void **state)
+static void faults_mark_their_members_and_watchers(void **)
 {
 	struct seen *s = start_with(80, 24,
 				    "watch a\rwatch b\rlease grant 9\rput a 1\rput b 1\rput c 1\r"
 				    "partition S1\r");
 
-	(void)state;
 	assert_lacks(screen_text(s), ">S1");
 	press(s, "\033");
 	press(s, "\t");
@@ -91,12 +88,11 @@ static void faults_mark_their_members_and_watchers(void **state)
 	stop(s);
 }
 
-static void the_tree_counts_the_keys_without_a_line(void **state)
+static void the_tree_counts_the_keys_without_a_line(void **)
 {
 	struct seen *s = start_with(80, 24, "");
 	char line[32];
 
-	(void)state;
 	for (int i = 10; i < 40; i++) {
 		snprintf(line, sizeof line, "put k%d v\r", i);
 		press(s, line);
@@ -108,12 +104,11 @@ static void the_tree_counts_the_keys_without_a_line(void **state)
 	stop(s);
 }
 
-static void escape_returns_to_the_usual_keys(void **state)
+static void escape_returns_to_the_usual_keys(void **)
 {
 	struct seen *s = start_with(80, 24, "put a 1\rput a 2\r");
 	struct buf before = {0};
 
-	(void)state;
 	press(s, "\033");
 	buf_puts(&before, screen_text(s));
 	click_on(s, "[2 put");
@@ -137,11 +132,10 @@ static void choose(struct seen *s, const char *thing, const char *command)
 	click_on(s, command);
 }
 
-static void the_mouse_alone_injects_faults(void **state)
+static void the_mouse_alone_injects_faults(void **)
 {
 	struct seen *s = start_with(80, 24, "watch a\rlease grant 5\rput a 1 --lease=1\r");
 
-	(void)state;
 	choose(s, "w1 a", "drop w1");
 	assert_shows(s, "> drop w1");
 	assert_shows(s, "CUT");
@@ -156,13 +150,12 @@ static void the_mouse_alone_injects_faults(void **state)
 	stop(s);
 }
 
-static void the_menu_quotes_keys(void **state)
+static void the_menu_quotes_keys(void **)
 {
 	static const char *const keys[] = {"'a b'", "-- -x", "'$HOME;\"`'", "\"\\x00\\xff\\n\"",
 					   "größe"};
 	char line[64];
 
-	(void)state;
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		snprintf(line, sizeof line, "put %s 1\r", keys[i]);
 		struct seen *s = start_with(100, 30, line);
@@ -175,12 +168,11 @@ static void the_menu_quotes_keys(void **state)
 	}
 }
 
-static void typed_selections_are_exact_and_get_the_keys(void **state)
+static void typed_selections_are_exact_and_get_the_keys(void **)
 {
 	struct seen *s =
 	    start_with(100, 30, "put a 1\rput \"a\\x00b\" 2\rselect key \"a\\x00b\"\r");
 
-	(void)state;
 	assert_shows(s, "select takes no NUL byte");
 	assert_false(shows(s, "selected:"));
 	press(s, "select key a\r");
@@ -190,11 +182,10 @@ static void typed_selections_are_exact_and_get_the_keys(void **state)
 	stop(s);
 }
 
-static void an_entry_keeps_its_command_among_many_requests(void **state)
+static void an_entry_keeps_its_command_among_many_requests(void **)
 {
 	struct seen *s = start_with(100, 30, "net S2 --delay=300ms\rkill S3\rput late 1 &\r");
 
-	(void)state;
 	for (int i = 0; i < 70; i++)
 		press(s, "get z --consistency=s\r");
 	press(s, "select entry 2\r");
@@ -206,12 +197,11 @@ static void an_entry_keeps_its_command_among_many_requests(void **state)
 	stop(s);
 }
 
-static void one_click_finds_the_writer_among_30_keys(void **state)
+static void one_click_finds_the_writer_among_30_keys(void **)
 {
 	struct seen *s = start_with(100, 30, "watch /k --prefix\r");
 	char line[32];
 
-	(void)state;
 	for (int i = 0; i < 39; i++) {
 		snprintf(line, sizeof line, "put /k%02d v%d\r", i % 30, i);
 		press(s, line);
@@ -227,11 +217,10 @@ static void one_click_finds_the_writer_among_30_keys(void **state)
 	stop(s);
 }
 
-static void an_exercise_offers_only_what_it_allows(void **state)
+static void an_exercise_offers_only_what_it_allows(void **)
 {
 	struct seen *s = start(100, 30, (const char *const[]){"demo", "e22", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":member list\r");
 	assert_shows(s, "127.0.0.1:42380"); /* the task stays */
@@ -242,11 +231,10 @@ static void an_exercise_offers_only_what_it_allows(void **state)
 	stop(s);
 }
 
-static void a_quiz_hides_the_selection(void **state)
+static void a_quiz_hides_the_selection(void **)
 {
 	struct seen *s = start(80, 24, (const char *const[]){"demo", "2", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, " Q ");
 	assert_shows(s, "revision ?");
@@ -275,12 +263,11 @@ static int count_waits(const char *path)
 	return waits;
 }
 
-static void the_clock_runs_and_is_recorded(void **state)
+static void the_clock_runs_and_is_recorded(void **)
 {
 	struct seen *s = start_with(100, 30, "watch a\rlease grant 8\rput a 1 --lease=1\r");
 	char path[256], line[512];
 
-	(void)state;
 	press(s, "\033");
 	press(s, "+++a");
 	click_on(s, "w1 a");
@@ -301,7 +288,7 @@ static void the_clock_runs_and_is_recorded(void **state)
 	stop(s);
 }
 
-static void the_running_clock_shows_background_output(void **state)
+static void the_running_clock_shows_background_output(void **)
 {
 	static const char *const cases[][2] = {
 	    {"kube on\rkubectl get pods -w &\rkubectl run web --image=web:1\r", "1/1 "},
@@ -312,7 +299,6 @@ static void the_running_clock_shows_background_output(void **state)
 	     "{\"Header\":"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct seen *s = start_with(120, 50, cases[i][0]);
 
@@ -326,12 +312,11 @@ static void the_running_clock_shows_background_output(void **state)
 }
 
 /* Only the first 40 KB or so of the events are read, so their number is unknown. */
-static void the_running_clock_does_not_count_unread_events(void **state)
+static void the_running_clock_does_not_count_unread_events(void **)
 {
 	struct seen *s = start_with(80, 24, "lease grant 5\r");
 	char line[64];
 
-	(void)state;
 	for (int i = 0; i < 50; i++) {
 		snprintf(line, sizeof line, "put k%d v --lease=1\r", i);
 		press(s, line);
@@ -344,12 +329,11 @@ static void the_running_clock_does_not_count_unread_events(void **state)
 	stop(s);
 }
 
-static void the_running_clock_keeps_a_long_remark(void **state)
+static void the_running_clock_keeps_a_long_remark(void **)
 {
 	struct seen *s = start_with(200, 55, "put a 1\rplay 16\r");
 	char line[400];
 
-	(void)state;
 	snprintf(line, sizeof line, "say %0300d Finis.\r", 0);
 	press(s, line);
 	wait_for_a_virtual_second(s);
@@ -357,13 +341,12 @@ static void the_running_clock_keeps_a_long_remark(void **state)
 	stop(s);
 }
 
-static void a_number_and_z_zoom_the_whole_pane(void **state)
+static void a_number_and_z_zoom_the_whole_pane(void **)
 {
 	struct seen *s =
 	    start_with(80, 24, "watch a\rwatch b\rput a one\rput a two\rput b 3\rcompact 3\r");
 	struct buf whole = {0};
 
-	(void)state;
 	press(s, "\033");
 	for (const char *pane = "234"; *pane; pane++) {
 		press(s, (char[]){'z', *pane, 0});

@@ -43,11 +43,10 @@ static int send_put(struct seen *s)
 	return fd;
 }
 
-static void a_request_waits_and_is_stepped_through(void **state)
+static void a_request_waits_and_is_stepped_through(void **)
 {
 	struct seen *s = serve();
 
-	(void)state;
 	press(s, " ");
 	int client = send_put(s);
 	wait_until_shown(s, "1 client waits: c1-app (Put, ");
@@ -62,12 +61,11 @@ static void a_request_waits_and_is_stepped_through(void **state)
 	stop(s);
 }
 
-static void the_past_is_a_pause_and_leaving_asks(void **state)
+static void the_past_is_a_pause_and_leaving_asks(void **)
 {
 	struct seen *s = serve();
 	int client = send_put(s);
 
-	(void)state;
 	wait_until_shown(s, "STORE of S1  revision 2");
 	press(s, LEFT);
 	assert_shows(s, "Looking back");
@@ -85,11 +83,10 @@ static void the_past_is_a_pause_and_leaving_asks(void **state)
 	stop(s);
 }
 
-static void errors_of_a_paste_are_shown_without_arguments(void **state)
+static void errors_of_a_paste_are_shown_without_arguments(void **)
 {
 	struct seen *s = serve();
 
-	(void)state;
 	press(s, ":\033[200~user add bob:hunter2 --bogus\nput a 1\n\033[201~");
 	assert_shows(s, "`user add`: ");
 	assert_false(shows(s, "hunter2"));
@@ -99,7 +96,7 @@ static void errors_of_a_paste_are_shown_without_arguments(void **state)
 }
 
 /* Curses may write a word in parts, so this searches for one letter that only the passwords have. */
-static void a_masked_password_is_never_drawn(void **state)
+static void a_masked_password_is_never_drawn(void **)
 {
 	static const char *const dialogs[][3] = {
 	    {":user add kim\r", "oneΩ\r", "oneΩ\r"},
@@ -109,7 +106,6 @@ static void a_masked_password_is_never_drawn(void **state)
 	};
 	struct seen *s = serve();
 
-	(void)state;
 	for (size_t i = 0; i < sizeof dialogs / sizeof *dialogs; i++) {
 		press(s, dialogs[i][0]);
 		press(s, dialogs[i][1]);

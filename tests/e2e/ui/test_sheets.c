@@ -19,11 +19,10 @@ static void put_many(struct rig *r, const char *folder, int n)
 	}
 }
 
-static void folders_close_and_open(void **state)
+static void folders_close_and_open(void **)
 {
 	struct seen *s = start(80, 24, no_args);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put /r/nodes/a 1\rput /r/nodes/b 2\rput /r/pods/x/a 3\rput /r/pods/x/b "
 		 "whole\r");
@@ -46,11 +45,10 @@ static void folders_close_and_open(void **state)
 	stop(s);
 }
 
-static void the_chosen_key_is_in_sight_under_its_folder(void **state)
+static void the_chosen_key_is_in_sight_under_its_folder(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 1);
 	put_many(&r, "/a/", 300);
 	put_many(&r, "/b/", 300);
@@ -68,11 +66,10 @@ static void the_chosen_key_is_in_sight_under_its_folder(void **state)
 	rig_close(&r);
 }
 
-static void large_numbers_stay_whole(void **state)
+static void large_numbers_stay_whole(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open(&r, 3);
 	put_many(&r, "/registry/pods/", 1233);
 	rig_draw(&r, 80, 24);
@@ -81,12 +78,11 @@ static void large_numbers_stay_whole(void **state)
 	rig_close(&r);
 }
 
-static void the_sheet_has_every_step(void **state)
+static void the_sheet_has_every_step(void **)
 {
 	struct buf text = {0};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	put_many(&r, "/", 70);
 	struct player_position at = player_at(r.p);
@@ -103,11 +99,10 @@ static void the_sheet_has_every_step(void **state)
 	rig_close(&r);
 }
 
-static void incidents_follow_the_demos(void **state)
+static void incidents_follow_the_demos(void **)
 {
 	struct seen *s = start(80, 24, no_args);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "d\t\t");
 	assert_shows(s, ">  1  Missed update");
@@ -119,12 +114,11 @@ static void incidents_follow_the_demos(void **state)
 	stop(s);
 }
 
-static void a_message_in_flight_is_dashed(void **state)
+static void a_message_in_flight_is_dashed(void **)
 {
 	static const int sizes[][2] = {{60, 40}, {80, 24}, {120, 40}};
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 1);
 	player_goto(r.p, 5, 0);
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -134,11 +128,10 @@ static void a_message_in_flight_is_dashed(void **state)
 	rig_close(&r);
 }
 
-static void a_step_without_a_request_has_no_path(void **state)
+static void a_step_without_a_request_has_no_path(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "put a 1");
 	rig_type(&r, "wait 3");
@@ -147,13 +140,12 @@ static void a_step_without_a_request_has_no_path(void **state)
 	rig_close(&r);
 }
 
-static void a_watcher_sees_what_compaction_took(void **state)
+static void a_watcher_sees_what_compaction_took(void **)
 {
 	static const char *const lines[] = {"watch a", "put a 1", "drop w1",
 					    "put a 2", "put a 3", "compact 4"};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		rig_type(&r, lines[i]);
@@ -172,11 +164,10 @@ static const char *row_with(const struct rig *r, const char *text)
 	return "";
 }
 
-static void kubernetes_shows_writers_and_what_runs(void **state)
+static void kubernetes_shows_writers_and_what_runs(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "kube on");
 	rig_type(&r, "kubectl create deployment web --image=web:1.4 --replicas=3");
@@ -198,11 +189,10 @@ static void kubernetes_shows_writers_and_what_runs(void **state)
 	rig_close(&r);
 }
 
-static void a_kubernetes_step_shows_its_command(void **state)
+static void a_kubernetes_step_shows_its_command(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 16);
 	player_goto(r.p, 1, 0);
 	rig_draw(&r, 80, 24);

@@ -12,12 +12,11 @@ static struct seen *start_and_press(const char *keys)
 	return s;
 }
 
-static void input_that_does_nothing_keeps_the_page(void **state)
+static void input_that_does_nothing_keeps_the_page(void **)
 {
 	static const char *const inputs[] = {"\033OA",	 "\033OB", "\033OD", "\033OF",
 					     ":hello\r", ":put\r", ":undo\r"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
 		struct seen *s = start_and_press(inputs[i]);
 
@@ -28,12 +27,11 @@ static void input_that_does_nothing_keeps_the_page(void **state)
 	}
 }
 
-static void a_command_leaves_the_page(void **state)
+static void a_command_leaves_the_page(void **)
 {
 	static const char *const lines[] = {":new\r", ":get a\r", ":stepping on\r",
 					    ":kill S1; next\r", ":kill 1; put a 1; play 16\r"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		struct seen *s = start_and_press(lines[i]);
 
@@ -42,11 +40,10 @@ static void a_command_leaves_the_page(void **state)
 	}
 }
 
-static void play_after_a_command_does_not_start_the_course(void **state)
+static void play_after_a_command_does_not_start_the_course(void **)
 {
 	struct seen *s = start_and_press(":kill S1; play\r");
 
-	(void)state;
 	assert_shows(s, "etcdscope  free play");
 	wait_until(s, shown_number(s, "clock ") > 0);
 	stop(s);

@@ -44,9 +44,8 @@ enum { STATES = sizeof states / sizeof *states };
 
 static char last_line[512]; /* and its state, while it may still fail */
 
-static int report_last_line(void **state)
+static int report_last_line(void **)
 {
-	(void)state;
 	if (last_line[0])
 		print_error("the last line was %s\n", last_line);
 	last_line[0] = 0;
@@ -132,9 +131,8 @@ static void show_each_view(struct seen *s, const struct session_state *state)
 	buf_free(&names);
 }
 
-static void every_view_works_in_every_state(void **unused)
+static void every_view_works_in_every_state(void **)
 {
-	(void)unused;
 	for (const struct session_state *state = states; state < states + STATES; state++) {
 		struct seen *s = enter(state);
 
@@ -170,9 +168,8 @@ static void try_example(const struct session_state *state, const struct command_
 	last_line[0] = 0;
 }
 
-static void slow_every_example_works_in_every_state(void **unused)
+static void slow_every_example_works_in_every_state(void **)
 {
-	(void)unused;
 	for (const struct session_state *state = states; state < states + STATES; state++)
 		for (size_t i = 0; i < command_count(); i++)
 			if (!only_looks(command_at(i)))
@@ -219,11 +216,10 @@ static void try_in_server(const struct session_state *state, const struct comman
 	last_line[0] = 0;
 }
 
-static void a_server_opens_no_run_of_whatif(void **unused)
+static void a_server_opens_no_run_of_whatif(void **)
 {
 	struct seen *s = enter_server(served_states);
 
-	(void)unused;
 	press(s, "whatif get a\r");
 	assert_shows(s, "choose");
 	assert_lacks(screen_text(s), "ENTER");
@@ -233,9 +229,8 @@ static void a_server_opens_no_run_of_whatif(void **unused)
 	stop(s);
 }
 
-static void slow_no_example_forks_a_server(void **unused)
+static void slow_no_example_forks_a_server(void **)
 {
-	(void)unused;
 	for (size_t k = 0; k < sizeof served_states / sizeof *served_states; k++)
 		for (size_t i = 0; i < command_count(); i++)
 			if (!may_quit(command_at(i)))
@@ -307,9 +302,8 @@ static void type_examples_in_open(const char *file)
 	buf_free(&examples);
 }
 
-static void slow_every_example_works_in_open(void **unused)
+static void slow_every_example_works_in_open(void **)
 {
-	(void)unused;
 	type_examples_in_open("history.db");
 	type_examples_in_open("single-member.wal");
 	type_examples_in_open("recovery/promoted-learner.tar.gz");

@@ -42,7 +42,7 @@ static int walk(const char *set_up, const char *commands, struct buf *lines)
 	return stops;
 }
 
-static void each_path_is_told_in_order(void **state)
+static void each_path_is_told_in_order(void **)
 {
 	static const struct {
 		const char *set_up, *commands, *told[10];
@@ -117,7 +117,6 @@ static void each_path_is_told_in_order(void **state)
 	    {"stepping on", "put a 1; kill S1", {"r1", "failed"}},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
 		struct buf lines = {0};
 
@@ -132,12 +131,11 @@ static void each_path_is_told_in_order(void **state)
 	}
 }
 
-static void a_read_without_a_majority_is_not_confirmed(void **state)
+static void a_read_without_a_majority_is_not_confirmed(void **)
 {
 	static const char *const set_ups[] = {"kill S2 S3", "new --members=5; kill S3 S4 S5",
 					      "partition S1"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof set_ups / sizeof *set_ups; i++) {
 		struct buf lines = {0};
 
@@ -148,11 +146,10 @@ static void a_read_without_a_majority_is_not_confirmed(void **state)
 	}
 }
 
-static void a_put_takes_eleven_presses_with_or_without_stepping(void **state)
+static void a_put_takes_eleven_presses_with_or_without_stepping(void **)
 {
 	struct buf lines = {0};
 
-	(void)state;
 	assert_int_equal(walk("", "put a 1", &lines), 11);
 	assert_int_equal(walk("stepping on", "put a 1", &lines), 11);
 	assert_int_equal(walk("", "wait 60", &lines), 1);
@@ -172,7 +169,7 @@ static void write_last_story(struct buf *out, const char *const input[2], const 
 	rig_close(&r);
 }
 
-static void stepping_does_not_change_how_a_command_is_summed_up(void **state)
+static void stepping_does_not_change_how_a_command_is_summed_up(void **)
 {
 	static const char *const inputs[][2] = {
 	    {"put a 1; kill S1", "put a 2"},
@@ -190,7 +187,6 @@ static void stepping_does_not_change_how_a_command_is_summed_up(void **state)
 	    {"lock m &; lock m &", "interrupt r1"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
 		struct buf stepped = {0}, whole = {0};
 
@@ -216,7 +212,7 @@ static const char *strip_beside(struct rig *r, const char *text)
 	return rig_row(r, r->s.l.path);
 }
 
-static void the_strip_agrees_with_the_sentence(void **state)
+static void the_strip_agrees_with_the_sentence(void **)
 {
 	static const char *const stops[][2] = {{"could win an election", "►PRE-VOTE 1 of 3◄"},
 					       {"votes for itself", "►VOTE 1 of 3◄"},
@@ -225,7 +221,6 @@ static void the_strip_agrees_with_the_sentence(void **state)
 					       {"times out", "×FORWARD"}};
 	struct rig r;
 
-	(void)state;
 	open_after(&r, 3, "kill S1");
 	struct player_position start = player_at(r.p);
 
@@ -244,7 +239,7 @@ static const char *strip_under_space(struct rig *r, const char *commands, const 
 	return strip_beside(r, text);
 }
 
-static void a_request_that_times_out_shows_its_own_strip_under_space(void **state)
+static void a_request_that_times_out_shows_its_own_strip_under_space(void **)
 {
 	static const char *const cases[][3] = {
 	    {"put a 1; partition S1", "put a 2", "×MsgApp"},
@@ -253,7 +248,6 @@ static void a_request_that_times_out_shows_its_own_strip_under_space(void **stat
 	    {"put a 1; partition S1", "get a --command-timeout=1500ms", "×MAJORITY"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -263,22 +257,20 @@ static void a_request_that_times_out_shows_its_own_strip_under_space(void **stat
 	}
 }
 
-static void a_finished_election_keeps_its_last_tick(void **state)
+static void a_finished_election_keeps_its_last_tick(void **)
 {
 	struct rig r;
 
-	(void)state;
 	open_after(&r, 3, "partition S1");
 	assert_contains(strip_under_space(&r, "wait 3", "S1 steps down"), "commit√");
 	assert_contains(rig_row(&r, r.s.l.path), "ELECTION S2");
 	rig_close(&r);
 }
 
-static void one_press_does_not_run_a_whole_day(void **state)
+static void one_press_does_not_run_a_whole_day(void **)
 {
 	struct rig r;
 
-	(void)state;
 	open_after(&r, 3, "stepping on; wait 86400");
 	assert_true(stop_next(r.p));
 	assert_true(player_is_held(r.p));
@@ -286,7 +278,7 @@ static void one_press_does_not_run_a_whole_day(void **state)
 	rig_close(&r);
 }
 
-static void a_list_from_the_watch_cache_is_not_an_empty_response(void **state)
+static void a_list_from_the_watch_cache_is_not_an_empty_response(void **)
 {
 	static const struct {
 		const char *command, *told, *untold;
@@ -298,7 +290,6 @@ static void a_list_from_the_watch_cache_is_not_an_empty_response(void **state)
 	    {"get /registry/pods", "S1 found no such key", "S1's response to its get"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf lines = {0};
 
@@ -310,7 +301,7 @@ static void a_list_from_the_watch_cache_is_not_an_empty_response(void **state)
 	}
 }
 
-static void a_fault_names_its_members(void **state)
+static void a_fault_names_its_members(void **)
 {
 	static const char *const cases[][2] = {
 	    {"kill S1", "S1 crashes."},
@@ -322,7 +313,6 @@ static void a_fault_names_its_members(void **state)
 	    {"drop w1", "Watcher w1 is disconnected."},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf text = {0};
 		struct rig r;
@@ -619,11 +609,10 @@ static const char *const chosen_sessions[] = {
     "a 3; wait 5",
 };
 
-static void every_stop_is_told_and_drawn_truly(void **state)
+static void every_stop_is_told_and_drawn_truly(void **)
 {
 	struct checker c;
 
-	(void)state;
 	checker_init(&c);
 	for (size_t i = 0; i < sizeof chosen_sessions / sizeof *chosen_sessions; i++)
 		check_session(&c, chosen_sessions[i]);
@@ -634,11 +623,10 @@ static void every_stop_is_told_and_drawn_truly(void **state)
 	regfree(&c.raw);
 }
 
-static void slow_every_stop_is_told_and_drawn_truly(void **state)
+static void slow_every_stop_is_told_and_drawn_truly(void **)
 {
 	struct checker c;
 
-	(void)state;
 	checker_init(&c);
 	check_random_sessions(&c, 13, 120);
 	check_demos(&c, 2, 11);

@@ -630,9 +630,8 @@ static void run_session(unsigned long seed, bool is_about_clients)
 	buf_free(&command);
 }
 
-static void every_statement_agrees_with_the_members(void **state)
+static void every_statement_agrees_with_the_members(void **)
 {
-	(void)state;
 	for (unsigned long seed = 1; seed <= SESSIONS; seed++)
 		run_session(seed, false);
 	print_message("%u screens, %u sentences, %u pieces of advice, %u failures, %u wrong, "
@@ -693,11 +692,10 @@ static void run_detours(int lesson)
 	rig_close(&rig);
 }
 
-static void slow_side_questions_in_lessons_get_true_answers(void **state)
+static void slow_side_questions_in_lessons_get_true_answers(void **)
 {
 	glob_t scripts;
 
-	(void)state;
 	memset(&totals, 0, sizeof totals);
 	assert_int_equal(glob("demos/[0-9]*.scope", 0, NULL, &scripts), 0);
 	assert_int_equal(glob("demos/incidents/[0-9]*.scope", GLOB_APPEND, NULL, &scripts), 0);
@@ -728,7 +726,7 @@ static void assert_is_told(struct rig *rig, const char *sentence)
 
 #define STOPPED(write) "stepping on; " write "; stepping off"
 
-static void a_command_is_explained_by_the_state_in_which_it_was_served(void **state)
+static void a_command_is_explained_by_the_state_in_which_it_was_served(void **)
 {
 	static const char created[] = "\"k\" was created at revision 2, after 1",
 			  reached[] = "The store was at revision 1 when it rejected the request",
@@ -764,7 +762,6 @@ static void a_command_is_explained_by_the_state_in_which_it_was_served(void **st
 	     "No lease has the ID 7"},
 	};
 
-	(void)state;
 	totals.wrong = 0;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct session_check s = {.cause_ms = ANY_TIME};
@@ -779,11 +776,10 @@ static void a_command_is_explained_by_the_state_in_which_it_was_served(void **st
 	assert_int_equal(totals.wrong, 0);
 }
 
-static void a_lease_of_another_cluster_is_not_a_late_grant(void **state)
+static void a_lease_of_another_cluster_is_not_a_late_grant(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type_each(
 	    &rig,
@@ -795,11 +791,10 @@ static void a_lease_of_another_cluster_is_not_a_late_grant(void **state)
 	rig_close(&rig);
 }
 
-static void every_result_of_a_client_or_lease_is_told(void **state)
+static void every_result_of_a_client_or_lease_is_told(void **)
 {
 	const struct result_counts *seen = &totals.results;
 
-	(void)state;
 	memset(&totals, 0, sizeof totals);
 	for (unsigned long seed = 1; seed <= SESSIONS / 2; seed++)
 		run_session(seed, true);
@@ -864,7 +859,7 @@ static bool check_single_fault(unsigned members, size_t fault, const char *comma
 	return has_failed;
 }
 
-static void a_failure_names_the_only_fault(void **state)
+static void a_failure_names_the_only_fault(void **)
 {
 	static const char *const commands[] = {
 	    "put a 1",	       "put a 1 --endpoints=S1", "get a --endpoints=S1",
@@ -872,7 +867,6 @@ static void a_failure_names_the_only_fault(void **state)
 	    "lock m -- get a", "defrag --cluster",	 "endpoint hashkv --cluster"};
 	unsigned failures = 0;
 
-	(void)state;
 	for (unsigned members = 1; members <= 5; members += 2)
 		for (size_t fault = 0; fault < sizeof single_faults / sizeof *single_faults;
 		     fault++)
@@ -902,13 +896,12 @@ static void check_loss(const char *version, const char *fault, const char *comma
 	buf_free(&why);
 }
 
-static void a_write_that_is_told_as_lost_stays_lost(void **state)
+static void a_write_that_is_told_as_lost_stays_lost(void **)
 {
 	static const char *const writes[] = {"put a 1 --endpoints=S1", "put a 1 --endpoints=S2",
 					     "lease grant 60 --endpoints=S2 --command-timeout=10s"};
 	unsigned losses = 0;
 
-	(void)state;
 	for (size_t v = 0; v < sizeof versions / sizeof *versions; v++)
 		for (size_t i = 0; i < sizeof single_faults / sizeof *single_faults; i++)
 			for (size_t k = 0; k < sizeof writes / sizeof *writes; k++)
@@ -994,7 +987,7 @@ static unsigned check_write_under_fault(unsigned members, const char *faults, co
 	return checked;
 }
 
-static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
+static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **)
 {
 	static const char *const faults_of_one[] = {
 	    "kill S1 --at=append",
@@ -1032,7 +1025,6 @@ static void every_stage_of_a_write_agrees_with_the_logs_and_disks(void **state)
 	    "kill S2 S3; disk S1 --delay=2s; put a 0 &"};
 	unsigned checked = 0;
 
-	(void)state;
 	totals.wrong = 0;
 	for (size_t i = 0; i < sizeof faults_of_one / sizeof *faults_of_one; i++) {
 		checked += check_write_under_fault(1, faults_of_one[i], "put a 1");
@@ -1066,7 +1058,7 @@ static unsigned check_read_under_fault(unsigned members, const char *faults, con
 	return checked;
 }
 
-static void every_stage_of_a_read_or_lease_request_agrees_with_the_members(void **state)
+static void every_stage_of_a_read_or_lease_request_agrees_with_the_members(void **)
 {
 	static const char *const commands[] = {"get a --endpoints=S1",
 					       "get a --endpoints=S2",
@@ -1103,7 +1095,6 @@ static void every_stage_of_a_read_or_lease_request_agrees_with_the_members(void 
 	};
 	unsigned checked = 0;
 
-	(void)state;
 	totals.wrong = 0;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		for (size_t k = 0; k < sizeof commands / sizeof *commands; k++)
@@ -1116,7 +1107,7 @@ static void every_stage_of_a_read_or_lease_request_agrees_with_the_members(void 
 	assert_true(checked > 1000);
 }
 
-static void a_failed_compaction_shows_what_the_store_did(void **state)
+static void a_failed_compaction_shows_what_the_store_did(void **)
 {
 	static const char *const sessions_with_compaction[] = {
 	    "kill S1 --at=apply; compact 3",
@@ -1129,7 +1120,6 @@ static void a_failed_compaction_shows_what_the_store_did(void **state)
 	    "cut S1 client --oneway; compact 3 --endpoints=S2 &; compact 3",
 	    "compact 3; compact 3 --physical"};
 
-	(void)state;
 	totals.wrong = 0;
 	for (size_t i = 0; i < sizeof sessions_with_compaction / sizeof(char *); i++) {
 		struct rig rig;
@@ -1149,7 +1139,7 @@ static void a_failed_compaction_shows_what_the_store_did(void **state)
 	assert_int_equal(totals.wrong, 0);
 }
 
-static void a_failure_is_told_with_the_members_involved(void **state)
+static void a_failure_is_told_with_the_members_involved(void **)
 {
 	static const struct {
 		const char *commands, *asks, *story[3];
@@ -1170,7 +1160,6 @@ static void a_failure_is_told_with_the_members_involved(void **state)
 	     {"by S2, a later leader"}},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf story = {0}, why = {0};
 		struct rig rig;
@@ -1192,11 +1181,10 @@ static void a_failure_is_told_with_the_members_involved(void **state)
 	}
 }
 
-static void the_timeline_tells_an_alarm_from_the_rejected_put(void **state)
+static void the_timeline_tells_an_alarm_from_the_rejected_put(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type_each(&rig, "set quota-backend-bytes 20000; put a 1");
 	rig_draw(&rig, 2 * COLUMNS, 2 * ROWS);
@@ -1204,7 +1192,7 @@ static void the_timeline_tells_an_alarm_from_the_rejected_put(void **state)
 	rig_close(&rig);
 }
 
-static void a_waiters_watcher_is_named_by_its_command(void **state)
+static void a_waiters_watcher_is_named_by_its_command(void **)
 {
 	static const struct {
 		const char *command, *story;
@@ -1218,7 +1206,6 @@ static void a_waiters_watcher_is_named_by_its_command(void **state)
 	struct buf story = {0};
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type(&rig, "lock L &");
 	rig_type(&rig, "lock L &");

@@ -96,7 +96,7 @@ static void expect_sessions(const struct session *sessions, size_t count)
 #define WATCH "put b 1; watch b; "
 #define ONLY_CHANGES "A watch sends changes, not the keys that exist"
 
-static void an_election_gives_a_watch_no_old_event(void **state)
+static void an_election_gives_a_watch_no_old_event(void **)
 {
 	static const struct session sessions[] = {
 	    {WATCH "kill S2 S3; wait 2; restart S2 S3; wait 3", NULL, ONLY_CHANGES, "own fault"},
@@ -104,14 +104,13 @@ static void an_election_gives_a_watch_no_old_event(void **state)
 	     "own fault"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define TWO_LEADERS "partition S1; wait 1; lease grant 30; "
 #define FORMER "Lease 1 exists, but the response came from the former leader of term 1"
 
-static void a_lease_that_a_former_leader_lacks_exists(void **state)
+static void a_lease_that_a_former_leader_lacks_exists(void **)
 {
 	static const struct session sessions[] = {
 	    {TWO_LEADERS "lease keep-alive 1 --once --endpoints=S1", FORMER, FORMER, "No lease"},
@@ -121,7 +120,6 @@ static void a_lease_that_a_former_leader_lacks_exists(void **state)
 	     "No lease has the ID 2", "former"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -129,7 +127,7 @@ static void a_lease_that_a_former_leader_lacks_exists(void **state)
 #define BLOCKED_LEADER                                                                             \
 	"lease grant 5; kill S2 S3; wait 1.9; disk S1 --delay=6s; put a 1 &; wait 0.6"
 
-static void a_leader_that_steps_down_during_an_fsync_still_counts(void **state)
+static void a_leader_that_steps_down_during_an_fsync_still_counts(void **)
 {
 	static const struct session sessions[] = {
 	    {BLOCKED_LEADER, "S1 is no longer the leader", "has not yet stopped its countdowns",
@@ -140,11 +138,10 @@ static void a_leader_that_steps_down_during_an_fsync_still_counts(void **state)
 	     "not yet"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void an_exit_is_told_after_what_led_to_it(void **state)
+static void an_exit_is_told_after_what_led_to_it(void **)
 {
 	static const struct session sessions[] = {
 	    {"pause S1; kill S1 --at=fsync; put a 1 --endpoints=S1 &; resume S1",
@@ -154,14 +151,13 @@ static void an_exit_is_told_after_what_led_to_it(void **state)
 	    {"pause S2; disk S2 --full; put a 1; resume S2", "S2 continues. S2 exited", NULL, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define ADD_S4 "member add S4 --peer-urls=http://127.0.0.1:42380"
 #define REMOVED_S3 "partition S3; member remove S3; wait 3; "
 
-static void advice_that_would_fail_is_not_given(void **state)
+static void advice_that_would_fail_is_not_given(void **)
 {
 	static const struct session sessions[] = {
 	    {"pause S1; lease revoke 1; partition S2; wait 3; resume S1", NULL,
@@ -182,15 +178,13 @@ static void advice_that_would_fail_is_not_given(void **state)
 	    {"cut S1 S2; kill S1", "`wait leader`", NULL, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void the_strip_of_a_repeated_write_keeps_its_stages(void **state)
+static void the_strip_of_a_repeated_write_keeps_its_stages(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type_each(&rig, "set etcd 3.6; kill S1 --at=apply; partition S1; wait 3; partition S2; "
 			    "wait 7; heal; lease revoke 6");
@@ -202,7 +196,7 @@ static void the_strip_of_a_repeated_write_keeps_its_stages(void **state)
 #define STAR "The * is part of the key: etcd has no wildcards, only --prefix."
 #define EMPTY "This range is empty: \"age\" does not sort after \"name\"."
 
-static void a_star_is_not_a_wildcard(void **state)
+static void a_star_is_not_a_wildcard(void **)
 {
 	static const struct session sessions[] = {
 	    {KEYS "get /app/*", STAR, STAR, "ever written"},
@@ -224,11 +218,10 @@ static void a_star_is_not_a_wildcard(void **state)
 	    {"watch a*; unwatch w1", NULL, "w1 has been stopped", "wildcards"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void an_empty_range_is_not_missing_data(void **state)
+static void an_empty_range_is_not_missing_data(void **)
 {
 	static const struct session sessions[] = {
 	    {KEYS "get name age", EMPTY, EMPTY, "ever written"},
@@ -241,7 +234,6 @@ static void an_empty_range_is_not_missing_data(void **state)
 	    {KEYS "get b c", "Nothing was ever written", NULL, "is empty"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -253,7 +245,7 @@ static void an_empty_range_is_not_missing_data(void **state)
 #define LOST_LATER "The failed `put a` is lost"
 #define LATE "The failed `put a` was committed after all"
 
-static void a_forwarded_write_is_open_until_it_is_lost(void **state)
+static void a_forwarded_write_is_open_until_it_is_lost(void **)
 {
 	static const struct session sessions[] = {
 	    {CUT_OFF, OPEN, OPEN, "has not been committed"},
@@ -276,13 +268,12 @@ static void a_forwarded_write_is_open_until_it_is_lost(void **state)
 	    {"set etcd 3.6; kube on; " FORWARD "; wait 170; wait 130", NULL, LOST, OPEN},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define COMPARE(revision) "txn if 'mod(\"a\") = \"" #revision "\"' then 'put a 2'"
 
-static void a_failed_compare_invents_no_other_write(void **state)
+static void a_failed_compare_invents_no_other_write(void **)
 {
 	static const struct session sessions[] = {
 	    {"put a 1; " COMPARE(1), NULL, "last changed at revision 2, not 1", "Another write"},
@@ -291,13 +282,12 @@ static void a_failed_compare_invents_no_other_write(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define STATUS "endpoint status --cluster"
 
-static void a_member_that_was_asked_earlier_does_not_lag(void **state)
+static void a_member_that_was_asked_earlier_does_not_lag(void **)
 {
 	static const struct session sessions[] = {
 	    {"kube on; kill S2; " STATUS, "S1 and S3 have entry", NULL, "behind entry"},
@@ -311,13 +301,12 @@ static void a_member_that_was_asked_earlier_does_not_lag(void **state)
 	    {"partition S3; put a 1; " STATUS, "S3 lags behind entry 2", NULL, "have entry"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define NO_QUORUM "but no leader has a quorum."
 
-static void there_is_no_all_clear_without_a_quorum(void **state)
+static void there_is_no_all_clear_without_a_quorum(void **)
 {
 	static const struct session sessions[] = {
 	    {"kill S2 S3", NULL, NO_QUORUM, "nothing is held up"},
@@ -330,13 +319,12 @@ static void there_is_no_all_clear_without_a_quorum(void **state)
 	    {"kill S2", NULL, "to explain, and nothing is held up.", NO_QUORUM},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define DELETE "put m/1 x; partition S1; del m"
 
-static void one_key_is_no_check_of_a_range_delete(void **state)
+static void one_key_is_no_check_of_a_range_delete(void **)
 {
 	static const struct session sessions[] = {
 	    {DELETE " --prefix", NULL, "will never be committed", "`get m"},
@@ -345,14 +333,13 @@ static void one_key_is_no_check_of_a_range_delete(void **state)
 	    {DELETE "/1", NULL, "`get m/1` shows whether", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 /* The first three results are those of real members of etcd 3.5. */
 #define HEAL "; wait 20; heal; wait 3; get a"
 
-static void only_a_power_failure_ends_a_retransmission(void **state)
+static void only_a_power_failure_ends_a_retransmission(void **)
 {
 	static const struct session sessions[] = {
 	    {CUT_OFF "; kill S3 --power" HEAL, "Nothing was ever written", NULL, NULL},
@@ -367,29 +354,26 @@ static void only_a_power_failure_ends_a_retransmission(void **state)
 	    {CUT_OFF "; kill S2 --power", NULL, OPEN, LOST},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void an_abandoned_lease_is_not_described_from_a_stale_member(void **state)
+static void an_abandoned_lease_is_not_described_from_a_stale_member(void **)
 {
 	static const struct session sessions[] = {
 	    {"lock m --ttl=5 &; kill S1 --at=apply; put c v --lease=1; wait 7; kill S2 S3; wait 6",
 	     NULL, "The lease and its keys remain", "its key remain"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void kine_needs_no_quorum(void **state)
+static void kine_needs_no_quorum(void **)
 {
 	static const struct session sessions[] = {
 	    {"set store kine; put a 1", NULL, "nothing is held up", "quorum"},
 	    {"set store kine; watch a; put a 1; wait 5", NULL, "nothing is held up", "quorum"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -397,7 +381,7 @@ static void kine_needs_no_quorum(void **state)
 #define ROOT " --user=root:r"
 #define CANCELED "w1 was canceled: it got the error"
 
-static void a_denied_watch_is_not_explained_by_later_permissions(void **state)
+static void a_denied_watch_is_not_explained_by_later_permissions(void **)
 {
 	static const struct session sessions[] = {
 	    {BOB "watch a --user=bob:b; role grant-permission app read b" ROOT, NULL,
@@ -410,24 +394,22 @@ static void a_denied_watch_is_not_explained_by_later_permissions(void **state)
 	    {BOB "watch a; auth disable" ROOT, NULL, CANCELED, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_user_without_a_password_is_not_told_to_set_one(void **state)
+static void a_user_without_a_password_is_not_told_to_set_one(void **)
 {
 	static const struct session sessions[] = {
 	    {"user add root:r; user add eve --no-password; auth enable; get a --user=eve:x",
 	     "only with a certificate", "only with a certificate", "user passwd"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define WAITS "r1 is waiting for a response"
 
-static void an_interrupted_command_that_waits_has_not_ended(void **state)
+static void an_interrupted_command_that_waits_has_not_ended(void **)
 {
 	static const struct session sessions[] = {
 	    {"lock m &; kill leader; interrupt r1", WAITS, WAITS, "has ended"},
@@ -440,7 +422,6 @@ static void an_interrupted_command_that_waits_has_not_ended(void **state)
 	    {"elect e --listen &; kill S2 S3; put b 1 &; interrupt r1", "has ended", NULL, WAITS},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -450,7 +431,7 @@ static void an_interrupted_command_that_waits_has_not_ended(void **state)
 	"--initial-advertise-peer-urls=http://127.0.0.1:12380; start S1; wait 3; "
 #define LACKS "but this store lacks it"
 
-static void a_write_that_the_store_has_lost_was_committed(void **state)
+static void a_write_that_the_store_has_lost_was_committed(void **)
 {
 	static const struct session sessions[] = {
 	    {UNDONE("put a 1") "get a", LACKS, LACKS, "committed"},
@@ -464,7 +445,6 @@ static void a_write_that_the_store_has_lost_was_committed(void **state)
 	     "has not been committed", LACKS},
 	};
 
-	(void)state;
 	expect_detour(22, 5,
 		      (struct session){"get /registry/pods/default/web-3", "was applied as entry 4",
 				       LACKS, "committed"});
@@ -476,14 +456,13 @@ static void a_write_that_the_store_has_lost_was_committed(void **state)
 #define RENEW "lease keep-alive 1 --once"
 #define NO_ENTRY "without a log entry"
 
-static void a_keep_alive_that_clears_a_checkpoint_takes_an_entry(void **state)
+static void a_keep_alive_that_clears_a_checkpoint_takes_an_entry(void **)
 {
 	static const struct session sessions[] = {
 	    {CHECKPOINTED RENEW " --endpoints=S2", "for 600 s.", NULL, NO_ENTRY},
 	    {CHECKPOINTED RENEW "; " RENEW, NO_ENTRY, NULL, NULL},
 	};
 
-	(void)state;
 	expect_detour(21, 4, (struct session){RENEW, "for 600 s.", NULL, NO_ENTRY});
 	expect_detour(21, 1, (struct session){RENEW, NO_ENTRY, NULL, NULL});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
@@ -502,7 +481,7 @@ static void expect_whole_story(struct rig *rig, struct session s)
 	rig_close(rig);
 }
 
-static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
+static void a_watcher_that_got_the_event_has_not_missed_it(void **)
 {
 	static const struct session sessions[] = {
 	    {"watch a; watch a; watch a; watch a; kill S1 --at=commit; put a 1 --endpoints=S2 &; "
@@ -512,7 +491,6 @@ static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
 	};
 	struct rig rig;
 
-	(void)state;
 	rig_open_demo_at(&rig, 18, 3);
 	expect_whole_story(&rig, (struct session){"stepping off; kill S1; restart S1; wait 3",
 						  "w1 got the event", NULL, "got no event"});
@@ -523,7 +501,7 @@ static void a_watcher_that_got_the_event_has_not_missed_it(void **state)
 	}
 }
 
-static void a_fast_disk_is_not_called_slow(void **state)
+static void a_fast_disk_is_not_called_slow(void **)
 {
 	static const struct session sessions[] = {
 	    {"disk S1 --delay=9ms; kill S2 S3; put a 1", NULL, "--delay=9ms`.", "(a slow disk)"},
@@ -531,7 +509,6 @@ static void a_fast_disk_is_not_called_slow(void **state)
 	     "10ms` (a slow disk)", "1s` (a slow disk)"},
 	};
 
-	(void)state;
 	expect_detour(31, 2,
 		      (struct session){"", NULL, "300ms` (a slow disk)", "2ms` (a slow disk)"});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
@@ -542,7 +519,7 @@ static void a_fast_disk_is_not_called_slow(void **state)
 	"lease keep-alive 1 --endpoints=S2 &; disk S1 --delay=8s; put x 1 --endpoints=S1 &; "
 #define REMAINS "its key remains until the revoke is applied"
 
-static void a_revoke_that_waits_for_an_fsync_is_pending(void **state)
+static void a_revoke_that_waits_for_an_fsync_is_pending(void **)
 {
 	static const struct session sessions[] = {
 	    {STUCK_LEADER "wait 6", REMAINS, REMAINS, "lives on"},
@@ -552,7 +529,6 @@ static void a_revoke_that_waits_for_an_fsync_is_pending(void **state)
 	    {STUCK_LEADER "partition S1; wait 6", "lives on", "lives on", REMAINS},
 	};
 
-	(void)state;
 	expect_detour(-18, 3, (struct session){"", NULL, REMAINS, "lives on"});
 	expect_detour(-18, 3, (struct session){"wait 1", NULL, REMAINS, "has not expired"});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
@@ -560,7 +536,7 @@ static void a_revoke_that_waits_for_an_fsync_is_pending(void **state)
 
 #define READ_S3 "get lock --consistency=s --endpoints=S3"
 
-static void any_read_of_a_member_that_skipped_an_entry_is_stale(void **state)
+static void any_read_of_a_member_that_skipped_an_entry_is_stale(void **)
 {
 	static const struct session sessions[] = {
 	    {"bug index-before-apply --continue; kill S3 --at=apply; put lock a; restart S3; wait "
@@ -569,7 +545,6 @@ static void any_read_of_a_member_that_skipped_an_entry_is_stale(void **state)
 	    {"partition S3; put lock a; " READ_S3, "never stale", "never stale", NULL},
 	};
 
-	(void)state;
 	expect_detour(-16, 2,
 		      (struct session){READ_S3, "a stale read", "a stale read", "never stale"});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
@@ -580,7 +555,7 @@ static void any_read_of_a_member_that_skipped_an_entry_is_stale(void **state)
 #define NO_ERROR "There is no error from the cluster to explain."
 #define ALL_CLEAR "nothing is held up"
 
-static void there_is_no_all_clear_while_a_component_is_impaired(void **state)
+static void there_is_no_all_clear_while_a_component_is_impaired(void **)
 {
 	static const struct session sessions[] = {
 	    {KUBE "; pause kubelet-1", NULL, NO_ERROR, ALL_CLEAR},
@@ -594,7 +569,6 @@ static void there_is_no_all_clear_while_a_component_is_impaired(void **state)
 	    {"set store kine; " KUBE, NULL, ALL_CLEAR, NULL},
 	};
 
-	(void)state;
 	expect_detour(24, 3, (struct session){"", NULL, NO_ERROR, ALL_CLEAR});
 	expect_detour(-16, 4, (struct session){"", NULL, NO_ERROR, ALL_CLEAR});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
@@ -604,14 +578,13 @@ static void there_is_no_all_clear_while_a_component_is_impaired(void **state)
 #define IS_A_PUT "Taking the Lease is a put"
 #define TAKES_OVER "Another takes over"
 
-static void no_standby_takes_over_without_space(void **state)
+static void no_standby_takes_over_without_space(void **)
 {
 	static const struct session sessions[] = {
 	    {FULL "kill scheduler-1", IS_A_PUT, IS_A_PUT, TAKES_OVER},
 	    {FULL "kill scheduler-1; alarm disarm", TAKES_OVER, TAKES_OVER, IS_A_PUT},
 	};
 
-	(void)state;
 	expect_detour(
 	    28, 3,
 	    (struct session){"restart controller-manager; wait 20", NULL, IS_A_PUT, TAKES_OVER});
@@ -620,7 +593,7 @@ static void no_standby_takes_over_without_space(void **state)
 
 #define NO_E1 KUBE_WITH_E1 "; kill E1; kill scheduler-1"
 
-static void no_standby_takes_over_while_the_api_server_cannot_start(void **state)
+static void no_standby_takes_over_while_the_api_server_cannot_start(void **)
 {
 	static const struct session sessions[] = {
 	    {NO_E1 "; kill apiserver-1; restart apiserver-1", "without E1", "without E1",
@@ -630,14 +603,13 @@ static void no_standby_takes_over_while_the_api_server_cannot_start(void **state
 	    {NO_E1, TAKES_OVER, TAKES_OVER, "without E1"},
 	};
 
-	(void)state;
 	expect_detour(33, 6,
 		      (struct session){"restart apiserver-1; restart controller-manager",
 				       "without E1", "without E1", TAKES_OVER});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_delete_at_an_endpoint_is_not_told_as_a_read(void **state)
+static void a_delete_at_an_endpoint_is_not_told_as_a_read(void **)
 {
 	static const struct session sessions[] = {
 	    {KUBE_WITH_E1 "; kubectl create deployment web --image=w --replicas=4; wait 2; "
@@ -645,7 +617,6 @@ static void a_delete_at_an_endpoint_is_not_told_as_a_read(void **state)
 	     NULL, NULL, "server read"},
 	};
 
-	(void)state;
 	expect_detour(34, 3,
 		      (struct session){"kubectl delete deployment web", "which deletes", NULL,
 				       "server read"});
@@ -656,7 +627,7 @@ static void a_delete_at_an_endpoint_is_not_told_as_a_read(void **state)
 
 #define RELISTED "informer a; put b 1; put b 2; put b 3; compact 4; kill leader; wait 3"
 
-static void no_informer_resumes_from_a_compacted_revision(void **state)
+static void no_informer_resumes_from_a_compacted_revision(void **)
 {
 	static const struct session sessions[] = {
 	    {RELISTED, "lists again", NULL, "resumed"},
@@ -664,7 +635,6 @@ static void no_informer_resumes_from_a_compacted_revision(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_detour(3, 11,
 		      (struct session){"kill leader; wait 3", "lists again", NULL, "resumed"});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
@@ -673,7 +643,7 @@ static void no_informer_resumes_from_a_compacted_revision(void **state)
 #define COMPACTION "put a 1; put a 2; compact 3; "
 #define LISTS_AGAIN "w1 needed a compacted revision, so it lists again. w1 watches"
 
-static void a_resumed_informer_is_told_to_list_again(void **state)
+static void a_resumed_informer_is_told_to_list_again(void **)
 {
 	static const struct session sessions[] = {
 	    {"informer a; drop w1; " COMPACTION "resume w1", LISTS_AGAIN, NULL, NULL},
@@ -684,14 +654,13 @@ static void a_resumed_informer_is_told_to_list_again(void **state)
 	    {"watch a; drop w1; " COMPACTION "resume w1", "w1 was canceled", NULL, "lists again"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define LAGS_ON_S1 "w1 is synced with S1, which lags at revision 3"
 #define CUT_OFF_PROXY "watch k --endpoints=P1; " COMPACTION "partition S1; wait 8; "
 
-static void a_watch_that_stayed_is_told_on_its_member(void **state)
+static void a_watch_that_stayed_is_told_on_its_member(void **)
 {
 	static const struct session sessions[] = {
 	    {"watch k; " COMPACTION "move-leader S2", NULL, "w1 watches \"k\" on S1", NULL},
@@ -707,7 +676,6 @@ static void a_watch_that_stayed_is_told_on_its_member(void **state)
 	     "lags"},
 	};
 
-	(void)state;
 	expect_detour(3, 11, (struct session){"move-leader S2", NULL, " on S1 ", NULL});
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
@@ -719,7 +687,7 @@ static void a_watch_that_stayed_is_told_on_its_member(void **state)
 #define LAGS "w1 is synced with S1, which lags at revision 1"
 #define POWER_OFF "kill S1 --power; wait 2; "
 
-static void each_wait_of_a_watch_is_named(void **state)
+static void each_wait_of_a_watch_is_named(void **)
 {
 	static const struct session sessions[] = {
 	    {"watch k; " POWER_OFF "put k 1", "w1 hears nothing", NO_POWER "14 s", ALL_CLEAR},
@@ -746,11 +714,10 @@ static void each_wait_of_a_watch_is_named(void **state)
 	     "S1 has no power. The connection times out in", ALL_CLEAR},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void only_resume_is_advised_where_it_is_enough(void **state)
+static void only_resume_is_advised_where_it_is_enough(void **)
 {
 	static const struct session sessions[] = {
 	    {"watch k; partition S1; wait 8", "`resume w1` starts the watch again.",
@@ -759,14 +726,13 @@ static void only_resume_is_advised_where_it_is_enough(void **state)
 	    {"watch k --endpoints=S1; partition S1; wait 8", NULL, "Next: After `heal`", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define API_LAGS "The API server's watch w14 is synced with S1, which lags"
 #define API_HEARS_NOTHING "The API server's watch w14 " NO_POWER
 
-static void there_is_no_all_clear_while_the_api_server_lacks_an_event(void **state)
+static void there_is_no_all_clear_while_the_api_server_lacks_an_event(void **)
 {
 	static const struct session sessions[] = {
 	    {WEB "wait 700; partition S1; wait 2; " SCALE "wait 1; kubectl get pods", API_LAGS,
@@ -781,14 +747,13 @@ static void there_is_no_all_clear_while_the_api_server_lacks_an_event(void **sta
 	     ALL_CLEAR, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define AUTH "user add root:r; user grant-role root root; auth enable; "
 #define RESUME_IS_DENIED "`resume w1` would be denied"
 
-static void no_resume_is_advised_that_would_be_denied(void **state)
+static void no_resume_is_advised_that_would_be_denied(void **)
 {
 	static const struct session sessions[] = {
 	    {"watch k; " AUTH "partition S1; wait 8", NULL, RESUME_IS_DENIED, "starts the watch"},
@@ -802,11 +767,10 @@ static void no_resume_is_advised_that_would_be_denied(void **state)
 	     NULL, "`resume w1` reconnects it", "denied"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **state)
+static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **)
 {
 	static const struct session sessions[] = {
 	    {"partition S3; stepping on; get a --endpoints=S3; step 2", NULL, NO_ERROR, ALL_CLEAR},
@@ -815,7 +779,6 @@ static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **st
 	    {"partition S3; stepping on; get a --endpoints=S2; step 2", NULL, ALL_CLEAR, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -826,7 +789,7 @@ static void there_is_no_all_clear_while_the_stepped_command_is_blocked(void **st
 #define R1_RUNS "r1 is running."
 #define R1_CLEAR "r1 is running, and nothing holds it up"
 
-static void there_is_no_all_clear_beside_a_blocked_call(void **state)
+static void there_is_no_all_clear_beside_a_blocked_call(void **)
 {
 	static const struct session blocked[] = {
 	    {LOCK_ON_S2 "cut client S2; wait 3.5", NULL, UNRENEWED, ALL_CLEAR},
@@ -848,7 +811,6 @@ static void there_is_no_all_clear_beside_a_blocked_call(void **state)
 	    {"lock n &; " LOCK_ON_P1 "cut client S2; wait 11", NULL, R1_CLEAR, ALL_CLEAR},
 	};
 
-	(void)state;
 	expect_sessions(blocked, sizeof blocked / sizeof *blocked);
 	for (size_t i = 0; i < sizeof healthy / sizeof *healthy; i++) {
 		expect_sessions(&(struct session){healthy[i], NULL, ALL_CLEAR, NULL}, 1);
@@ -865,11 +827,10 @@ static bool has_call_at_endpoint(const struct world *w)
 	return false;
 }
 
-static void a_request_at_a_healthy_endpoint_is_not_held_up(void **state)
+static void a_request_at_a_healthy_endpoint_is_not_held_up(void **)
 {
 	struct rig rig;
 
-	(void)state;
 	rig_open_demo_at(&rig, 33, 2);
 	while (!has_call_at_endpoint(player_world(rig.p)))
 		assert_true(player_step_event(rig.p));
@@ -877,13 +838,12 @@ static void a_request_at_a_healthy_endpoint_is_not_held_up(void **state)
 	rig_close(&rig);
 }
 
-static void why_is_complete_at_each_event_of_a_failing_read(void **state)
+static void why_is_complete_at_each_event_of_a_failing_read(void **)
 {
 	static const struct session waiting = {"", NULL, NO_ERROR, ALL_CLEAR};
 	static const struct session failed = {"", NULL, "S3 was cut off", "failed: \n"};
 	struct rig rig;
 
-	(void)state;
 	rig_open_demo_at(&rig, 7, 6);
 	do {
 		assert_true(player_step_event(rig.p));
@@ -895,12 +855,11 @@ static void why_is_complete_at_each_event_of_a_failing_read(void **state)
 	rig_close(&rig);
 }
 
-static void a_healthy_write_is_never_held_up(void **state)
+static void a_healthy_write_is_never_held_up(void **)
 {
 	static const struct session healthy = {"", NULL, ALL_CLEAR, NULL};
 	struct rig rig;
 
-	(void)state;
 	rig_open_bare(&rig, 3);
 	rig_type(&rig, "put a 1 --endpoints=S2");
 	assert_true(player_back_event(rig.p));
@@ -913,7 +872,7 @@ static void a_healthy_write_is_never_held_up(void **state)
 #define FORWARDED(write) "stepping on; " write " --endpoints=S2; step until send; stepping off; "
 #define UNCOMMITTED "has not been committed"
 
-static void an_interrupted_write_has_one_outcome(void **state)
+static void an_interrupted_write_has_one_outcome(void **)
 {
 	static const struct session sessions[] = {
 	    {FORWARDED("put a 1") "kill r1", "committed after all", "applied anyway", UNCOMMITTED},
@@ -925,7 +884,6 @@ static void an_interrupted_write_has_one_outcome(void **state)
 	     "after all"},
 	};
 
-	(void)state;
 	expect_detour(
 	    18, 1,
 	    (struct session){"kill r1", "committed after all", "applied anyway", UNCOMMITTED});
@@ -942,7 +900,7 @@ static void an_interrupted_write_has_one_outcome(void **state)
 	"set etcd 3.4; watch a; put a 0; drop w1; net client S3 --delay=2s; "                      \
 	"del a --endpoints=S3 &; wait 2.1; compact 3; put a 2; resume w1; drop w1; "
 
-static void an_event_of_an_earlier_command_was_not_missed(void **state)
+static void an_event_of_an_earlier_command_was_not_missed(void **)
 {
 	static const struct session sessions[] = {
 	    {SLOW_PUT "kill S1; wait 3", "r1 finished", NULL, NO_EVENT},
@@ -985,7 +943,6 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 	};
 	struct rig rig;
 
-	(void)state;
 	rig_open_demo_at(&rig, 18, 3);
 	expect_whole_story(&rig,
 			   (struct session){"partition S1; wait 3", "r1 finished", NULL, NO_EVENT});
@@ -998,7 +955,7 @@ static void an_event_of_an_earlier_command_was_not_missed(void **state)
 
 #define LOST_PUT "watch a; put a 1; kill S1 --power; restart S1; wait leader; wait 3; "
 
-static void a_watcher_misses_a_revision_that_is_used_again(void **state)
+static void a_watcher_misses_a_revision_that_is_used_again(void **)
 {
 	static const char *const commands[] = {
 	    LOST_PUT "put a 2",
@@ -1011,7 +968,6 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 	};
 	struct rig rig;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
 		rig_open_demo_at(&rig, -17, 0);
 		expect_whole_story(&rig,
@@ -1029,7 +985,7 @@ static void a_watcher_misses_a_revision_that_is_used_again(void **state)
 #define SUCCEEDS "new request can succeed"
 #define ALARM "will still fail while alarm "
 
-static void success_is_promised_only_if_no_alarm_rejects_the_request(void **state)
+static void success_is_promised_only_if_no_alarm_rejects_the_request(void **)
 {
 	static const struct session sessions[] = {
 	    {NO_SPACE "partition S1; put a 1", NULL, ALARM "NOSPACE", SUCCEEDS},
@@ -1052,7 +1008,6 @@ static void success_is_promised_only_if_no_alarm_rejects_the_request(void **stat
 	};
 	static const char health[] = NO_SPACE "kill S3; endpoint health --endpoints=S3";
 
-	(void)state;
 	expect_detour(10, 3, (struct session){"partition S1; put c v", NULL, ALARM, SUCCEEDS});
 	/* Recordings compare this last line. */
 	expect_detour(10, 3,
@@ -1066,9 +1021,8 @@ static void success_is_promised_only_if_no_alarm_rejects_the_request(void **stat
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void only_bugs_of_leases_and_watches_leave_reads_linearizable(void **state)
+static void only_bugs_of_leases_and_watches_leave_reads_linearizable(void **)
 {
-	(void)state;
 	for (enum bug b = 0; b < BUG_COUNT; b++) {
 		const struct bug_row *bug = bug_row(b);
 		bool is_safe = strstr(bug->rule, "Lease") || strstr(bug->rule, "Watch");
@@ -1088,7 +1042,7 @@ static void only_bugs_of_leases_and_watches_leave_reads_linearizable(void **stat
 	"set leader-send after-fsync; disk S1 S2 S3 --delay=100ms; lock m &; put m/x v; "
 #define BLOCKED "is blocked by the key m/x"
 
-static void a_deleted_key_blocks_no_lock(void **state)
+static void a_deleted_key_blocks_no_lock(void **)
 {
 	static const struct session sessions[] = {
 	    {QUEUED_LOCK "del m --prefix", NULL, NULL, BLOCKED},
@@ -1096,7 +1050,6 @@ static void a_deleted_key_blocks_no_lock(void **state)
 	    {QUEUED_LOCK "del a", NULL, BLOCKED, NULL},
 	};
 
-	(void)state;
 	expect_detour(31, 4,
 		      (struct session){"lock m &; put m/x v; del a --from-key", "deletes 2 keys",
 				       NULL, BLOCKED});
@@ -1106,7 +1059,7 @@ static void a_deleted_key_blocks_no_lock(void **state)
 #define QUEUED_LEADER "disk S1 S2 S3 --delay=100ms; put m/y v &; elect m p &; lease revoke 3; "
 #define KEY_IS_GONE "r2 acts as the holder, but its key"
 
-static void a_holder_whose_key_was_deleted_with_its_blocker_is_told(void **state)
+static void a_holder_whose_key_was_deleted_with_its_blocker_is_told(void **)
 {
 	static const struct session sessions[] = {
 	    {QUEUED_LEADER "del m --prefix", KEY_IS_GONE, NULL, "is blocked by"},
@@ -1115,7 +1068,6 @@ static void a_holder_whose_key_was_deleted_with_its_blocker_is_told(void **state
 	};
 	struct rig rig;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		rig_open_bare(&rig, 3);
 		rig_type(&rig, "set etcd 3.6");
@@ -1126,7 +1078,7 @@ static void a_holder_whose_key_was_deleted_with_its_blocker_is_told(void **state
 #define SERIALIZABLE "With --consistency=s"
 #define SHOW_MEMBERS "`show members` shows"
 
-static void only_a_get_is_advised_to_be_serializable(void **state)
+static void only_a_get_is_advised_to_be_serializable(void **)
 {
 	static const struct session sessions[] = {
 	    {"kill S2 S3; endpoint health", NULL, SHOW_MEMBERS, SERIALIZABLE},
@@ -1138,7 +1090,6 @@ static void only_a_get_is_advised_to_be_serializable(void **state)
 	    {"partition S3; get a --endpoints=S3 &; wait 6; put a 1", NULL, SERIALIZABLE, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -1148,7 +1099,7 @@ static void only_a_get_is_advised_to_be_serializable(void **state)
 #define SLOW_TIMERS "set election-timeout 10000; set heartbeat-interval 2000; "
 #define REPEAT "repeat the command"
 
-static void a_new_learner_only_needs_time(void **state)
+static void a_new_learner_only_needs_time(void **)
 {
 	static const struct session sessions[] = {
 	    {LEARNER PROMOTE, "S4 has 0 of", "After `wait 1`, " REPEAT, NULL},
@@ -1160,25 +1111,23 @@ static void a_new_learner_only_needs_time(void **state)
 	    {ADD_LEARNER AUTH "start S4; " PROMOTE ROOT, "90 percent", NULL, REPEAT},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_login_can_leave_a_learner_behind(void **state)
+static void a_login_can_leave_a_learner_behind(void **)
 {
 	static const struct session session = {
 	    "set members 1; " AUTH "member add S2 --learner --peer-urls=http://127.0.0.1:22380" ROOT
 	    "; start S2; wait 4; member promote S2" ROOT,
 	    "when the leader checked", "The login adds an entry", "needs 90 percent"};
 
-	(void)state;
 	expect_sessions(&session, 1);
 }
 
 #define READ_S4 "wait 1; get k --endpoints=S4"
 #define NO_LOGIN "rejected the login"
 
-static void a_learner_rejects_the_login_of_a_read(void **state)
+static void a_learner_rejects_the_login_of_a_read(void **)
 {
 	static const struct session sessions[] = {
 	    {LEARNER AUTH READ_S4 " --consistency=s" ROOT, "is a learner", NO_LOGIN, NULL},
@@ -1186,11 +1135,10 @@ static void a_learner_rejects_the_login_of_a_read(void **state)
 	    {LEARNER READ_S4, "is a learner", "is a learner", NO_LOGIN},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_session_is_explained_after_the_revoke_of_its_instant(void **state)
+static void a_session_is_explained_after_the_revoke_of_its_instant(void **)
 {
 	static const struct session sessions[] = {
 	    {"lock L --endpoints=S3 &; kill S3; wait 10", NULL,
@@ -1200,13 +1148,12 @@ static void a_session_is_explained_after_the_revoke_of_its_instant(void **state)
 	    {"lock L &; kill S2 S3; wait 20", NULL, "The lease and its key remain until", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define RENEWED "lease grant 10; lease keep-alive 1 &; "
 
-static void advice_waits_for_a_leader_only_if_there_is_none(void **state)
+static void advice_waits_for_a_leader_only_if_there_is_none(void **)
 {
 	static const struct session sessions[] = {
 	    {RENEWED "pause S1; wait 10", NULL, "Keeping the lease needs a new", "Once there is"},
@@ -1214,7 +1161,6 @@ static void advice_waits_for_a_leader_only_if_there_is_none(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -1222,7 +1168,7 @@ static void advice_waits_for_a_leader_only_if_there_is_none(void **state)
 #define RESEND "TCP has yet to resend a lost packet from the client to S1."
 #define SHORT_CUT "lock L &; wait 1; cut client S1; wait 6; heal; "
 
-static void a_delayed_keep_alive_is_not_told_as_impossible(void **state)
+static void a_delayed_keep_alive_is_not_told_as_impossible(void **)
 {
 	static const struct session sessions[] = {
 	    {"lock L &; net client --delay=1s; wait 10", NULL, RENEWING, "cannot renew"},
@@ -1233,11 +1179,10 @@ static void a_delayed_keep_alive_is_not_told_as_impossible(void **state)
 	    {"lock L &; wait 3; cut client S1; wait 0.5; heal; wait 1", NULL, R1_CLEAR, "TCP"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_slow_disk_or_a_pending_dial_gets_no_false_assurance(void **state)
+static void a_slow_disk_or_a_pending_dial_gets_no_false_assurance(void **)
 {
 	static const struct session sessions[] = {
 	    {"set etcd 3.6; set members 1; disk S1 --delay=6s; lock m --ttl=5 &; lease grant 20; "
@@ -1249,26 +1194,24 @@ static void a_slow_disk_or_a_pending_dial_gets_no_false_assurance(void **state)
 	     NULL, "may still be committed", "Entry 5 is neither"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define ADD_S5 "member add S5 --peer-urls=http://127.0.0.1:52380"
 
-static void no_removal_is_advised_while_a_removed_member_leads(void **state)
+static void no_removal_is_advised_while_a_removed_member_leads(void **)
 {
 	static const struct session sessions[] = {
 	    {ADD_S4 "; member remove S1; " ADD_S5, NULL, "`start S4`", "To replace"},
 	    {ADD_S4 "; member remove S1; wait 9; " ADD_S5, NULL, "To replace S4", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define SLOW_S3 "disk S3 --delay=30s; put a 1; put b 1; "
 
-static void a_member_in_a_long_fsync_lags_as_its_status_says(void **state)
+static void a_member_in_a_long_fsync_lags_as_its_status_says(void **)
 {
 	static const struct session sessions[] = {
 	    {SLOW_S3 "wait 10; endpoint status --cluster", "S3 lags behind entry 3", NULL,
@@ -1277,13 +1220,12 @@ static void a_member_in_a_long_fsync_lags_as_its_status_says(void **state)
 	     "S1, S2 and S3 are at entry 3", NULL, "lags"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define OUTDATED "partition S1; put a 1 --endpoints=S1 &; wait 1; heal"
 
-static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
+static void a_request_at_an_outdated_leader_gets_no_all_clear(void **)
 {
 	static const struct session sessions[] = {
 	    {OUTDATED, NULL, NULL, ALL_CLEAR},
@@ -1292,26 +1234,24 @@ static void a_request_at_an_outdated_leader_gets_no_all_clear(void **state)
 	    {OUTDATED "; cut S1 S2", NULL, "r1 is running", "nothing holds it up"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define MOVED_AND_PAUSED "kill S1; restart S1; wait leader; pause S2; wait 2; resume S2; wait 1"
 
-static void a_watcher_that_has_moved_stays_on_its_new_member(void **state)
+static void a_watcher_that_has_moved_stays_on_its_new_member(void **)
 {
 	static const struct session sessions[] = {
 	    {"watch b; " MOVED_AND_PAUSED, NULL, "\"b\" on S2", "resumed"},
 	    {"informer b; put b 1; " MOVED_AND_PAUSED, NULL, "\"b\" on S2", "resumed"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define ADD_ON_S1 "member add S4 --peer-urls=http://127.0.0.1:42380 --endpoints=S1"
 
-static void no_removal_is_advised_while_a_connection_is_new(void **state)
+static void no_removal_is_advised_while_a_connection_is_new(void **)
 {
 	static const struct session sessions[] = {
 	    {"kill S1; kill S3 --power; restart S1; " ADD_ON_S1, NULL, NULL, "To replace"},
@@ -1319,11 +1259,10 @@ static void no_removal_is_advised_while_a_connection_is_new(void **state)
 	    {"kill S3; " ADD_ON_S1, NULL, "To replace S3", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void the_all_clear_names_the_faults_in_force(void **state)
+static void the_all_clear_names_the_faults_in_force(void **)
 {
 	static const struct session sessions[] = {
 	    {"cut S1 S3; wait 30", NULL, ALL_CLEAR ".\nIn force: `cut S1 S3`.\n", NULL},
@@ -1333,11 +1272,10 @@ static void the_all_clear_names_the_faults_in_force(void **state)
 	     NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_holders_unanswered_keep_alive_is_told(void **state)
+static void a_holders_unanswered_keep_alive_is_told(void **)
 {
 	static const struct session sessions[] = {
 	    {"lock L &; pause S1; wait 7", UNRENEWED "S1 is paused.", UNRENEWED "S1 is paused.",
@@ -1351,11 +1289,10 @@ static void a_holders_unanswered_keep_alive_is_told(void **state)
 	    {"grpc-proxy start; lock L --endpoints=P1 &; wait 7", NULL, NULL, "cannot renew"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_leader_appends_before_it_sends(void **state)
+static void a_leader_appends_before_it_sends(void **)
 {
 	static const struct session sessions[] = {
 	    {"disk S1 --delay=10ms; stepping on; put a 1; step", "appends the put", NULL, NULL},
@@ -1365,13 +1302,12 @@ static void a_leader_appends_before_it_sends(void **state)
 	     "S1 begins to write the new entries to its WAL", NULL, "appends the put"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
 #define NO_RESPONSE "its keep-alives got no response"
 
-static void a_client_that_is_told_of_a_missing_lease_has_not_given_up(void **state)
+static void a_client_that_is_told_of_a_missing_lease_has_not_given_up(void **)
 {
 	static const struct session sessions[] = {
 	    {"kill S2 S3; wait 3; lease keep-alive 9 &; kill S1; restart S1 S2 S3; wait 3",
@@ -1385,7 +1321,6 @@ static void a_client_that_is_told_of_a_missing_lease_has_not_given_up(void **sta
 	    {"kill S1 S2 S3; lease keep-alive 9 &; wait 4", NO_RESPONSE, NO_RESPONSE, NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -1393,7 +1328,7 @@ static void a_client_that_is_told_of_a_missing_lease_has_not_given_up(void **sta
 #define RETRIED_GRANT                                                                              \
 	"new --members=5; disk S2 --delay=6s; put b w; kill S1 --at=fsync; lease grant 20"
 
-static void a_write_that_a_member_has_queued_may_be_committed(void **state)
+static void a_write_that_a_member_has_queued_may_be_committed(void **)
 {
 	static const struct session sessions[] = {
 	    {RETRIED_GRANT, QUEUED_ON("S2"), QUEUED_ON("S2"), "never"},
@@ -1415,7 +1350,6 @@ static void a_write_that_a_member_has_queued_may_be_committed(void **state)
 	     QUEUED_ON("S3"), "not been committed"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -1424,7 +1358,7 @@ static void a_write_that_a_member_has_queued_may_be_committed(void **state)
 #define SENT "and may still be committed"
 #define RESENT "kill S1 --at=fsync; net client S1 --delay=3s; net client S2 --delay=3s; "
 
-static void a_write_on_a_slow_client_link_may_be_committed(void **state)
+static void a_write_on_a_slow_client_link_may_be_committed(void **)
 {
 	static const struct session sessions[] = {
 	    {"net client --delay=6s; put a 1", "in flight to S1, " SENT, SENT,
@@ -1471,11 +1405,10 @@ static void a_write_on_a_slow_client_link_may_be_committed(void **state)
 	    {RESENT "lease grant 20; wait 2", "committed after all", "applied anyway", "is lost"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void nothing_is_promised_if_only_a_removed_member_knows_of_its_removal(void **state)
+static void nothing_is_promised_if_only_a_removed_member_knows_of_its_removal(void **)
 {
 	static const struct session sessions[] = {
 	    {UNKNOWN_REMOVAL "restart S2", "No running member leads", NULL, "wait leader"},
@@ -1488,11 +1421,10 @@ static void nothing_is_promised_if_only_a_removed_member_knows_of_its_removal(vo
 	     "can succeed", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote(void **state)
+static void no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote(void **)
 {
 	static const struct session sessions[] = {
 	    {"disk S1 S2 S3 --delay=60s; put k a; disk S1 S2 S3 --reset; get k",
@@ -1504,7 +1436,6 @@ static void no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote
 	     NULL, "S2 leads now, so a new request can succeed", NULL},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
@@ -1513,7 +1444,7 @@ static void no_time_is_promised_for_a_long_fsync_or_an_election_without_pre_vote
 	"--initial-cluster=S1=http://127.0.0.1:12380 "                                             \
 	"--initial-advertise-peer-urls=http://127.0.0.1:12380; start S1; wait 3; "
 
-static void a_key_that_a_restore_has_lost_may_have_been_written(void **state)
+static void a_key_that_a_restore_has_lost_may_have_been_written(void **)
 {
 	static const struct session sessions[] = {
 	    {"snapshot save s.db; put k a; " RESTORE_S1 "get k",
@@ -1522,24 +1453,21 @@ static void a_key_that_a_restore_has_lost_may_have_been_written(void **state)
 	     "Nothing was ever written", NULL, "snapshot"},
 	};
 
-	(void)state;
 	expect_sessions(sessions, sizeof sessions / sizeof *sessions);
 }
 
-static void a_delayed_response_has_the_revision_of_its_entry(void **state)
+static void a_delayed_response_has_the_revision_of_its_entry(void **)
 {
 	static const struct session session = {
 	    "role add root; net client S2 --delay=2s; role get root --endpoints=S2 &; wait 3; "
 	    "put b 1 --endpoints=S1; wait 2",
 	    "the revision stays 1", NULL, "stays 2"};
 
-	(void)state;
 	expect_sessions(&session, 1);
 }
 
-static void a_write_on_a_diverged_member_is_told_once(void **state)
+static void a_write_on_a_diverged_member_is_told_once(void **)
 {
-	(void)state;
 	expect_detour(-16, 2,
 		      (struct session){"put a v --endpoints=S3", "became revision 2", NULL,
 				       "The latest write"});

@@ -34,7 +34,7 @@ static void expect_points(const struct point *points, size_t count)
 #define WATCH "put a 1; watch a; "
 #define LEASE "lease grant 5; put a 1 --lease=1; "
 
-static void etcd_is_blamed_only_for_its_own_bugs(void **state)
+static void etcd_is_blamed_only_for_its_own_bugs(void **)
 {
 	static const struct point points[] = {
 	    {WATCH "partition S1; wait 8", "w1", "etcd bug"},
@@ -61,11 +61,10 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **state)
 	     "missed"},
 	};
 
-	(void)state;
 	expect_points(points, sizeof points / sizeof *points);
 }
 
-static void a_change_that_did_not_come_is_explained(void **state)
+static void a_change_that_did_not_come_is_explained(void **)
 {
 	static const struct point points[] = {
 	    {LEASE "lease keep-alive 1 &; wait 20", "restarted the TTL of lease 1", "stays"},
@@ -89,11 +88,10 @@ static void a_change_that_did_not_come_is_explained(void **state)
 	     "stays"},
 	};
 
-	(void)state;
 	expect_points(points, sizeof points / sizeof *points);
 }
 
-static void a_result_is_told_in_the_users_terms(void **state)
+static void a_result_is_told_in_the_users_terms(void **)
 {
 	static const struct point points[] = {
 	    {"put a 1; del a", "deletes \"a\" by writing a tombstone", NULL},
@@ -119,11 +117,10 @@ static void a_result_is_told_in_the_users_terms(void **state)
 	    {"put a 1; get b --from-key", "no key from \"b\" on", "written"},
 	};
 
-	(void)state;
 	expect_points(points, sizeof points / sizeof *points);
 }
 
-static void story_and_why_agree_on_whether_a_lease_can_expire(void **state)
+static void story_and_why_agree_on_whether_a_lease_can_expire(void **)
 {
 	static const char sentence[] = "Without a running leader, no lease can expire.";
 	static const struct {
@@ -136,7 +133,6 @@ static void story_and_why_agree_on_whether_a_lease_can_expire(void **state)
 		     {LEASE "pause S1; wait 3", true},
 		     {LEASE "pause S2", true}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf story = {0}, why = {0};
 		struct rig rig;

@@ -86,11 +86,10 @@ static bool answers(struct rig *r, const struct question *q)
 	return false;
 }
 
-static void panes_answer_without_the_story(void **state)
+static void panes_answer_without_the_story(void **)
 {
 	int failures = 0;
 
-	(void)state;
 	for (const struct question *q = exam; q < exam + sizeof exam / sizeof *exam; q++) {
 		struct rig r;
 
@@ -110,9 +109,8 @@ static void panes_answer_without_the_story(void **state)
 }
 
 /* These two demos start a second etcd and Kubernetes in a later step. */
-static void titles_stay_in_place(void **state)
+static void titles_stay_in_place(void **)
 {
-	(void)state;
 	for (int demo = 33; demo <= 34; demo++) {
 		struct rig r;
 
@@ -130,7 +128,7 @@ static void titles_stay_in_place(void **state)
 	}
 }
 
-static void a_small_screen_keeps_the_facts(void **state)
+static void a_small_screen_keeps_the_facts(void **)
 {
 	static const struct question facts[] = {
 	    {1, 5, "Which request is being replicated?", {"put ─", "►║"}},
@@ -143,7 +141,6 @@ static void a_small_screen_keeps_the_facts(void **state)
 	    {31, 2, "How far behind is the slow member?", {"S3 follower", "300ms", "rev 2"}},
 	};
 
-	(void)state;
 	for (const struct question *q = facts; q < facts + sizeof facts / sizeof *facts; q++) {
 		struct rig r;
 
@@ -157,11 +154,10 @@ static void a_small_screen_keeps_the_facts(void **state)
 	}
 }
 
-static void a_joined_reply_leaves_its_rows_to_the_command(void **state)
+static void a_joined_reply_leaves_its_rows_to_the_command(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 6);
 	player_goto(r.p, 4, 0);
 	rig_draw(&r, 120, 40);
@@ -171,11 +167,10 @@ static void a_joined_reply_leaves_its_rows_to_the_command(void **state)
 	rig_close(&r);
 }
 
-static void an_unused_informer_has_no_row(void **state)
+static void an_unused_informer_has_no_row(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 21);
 	player_goto(r.p, 2, 0);
 	rig_draw(&r, 80, 24);
@@ -184,11 +179,10 @@ static void an_unused_informer_has_no_row(void **state)
 	rig_close(&r);
 }
 
-static void set_keys_chooses_the_objects(void **state)
+static void set_keys_chooses_the_objects(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "kube on --nodes=1");
 	rig_type(&r, "kubectl create configmap note");
@@ -220,9 +214,8 @@ static bool shows_expiry_after(const char *command, const char *wait)
 }
 
 /* The API server moves its key to a new lease every 10 s, and lets the old one expire. */
-static void a_healthy_control_plane_shows_no_expiry(void **state)
+static void a_healthy_control_plane_shows_no_expiry(void **)
 {
-	(void)state;
 	assert_false(shows_expiry_after("kubectl get nodes", "wait 20"));
 	assert_false(shows_expiry_after("lease grant 600", "wait 20"));
 	assert_true(shows_expiry_after("kill apiserver-1", "wait 20"));
@@ -230,11 +223,10 @@ static void a_healthy_control_plane_shows_no_expiry(void **state)
 }
 
 /* A backup that is taken after a restore holds everything again. */
-static void the_newest_backup_is_shown(void **state)
+static void the_newest_backup_is_shown(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 22);
 	player_goto(r.p, 6, 0);
 	rig_type(&r, "put /registry/pods/default/web-4 v1");
@@ -248,13 +240,12 @@ static void the_newest_backup_is_shown(void **state)
 	rig_close(&r);
 }
 
-static void every_listed_view_prints(void **state)
+static void every_listed_view_prints(void **)
 {
 	struct buf views = {0};
 	char command[64];
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	player_set_hooks(r.p, (struct shell_hooks){.picture = screen_picture_hook, .arg = r.p},
 			 "simple");
@@ -272,12 +263,11 @@ static void every_listed_view_prints(void **state)
 }
 
 /* A new demo needs its number in topics.def, or the site's index would lack it. */
-static void every_demo_has_a_topic(void **state)
+static void every_demo_has_a_topic(void **)
 {
 	struct demo_list demos = {0};
 	struct rig r;
 
-	(void)state;
 	demos_find(&demos);
 	rig_open_bare(&r, 3);
 	for (int incidents = 0; incidents < 2; incidents++) {
@@ -303,7 +293,7 @@ static void put_text(struct table_cell *cell, const void *text)
 	buf_puts(cell->text, text);
 }
 
-static void a_table_omits_columns_by_priority(void **state)
+static void a_table_omits_columns_by_priority(void **)
 {
 	static const struct column columns[] = {
 	    {.heading = "key", .least = 4, .put = put_text},
@@ -320,7 +310,6 @@ static void a_table_omits_columns_by_priority(void **state)
 	    {6, "key\nabcde…\n"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct buf out = {0};
 		struct canvas c;
@@ -340,11 +329,10 @@ static void a_table_omits_columns_by_priority(void **state)
 	}
 }
 
-static void a_canceled_watch_has_no_http_status(void **state)
+static void a_canceled_watch_has_no_http_status(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 4);
 	player_goto(r.p, 10, 0);
 	assert_contains(rig_draw(&r, 80, 24), "CANCELED 8 is below compacted 9");
@@ -368,9 +356,8 @@ static bool detour_shows(int demo, const char *first, const char *second, const 
 	return shows;
 }
 
-static void a_detour_keeps_the_pane_of_its_lesson(void **state)
+static void a_detour_keeps_the_pane_of_its_lesson(void **)
 {
-	(void)state;
 	assert_true(detour_shows(30, "put d 4", "get d", "DISK"));
 	assert_true(detour_shows(31, "kill S1", "wait 3", "LATENCY"));
 	/* These two have a `new` of their own after their `layout`. */
@@ -382,11 +369,10 @@ static void a_detour_keeps_the_pane_of_its_lesson(void **state)
 }
 
 /* Demo 22 names the layout `store`. */
-static void a_detour_from_another_layout_follows_its_commands(void **state)
+static void a_detour_from_another_layout_follows_its_commands(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo_at(&r, 22, 1);
 	rig_draw(&r, 100, 30);
 	assert_int_equal(r.s.subject, SUBJECT_STORE);

@@ -22,11 +22,10 @@ static void quit(struct seen *s)
 	stop(s);
 }
 
-static void the_end_offers_the_next_demo(void **state)
+static void the_end_offers_the_next_demo(void **)
 {
 	struct seen *s = start_demo("2");
 
-	(void)state;
 	press(s, "Gend\r ");
 	assert_shows(s, "D starts the next demo: Compaction");
 	press(s, "D");
@@ -49,29 +48,26 @@ static void expect_title(const char *first_line, const char *title)
 	quit(s);
 }
 
-static void a_lesson_takes_its_title_from_its_first_line(void **state)
+static void a_lesson_takes_its_title_from_its_first_line(void **)
 {
-	(void)state;
 	expect_title("# Week 3: revisions", "etcdscope  Week 3: revisions");
 	expect_title("# We write a key.", "etcdscope  lesson-");
 }
 
-static void the_menu_opens_on_the_current_incident(void **state)
+static void the_menu_opens_on_the_current_incident(void **)
 {
 	struct seen *s = start_demo("i3");
 
-	(void)state;
 	press(s, "d\r");
 	assert_shows(s, "Incident 3");
 	quit(s);
 }
 
 /* At step 2 the entry is only in S1's memory, so the write must be lost. */
-static void typed_commands_run_to_their_end_and_are_restored(void **state)
+static void typed_commands_run_to_their_end_and_are_restored(void **)
 {
 	struct seen *s = start_demo("1");
 
-	(void)state;
 	press(s, "  :kill S9\r");
 	assert_shows(s, "step 2 of 10");
 	press(s, "kill S1\rwait 3\r");
@@ -90,11 +86,10 @@ static void typed_commands_run_to_their_end_and_are_restored(void **state)
 	quit(s);
 }
 
-static void a_foreground_keep_alive_names_the_background(void **state)
+static void a_foreground_keep_alive_names_the_background(void **)
 {
 	struct seen *s = start_demo("2");
 
-	(void)state;
 	press(s, ":lease grant 5\rlease keep-alive 1\r");
 	assert_shows(s, "`lease keep-alive ID &`");
 	quit(s);
@@ -128,9 +123,8 @@ static void expect_way_back(int played, const char *way_back)
 	quit(s);
 }
 
-static void a_recording_continues_after_a_step_back_and_a_command(void **state)
+static void a_recording_continues_after_a_step_back_and_a_command(void **)
 {
-	(void)state;
 	for (int played = 1; played <= 4; played++)
 		expect_way_back(played, "lesson\r");
 	expect_way_back(3, "\033OR"); /* F3 */

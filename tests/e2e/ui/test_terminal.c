@@ -12,11 +12,10 @@ static const char *const demo1[] = {"demo", "1", NULL};
 
 /* ---- tests ---- */
 
-static void steps_and_leaves(void **state)
+static void steps_and_leaves(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	assert_shows(s, "Demo 1 Write path");
 	press(s, "      ");
@@ -35,11 +34,10 @@ static void steps_and_leaves(void **state)
 	stop(s);
 }
 
-static void types_commands(void **state)
+static void types_commands(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	assert_shows(s, "start or resume the course");
 	assert_false(s->cursor_visible);
@@ -76,13 +74,12 @@ static void types_commands(void **state)
 	stop(s);
 }
 
-static void the_line_survives_sizes(void **state)
+static void the_line_survives_sizes(void **)
 {
 	static const int sizes[][2] = {{200, 60}, {20, 5},   {1, 1},  {40, 10},
 				       {3, 2},	  {120, 40}, {80, 24}};
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "   :put /x a long value that is typed while the window changes");
 	buf_clear(&s->raw);
@@ -98,11 +95,10 @@ static void the_line_survives_sizes(void **state)
 }
 
 /* In a page and a long reply n and N go round what was found; the store shows only matches. */
-static void finds_in_what_has_the_focus(void **state)
+static void finds_in_what_has_the_focus(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":show limits\r/lease\r");
 	assert_shows(s, "ESC closes\n minimum lease TTL");
@@ -140,14 +136,13 @@ static void finds_in_what_has_the_focus(void **state)
 }
 
 /* A terminal may leave anything on the screen when its size changes: here every cell says E. */
-static void a_new_size_erases(void **state)
+static void a_new_size_erases(void **)
 {
 	static const char *const demo8[] = {"demo", "8", NULL};
 	static const int sizes[][2] = {{60, 20}, {40, 10}, {120, 40}, {80, 24}};
 	struct seen *s = start(80, 24, demo8);
 	struct buf before = {0};
 
-	(void)state;
 	sync_screen(s);
 	press(s, "       ");
 	buf_puts(&before, screen_text(s));
@@ -164,11 +159,10 @@ static void a_new_size_erases(void **state)
 }
 
 /* The next command follows the first one; letters are text, and one key too many does nothing. */
-static void the_line_stays_open(void **state)
+static void the_line_stays_open(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put a 1\rdel a\r");
 	assert_shows(s, " > del a\n   1\n");
@@ -184,11 +178,10 @@ static void the_line_stays_open(void **state)
 }
 
 /* Keys that mean nothing begin a command or say how. */
-static void letters_begin_a_command(void **state)
+static void letters_begin_a_command(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "put a 1\r");
 	assert_shows(s, " > put a 1\n   OK\n");
@@ -204,11 +197,10 @@ static void letters_begin_a_command(void **state)
 }
 
 /* a, l, r, t, x and n are keys, and begin commands too. */
-static void words_of_keys_are_commands(void **state)
+static void words_of_keys_are_commands(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":stepping off\rkill S3\r\033");
 	press(s, "restart S3\r"); /* r alone leaves the branch in which S3 is down */
@@ -226,11 +218,10 @@ static void words_of_keys_are_commands(void **state)
 	stop(s);
 }
 
-static void a_slip_leaves_the_line_open(void **state)
+static void a_slip_leaves_the_line_open(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "   :kill S9\r");
 	assert_shows(s, "! Error: unknown member");
@@ -241,11 +232,10 @@ static void a_slip_leaves_the_line_open(void **state)
 }
 
 /* q closes one thing after the other; what was typed is kept before the program ends. */
-static void q_closes_what_lies_on_top(void **state)
+static void q_closes_what_lies_on_top(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put a 1\r\033?q");
 	assert_shows(s, "MEMBERS");
@@ -264,11 +254,10 @@ static void q_closes_what_lies_on_top(void **state)
 }
 
 /* SPACE after a command is the next step, on the empty line too; a block keeps the keys. */
-static void the_stage_comes_back(void **state)
+static void the_stage_comes_back(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":theme light\r");
 	assert_shows(s, "! Theme light.");
@@ -286,11 +275,10 @@ static void the_stage_comes_back(void **state)
 	stop(s);
 }
 
-static void an_unfinished_command_is_shown(void **state)
+static void an_unfinished_command_is_shown(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":txn\r");
 	press(s, "version(\"a\") = \"0\"\r");
@@ -312,11 +300,10 @@ static void an_unfinished_command_is_shown(void **state)
 }
 
 /* What was chosen is chosen at the next start, too. */
-static void theme_and_layout_are_kept(void **state)
+static void theme_and_layout_are_kept(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":theme light\r");
 	assert_shows(s, "! Theme light.");
@@ -340,11 +327,10 @@ static void theme_and_layout_are_kept(void **state)
 }
 
 /* Commands of the screen may be shortened and quoted like all others. */
-static void screen_commands_are_commands(void **state)
+static void screen_commands_are_commands(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":foc watch\r");
 	assert_shows(s, "selected: watcher w1");
@@ -357,11 +343,10 @@ static void screen_commands_are_commands(void **state)
 	stop(s);
 }
 
-static void playing_has_speeds(void **state)
+static void playing_has_speeds(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":play 5\r");
 	assert_shows(s, "play [0.25 | 0.5");
@@ -372,11 +357,10 @@ static void playing_has_speeds(void **state)
 	stop(s);
 }
 
-static void overlays_open_and_close(void **state)
+static void overlays_open_and_close(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "?");
 	assert_shows(s, "Help   1 of 5");
@@ -426,11 +410,10 @@ static void overlays_open_and_close(void **state)
 	stop(s);
 }
 
-static void a_rejected_line_has_no_story_of_another_command(void **state)
+static void a_rejected_line_has_no_story_of_another_command(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":lease grant 500\r");
 	press(s, "put a 1 --lease=1\r");
@@ -445,12 +428,11 @@ static void a_rejected_line_has_no_story_of_another_command(void **state)
 	stop(s);
 }
 
-static void a_rejected_line_keeps_the_narration(void **state)
+static void a_rejected_line_keeps_the_narration(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 	char narration[64];
 
-	(void)state;
 	sync_screen(s);
 	press(s, " ");
 	assert_shows(s, "STORY");
@@ -463,11 +445,10 @@ static void a_rejected_line_keeps_the_narration(void **state)
 }
 
 /* Arrow keys are never taken for ESC and letters, however they come in. */
-static void arrows_in_pieces(void **state)
+static void arrows_in_pieces(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "    ?");
 	type(s, "\033");
@@ -481,11 +462,10 @@ static void arrows_in_pieces(void **state)
 }
 
 /* One's own command leaves the lesson, whose text would speak of another state; r goes back. */
-static void a_touched_lesson_stays_true(void **state)
+static void a_touched_lesson_stays_true(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "    :kill S1\r");
 	assert_shows(s, "free play  (b)");
@@ -501,11 +481,10 @@ static void a_touched_lesson_stays_true(void **state)
 	stop(s);
 }
 
-static void branch_after_stepping_back(void **state)
+static void branch_after_stepping_back(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "      hhh:put /other 1\r\033");
 	assert_shows(s, "(b)");
@@ -526,11 +505,10 @@ static bool title_shows_stepping(struct seen *s)
 	return word && word < strchr(text, '\n');
 }
 
-static void implied_stepping_ends_with_its_command(void **state)
+static void implied_stepping_ends_with_its_command(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put a 1\r\033");
 	press(s, "\033[A");
@@ -550,11 +528,10 @@ static void implied_stepping_ends_with_its_command(void **state)
 }
 
 /* x explains a rule that was broken, though no command has failed. */
-static void a_broken_rule_is_explained(void **state)
+static void a_broken_rule_is_explained(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":bug commit-half\r:put /a 1\r\033x");
 	assert_shows(s, "Committed Is Durable is broken: S1 commits entry 2");
@@ -564,11 +541,10 @@ static void a_broken_rule_is_explained(void **state)
 }
 
 /* m shows another store, and the answer stays. */
-static void another_store_hides_no_answer(void **state)
+static void another_store_hides_no_answer(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put /a 1\r\033m");
 	assert_shows(s, "STORE of S2");
@@ -581,11 +557,10 @@ static void another_store_hides_no_answer(void **state)
 }
 
 /* 1 may be the beginning of 12: the menu waits for what follows. */
-static void demos_by_number(void **state)
+static void demos_by_number(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "d\t");
 	assert_shows(s, "19  Lost response               retrying a write that succeeded");
@@ -612,12 +587,11 @@ static void demos_by_number(void **state)
 }
 
 /* One's own commands are not thrown away by SPACE or a demo. */
-static void own_work_is_kept(void **state)
+static void own_work_is_kept(void **)
 {
 	static const char *const restore[] = {"--restore", NULL};
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	assert_shows(s, "start or resume the course");
 	press(s, ":put /keep 1\r:put /keep 2\r");
@@ -639,11 +613,10 @@ static void own_work_is_kept(void **state)
 	stop(s);
 }
 
-static void restored_text_replaces_the_start_page(void **state)
+static void restored_text_replaces_the_start_page(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":# Mine.\r");
 	kill(s->pid, SIGTERM);
@@ -670,9 +643,8 @@ static int after_signal(int sig)
 	return status;
 }
 
-static void signals_leave_the_terminal_as_it_was(void **state)
+static void signals_leave_the_terminal_as_it_was(void **)
 {
-	(void)state;
 	assert_int_equal(after_signal(SIGTERM), 128 + SIGTERM);
 	assert_int_equal(after_signal(SIGHUP), 128 + SIGHUP);
 	assert_int_equal(after_signal(SIGABRT), 256 + SIGABRT);
@@ -702,24 +674,22 @@ static void suspend_and_resume(struct seen *s)
 	assert_int_equal(ended(s), 0);
 }
 
-static void suspends_and_comes_back(void **state)
+static void suspends_and_comes_back(void **)
 {
 	struct seen *s = start_as("xterm-256color", 80, 24, demo1, as_job);
 
-	(void)state;
 	suspend_and_resume(s);
 	assert_restored(s);
 	stop(s);
 }
 
 /* Its terminfo entry has kspd=^Z, so ncurses reports Ctrl-Z as KEY_SUSPEND. */
-static void suspends_on_the_linux_console(void **state)
+static void suspends_on_the_linux_console(void **)
 {
 	/* ncurses loads libgpm here, and unloads it with memory still allocated. */
 	setenv("LSAN_OPTIONS", "detect_leaks=0", 1);
 	struct seen *s = start_as("linux", 80, 24, demo1, as_job);
 
-	(void)state;
 	unsetenv("LSAN_OPTIONS");
 	suspend_and_resume(s);
 	assert_modes_restored(s);
@@ -746,14 +716,13 @@ static bool has_color(const struct buf *raw)
 	return false;
 }
 
-static void without_color(void **state)
+static void without_color(void **)
 {
 	static const char *const none[] = {"NO_COLOR", "1", NULL}, *const demo8[] = {"demo", "8",
 										     NULL};
 	static const char *const never[] = {"--color=never", "demo", "8", NULL};
 	struct seen *s = start_as("xterm-256color", 80, 24, demo8, none);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "         ");
 	assert_shows(s, "(3 put term 1");
@@ -777,14 +746,13 @@ static void without_color(void **state)
 	stop(s);
 }
 
-static void other_locales_and_terminals(void **state)
+static void other_locales_and_terminals(void **)
 {
 	static const char *const c[] = {"LC_ALL", "C", NULL};
 	static const char *const terms[] = {"xterm", "tmux-256color", "screen-256color", "linux",
 					    "vt100"};
 	struct seen *s = start_as("xterm-256color", 80, 24, demo1, c);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "      ");
 	assert_shows(s, ">COMMIT<");
@@ -803,11 +771,10 @@ static void other_locales_and_terminals(void **state)
 
 /* A terminal that this machine does not know is taken for an xterm; nothing is left behind, which
  * the sanitizers see. */
-static void unknown_terminal(void **state)
+static void unknown_terminal(void **)
 {
 	struct seen *s = start_as("terminal-of-tomorrow", 80, 24, demo1, NULL);
 
-	(void)state;
 	sync_screen(s);
 	assert_shows(s, "Demo 1 Write path");
 	type(s, "q");
@@ -817,11 +784,10 @@ static void unknown_terminal(void **state)
 }
 
 /* A key's frame is few bytes, and while nothing happens nothing is sent and no time is used. */
-static void is_frugal(void **state)
+static void is_frugal(void **)
 {
 	struct seen *s = start(120, 40, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":");
 	buf_clear(&s->raw);
@@ -835,11 +801,10 @@ static void is_frugal(void **state)
 	stop(s);
 }
 
-static void paste_is_text(void **state)
+static void paste_is_text(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "\033[200~put /p 1\rq\033[201~");
 	assert_shows(s, "> put /p 1");
@@ -849,11 +814,10 @@ static void paste_is_text(void **state)
 	stop(s);
 }
 
-static void each_pasted_line_is_a_line(void **state)
+static void each_pasted_line_is_a_line(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "\033[200~put /p 1\r\ntxn\r\rput /p 2\r\r\rend\rget /p\033[201~");
 	assert_shows(s, "SUCCESS");
@@ -864,12 +828,11 @@ static void each_pasted_line_is_a_line(void **state)
 	stop(s);
 }
 
-static void what_does_not_fit_is_refused(void **state)
+static void what_does_not_fit_is_refused(void **)
 {
 	struct seen *s = start(120, 24, NULL);
 	struct buf keys = {0};
 
-	(void)state;
 	sync_screen(s);
 	buf_puts(&keys, "\033[200~put /p 1\rput /q ");
 	for (int i = 0; i < 1000; i++)
@@ -903,11 +866,10 @@ static struct seen *at_work(const char *keys)
 	return s;
 }
 
-static void ctrl_c_stops_a_command(void **state)
+static void ctrl_c_stops_a_command(void **)
 {
 	struct seen *s = at_work("\033[200~put /p 1\rwait 1000000000\rput /p 2\r\033[201~");
 
-	(void)state;
 	type(s, "\003");
 	wait_for(s, "Stopped");
 	press(s, ":get /p\r\033");
@@ -918,11 +880,10 @@ static void ctrl_c_stops_a_command(void **state)
 	stop(s);
 }
 
-static void signals_end_a_command(void **state)
+static void signals_end_a_command(void **)
 {
 	static const int ends[] = {SIGTERM, SIGHUP, SIGQUIT};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
 		struct seen *s = at_work(":wait 1000000000\r");
 		kill(s->pid, ends[i]);
@@ -933,11 +894,10 @@ static void signals_end_a_command(void **state)
 }
 
 /* The terminal goes away: the program ends by itself. */
-static void hang_up(void **state)
+static void hang_up(void **)
 {
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	close(s->fd);
 	close(s->keep);
@@ -946,11 +906,10 @@ static void hang_up(void **state)
 	stop(s);
 }
 
-static void key_actions_can_be_typed(void **state)
+static void key_actions_can_be_typed(void **)
 {
 	struct seen *s = start(80, 24, (const char *[]){"demo", "1", NULL});
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":goto end\rnext\r");
 	assert_shows(s, "This is the end.");

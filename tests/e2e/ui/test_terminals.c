@@ -11,11 +11,10 @@
 static const char *const demo1[] = {"demo", "1", NULL};
 static const char *const repl[] = {"repl", NULL};
 
-static void pasting_is_asked_for_everywhere(void **state)
+static void pasting_is_asked_for_everywhere(void **)
 {
 	static const char *const terms[] = {"screen-256color", "rxvt", "tmux-256color"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof terms / sizeof *terms; i++) {
 		struct seen *s = start_as(terms[i], 80, 24, demo1, NULL);
 		sync_screen(s);
@@ -32,12 +31,11 @@ static void pasting_is_asked_for_everywhere(void **state)
 }
 
 /* Bytes that are no UTF-8 are letters all the same, and cost nothing of what follows. */
-static void a_paste_with_latin_1(void **state)
+static void a_paste_with_latin_1(void **)
 {
 	struct seen *s = start(100, 30, NULL);
 	struct buf text = {0};
 
-	(void)state;
 	sync_screen(s);
 	buf_puts(&text, "\033[200~# caf\351\r");
 	for (int i = 1; i <= 12; i++)
@@ -54,11 +52,10 @@ static void a_paste_with_latin_1(void **state)
 }
 
 /* Keys that a terminal's entry adds are numbered by ncurses; none of them begins a paste. */
-static void keys_of_the_terminal_are_no_paste(void **state)
+static void keys_of_the_terminal_are_no_paste(void **)
 {
 	struct seen *s = start_as("rxvt", 80, 24, demo1, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, "\033Ob  "); /* Ctrl-Down */
 	assert_shows(s, "step 2 of 10");
@@ -66,11 +63,10 @@ static void keys_of_the_terminal_are_no_paste(void **state)
 }
 
 /* On a slow line the bytes of a character come one by one. */
-static void characters_in_pieces(void **state)
+static void characters_in_pieces(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put b");
 	type(s, "\xc3");
@@ -84,7 +80,7 @@ static void characters_in_pieces(void **state)
 }
 
 /* Where the locale says nothing, is one that the machine lacks, or another than the terminal's. */
-static void letters_survive_any_locale(void **state)
+static void letters_survive_any_locale(void **)
 {
 	static const struct {
 		const char *env[3], *typed;
@@ -92,7 +88,6 @@ static void letters_survive_any_locale(void **state)
 		     {{"LC_ALL", "de_XX.UTF-8", NULL}, "put /schl\xc3\xbcssel w\xc3\xa4rme"},
 		     {{"LC_ALL", "de_XX.ISO-8859-1", NULL}, "put /schl\xfcssel w\xe4rme"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct seen *s = start_as("xterm-256color", 80, 24, repl, cases[i].env);
 		wait_for(s, "S1> ");
@@ -115,13 +110,12 @@ static void letters_survive_any_locale(void **state)
 }
 
 /* The terminal answers a question of the program before. */
-static void late_answers_are_not_typed(void **state)
+static void late_answers_are_not_typed(void **)
 {
 	static const char answer[] = "\033]11;rgb:ffff/ffff/ffff\007",
 			  other[] = "\033P1+r436f=38\033\\";
 	struct seen *s = start(80, 24, demo1);
 
-	(void)state;
 	sync_screen(s);
 	press(s, answer);
 	press(s, other);
@@ -140,12 +134,11 @@ static void late_answers_are_not_typed(void **state)
 	stop(s);
 }
 
-static void the_window_has_the_say(void **state)
+static void the_window_has_the_say(void **)
 {
 	static const char *const env[] = {"LINES", "10", "COLUMNS", "40", NULL};
 	struct seen *s = start_as("xterm-256color", 80, 24, demo1, env);
 
-	(void)state;
 	sync_screen(s);
 	assert_shows(s, "q quit\n"); /* its last row */
 	assert_shows(s, "STORE of S1");
@@ -153,11 +146,10 @@ static void the_window_has_the_say(void **state)
 }
 
 /* Korean as macOS writes the names of files: vowels and final consonants apart. */
-static void korean_in_parts(void **state)
+static void korean_in_parts(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":put /k \xe1\x84\x92\xe1\x85\xa1\xe1\x86\xab!\r");
 	assert_shows(s, "> put /k \xe1\x84\x92\xe1\x85\xa1\xe1\x86\xab!");
@@ -202,26 +194,24 @@ static bool add_direct_entry(const char *folder)
 	return pclose(f) == 0;
 }
 
-static void as_many_colours_as_asked_for(void **state)
+static void as_many_colours_as_asked_for(void **)
 {
 	static const char *const c256[] = {"--color=256", "demo", "1", NULL},
 				 *const c16[] = {"--color=16", "demo", "1", NULL},
 				 *const ctrue[] = {"--color=true", "demo", "1", NULL};
 
-	(void)state;
 	assert_false(writes("xterm", demo1, NULL, "48;5;24m"));
 	assert_true(writes("xterm", c256, NULL, "48;5;24m")); /* term 1 */
 	assert_true(writes("xterm", ctrue, NULL, "48;5;24m"));
 	assert_false(writes("xterm-256color", c16, NULL, "48;5;24m"));
 }
 
-static void only_a_theme_with_rgb_colours_gets_direct_colour(void **state)
+static void only_a_theme_with_rgb_colours_gets_direct_colour(void **)
 {
 	char folder[256], theme[256];
 	const char *const own[] = {"--theme", theme, "demo", "1", NULL};
 	const char *env[] = {"TERMINFO", folder, "COLORTERM", "truecolor", NULL};
 
-	(void)state;
 	if (!add_direct_entry(state_dir)) {
 		print_message("tic is not installed\n");
 		skip();
@@ -238,11 +228,10 @@ static void only_a_theme_with_rgb_colours_gets_direct_colour(void **state)
 	assert_true(writes("xterm-direct", demo1, env, "48:2::0:95:135m"));
 }
 
-static void the_numeric_keypad_types(void **state)
+static void the_numeric_keypad_types(void **)
 {
 	static const char *const terms[] = {"xterm-256color", "screen-256color"};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof terms / sizeof *terms; i++) {
 		struct seen *s = start_as(terms[i], 80, 24, NULL, NULL);
 
@@ -257,11 +246,10 @@ static void the_numeric_keypad_types(void **state)
 /* ---- signals ---- */
 
 /* Ctrl-Z, then `kill %1`: the program ends without touching the terminal, which is the shell's. */
-static void a_stopped_program_can_be_ended(void **state)
+static void a_stopped_program_can_be_ended(void **)
 {
 	static const char *const *const programs[] = {demo1, repl};
 
-	(void)state;
 	for (size_t i = 0; i < 2; i++) {
 		struct seen *s = start_as("xterm-256color", 80, 24, programs[i], as_killed_job);
 		wait_for(s, "\033[?2004h");
@@ -274,11 +262,10 @@ static void a_stopped_program_can_be_ended(void **state)
 }
 
 /* nohup(1) hands SIGHUP over ignored. */
-static void what_was_ignored_stays_ignored(void **state)
+static void what_was_ignored_stays_ignored(void **)
 {
 	static const char *const *const programs[] = {demo1, repl};
 
-	(void)state;
 	for (size_t i = 0; i < 2; i++) {
 		signal(SIGHUP, SIG_IGN);
 		struct seen *s = start(80, 24, programs[i]);
@@ -297,11 +284,10 @@ static void what_was_ignored_stays_ignored(void **state)
 }
 
 /* Ctrl-S, or a window that hangs: no byte can be written any more. */
-static void a_frozen_terminal_keeps_nobody_alive(void **state)
+static void a_frozen_terminal_keeps_nobody_alive(void **)
 {
 	static const char *const *const programs[] = {demo1, repl};
 
-	(void)state;
 	for (size_t i = 0; i < 2; i++) {
 		struct seen *s = start(80, 24, programs[i]);
 		struct termios now;

@@ -31,11 +31,10 @@ static void close_to(double a, double b, double by)
 
 /* Pairs of Sharma, Wu and Dalal's test data would need Lab input; these are the figures for which
  * the palette was chosen. */
-static void figures_of_the_palette(void **state)
+static void figures_of_the_palette(void **)
 {
 	struct theme t;
 
-	(void)state;
 	assert_true(theme_builtin(&t, "dark"));
 	close_to(color_contrast(color_linear(0x87d7ff), color_linear(0)), 13.2, 0.05);
 	close_to(color_contrast(color_linear(0xffffff), color_linear(0x00875f)), 4.5, 0.05);
@@ -55,9 +54,8 @@ static void figures_of_the_palette(void **state)
 	close_to(least, 49.8, 0.2);
 }
 
-static void built_in_themes_pass(void **state)
+static void built_in_themes_pass(void **)
 {
-	(void)state;
 	for (int i = 0; theme_names[i]; i++) {
 		struct theme t;
 		struct buf out = {0};
@@ -70,9 +68,8 @@ static void built_in_themes_pass(void **state)
 }
 
 /* The files that a user copies from say what the program does. */
-static void files_are_the_built_in_themes(void **state)
+static void files_are_the_built_in_themes(void **)
 {
-	(void)state;
 	for (int i = 0; theme_names[i]; i++) {
 		struct theme t, f;
 		struct buf text = {0}, err = {0};
@@ -104,9 +101,8 @@ static void refused(const char *text, const char *message)
 	buf_free(&err);
 }
 
-static void mistakes_are_told(void **state)
+static void mistakes_are_told(void **)
 {
-	(void)state;
 	refused("{\n\"leader\": {\"fg\": 1},\n\"down\": {\n\"bg\": 300}}",
 		"mine.json:4: \"bg\": 300 is not a colour: expected default, 0 to 255, "
 		"\"#rrggbb\", black or "
@@ -128,12 +124,11 @@ static void mistakes_are_told(void **state)
 	refused("{} x", "invalid JSON");
 }
 
-static void what_is_not_named_stays(void **state)
+static void what_is_not_named_stays(void **)
 {
 	struct theme t, dark;
 	struct buf err = {0};
 
-	(void)state;
 	theme_builtin(&t, "dark");
 	theme_builtin(&dark, "dark");
 	assert_true(theme_parse(
@@ -150,14 +145,13 @@ static void what_is_not_named_stays(void **state)
 
 /* Without colour leader, follower, candidate, down, committed and uncommitted still look different,
  * and terms that follow each other do at every depth of colour. */
-static void depths_keep_things_apart(void **state)
+static void depths_keep_things_apart(void **)
 {
 	static const enum depth depths[] = {DEPTH_8, DEPTH_16, DEPTH_256};
 	static const enum style roles[] = {STYLE_LEADER, STYLE_FOLLOWER, STYLE_CANDIDATE,
 					   STYLE_PRE_CANDIDATE, STYLE_DOWN};
 	struct theme t;
 
-	(void)state;
 	theme_builtin(&t, "dark");
 	for (int i = 0; i < 5; i++)
 		for (int j = i + 1; j < 5; j++) {
@@ -187,7 +181,7 @@ static int32_t hue_of_fill(const struct theme *t, enum style style, enum depth d
 	return fill < 16 ? fill % 8 : fill;
 }
 
-static void no_term_looks_like_the_highlight_or_an_error(void **state)
+static void no_term_looks_like_the_highlight_or_an_error(void **)
 {
 	static const struct {
 		const char *theme;
@@ -199,7 +193,6 @@ static void no_term_looks_like_the_highlight_or_an_error(void **state)
 		     {"contrast", DEPTH_256}};
 	struct theme t;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		assert_true(theme_builtin(&t, cases[i].theme));
 		for (enum style term = STYLE_TERM1; term <= STYLE_TERM8; term++) {
@@ -211,12 +204,11 @@ static void no_term_looks_like_the_highlight_or_an_error(void **state)
 	}
 }
 
-static void loading(void **state)
+static void loading(void **)
 {
 	struct theme t;
 	struct buf err = {0};
 
-	(void)state;
 	assert_false(theme_load(&t, "nonesuch", &err));
 	assert_non_null(
 	    strstr(buf_str(&err),

@@ -33,7 +33,7 @@ static void expect_picture(const struct expectation *e, int columns, int rows)
 	rig_close(&r);
 }
 
-static void a_failed_request_shows_where_it_was_lost(void **state)
+static void a_failed_request_shows_where_it_was_lost(void **)
 {
 	static const struct expectation cases[] = {
 	    {"put a 1; kill S1; put a 2",
@@ -46,7 +46,6 @@ static void a_failed_request_shows_where_it_was_lost(void **state)
 	     {"─ put ─", "─ MsgApp 2 ─", "│ steps down", "│ client timeout"}},
 	    {"kill S1; get a", {"─ get ─", "ReadIndex?", "LEADER, term 2", "─ reply ─"}}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		expect_picture(&cases[i], 80, 24);
 		expect_picture(&cases[i], 100, 30);
@@ -54,7 +53,7 @@ static void a_failed_request_shows_where_it_was_lost(void **state)
 	}
 }
 
-static void two_rows_summarize_the_command(void **state)
+static void two_rows_summarize_the_command(void **)
 {
 	static const struct expectation cases[] = {
 	    {CROWDED "kill S1; wait leader",
@@ -66,12 +65,11 @@ static void two_rows_summarize_the_command(void **state)
 	    {"as A lock j &; as B lock j &; as C lock j &",
 	     {"─ MsgApp 7 ─", "A holds j", "C watches B"}}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		expect_picture(&cases[i], 80, 24);
 }
 
-static void a_probe_is_not_labelled_as_a_commit(void **state)
+static void a_probe_is_not_labelled_as_a_commit(void **)
 {
 	static const struct expectation cases[] = {
 	    {"partition S3; put a 1; heal; wait 1", {"─ probe 2 ─", "─ reject ─", "─ MsgApp 2 ─"}},
@@ -79,17 +77,15 @@ static void a_probe_is_not_labelled_as_a_commit(void **state)
 	     {"─ probe 3 ─", "─ MsgApp 2..3 ─", "append 2..3"}},
 	    {"put a 1", {"─ commit 2 ─"}}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		expect_picture(&cases[i], 200, 55);
 }
 
-static void spare_rows_go_to_a_gap_and_to_an_election(void **state)
+static void spare_rows_go_to_a_gap_and_to_an_election(void **)
 {
 	static const int sizes[][2] = {{120, 41}, {80, 41}, {120, 42}, {140, 33}, {160, 30}};
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "put /a 1; watch /a; put /a 2; kill S1; wait 1");
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
@@ -131,7 +127,7 @@ static void assert_nothing_shrinks(struct rig *r, int columns, int keys)
 	assert_true(drawn >= 8);
 }
 
-static void a_taller_screen_shrinks_neither_the_store_nor_the_timeline(void **state)
+static void a_taller_screen_shrinks_neither_the_store_nor_the_timeline(void **)
 {
 	static const struct {
 		const char *commands;
@@ -143,7 +139,6 @@ static void a_taller_screen_shrinks_neither_the_store_nor_the_timeline(void **st
 	    {EIGHT_KEYS "put i 1; put j 1; put k 1; put l 1; put m 1; put n 1; put o 1; put p 1",
 	     16}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
 		struct rig r;
 
@@ -155,11 +150,10 @@ static void a_taller_screen_shrinks_neither_the_store_nor_the_timeline(void **st
 	}
 }
 
-static void keys_come_before_blank_rows_of_watch(void **state)
+static void keys_come_before_blank_rows_of_watch(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "lease grant 2; lease grant 2");
 	rig_draw(&r, 120, 35);
@@ -172,9 +166,8 @@ static void keys_come_before_blank_rows_of_watch(void **state)
 	rig_close(&r);
 }
 
-static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **state)
+static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **)
 {
-	(void)state;
 	for (int rows = 33; rows <= 44; rows++) {
 		struct rig r;
 
@@ -194,11 +187,10 @@ static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **state)
 	}
 }
 
-static void the_timeline_returns_after_a_large_change(void **state)
+static void the_timeline_returns_after_a_large_change(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, CROWDED "put d 1; del a --from-key");
 	assert_contains(rig_draw(&r, 80, 24), "timeline (t)");
@@ -207,11 +199,10 @@ static void the_timeline_returns_after_a_large_change(void **state)
 	rig_close(&r);
 }
 
-static void selecting_a_member_keeps_the_timeline(void **state)
+static void selecting_a_member_keeps_the_timeline(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, CROWDED "kill S1; wait leader");
 	selection_keep(&r.v.selected, (struct selection){.kind = SELECT_MEMBER, .id = 2});
@@ -237,7 +228,7 @@ static void assert_newest_moment_is_drawn(struct rig *r)
 	sequence_free(&q);
 }
 
-static void background_requests_do_not_hide_a_failure(void **state)
+static void background_requests_do_not_hide_a_failure(void **)
 {
 	static const struct expectation cases[] = {
 	    {"lease grant 6; lease keep-alive 1 &; kill S1; put a 2",
@@ -248,15 +239,13 @@ static void background_requests_do_not_hide_a_failure(void **state)
 	    {"lock m --ttl=3 &; partition S3; get a --endpoints=S3",
 	     {"─ get ─", "ReadIndex?▒×", "5 s │ client timeout"}}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		expect_picture(&cases[i], 80, 24);
 }
 
 /* The trace is cut at every 32nd step, which may fall among the presses. */
-static void a_stepped_failure_ends_with_its_whole_timeline(void **state)
+static void a_stepped_failure_ends_with_its_whole_timeline(void **)
 {
-	(void)state;
 	for (int earlier = 0; earlier < 40; earlier += 5) {
 		struct rig r;
 
@@ -277,11 +266,10 @@ static void a_stepped_failure_ends_with_its_whole_timeline(void **state)
 	}
 }
 
-static void many_single_steps_keep_the_timeline(void **state)
+static void many_single_steps_keep_the_timeline(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "kill S1; stepping on; put a 2");
 	for (int i = 0; i < 130; i++)
@@ -292,7 +280,7 @@ static void many_single_steps_keep_the_timeline(void **state)
 	rig_close(&r);
 }
 
-static void a_stepped_command_shows_its_own_result(void **state)
+static void a_stepped_command_shows_its_own_result(void **)
 {
 	static const struct expectation cases[] = {
 	    {"lease grant 6; lease keep-alive 1 &; kill S1; stepping on; put a 2; step command",
@@ -306,12 +294,11 @@ static void a_stepped_command_shows_its_own_result(void **state)
 	    {"kill S3; stepping on; endpoint health --cluster; step command",
 	     {"│ client timeout"}}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		expect_picture(&cases[i], 80, 24);
 }
 
-static void a_quiet_wait_shows_its_keep_alives(void **state)
+static void a_quiet_wait_shows_its_keep_alives(void **)
 {
 	static const struct expectation cases[] = {
 	    {"lease grant 9; lease keep-alive 1 &; wait 15", {"lease 1 renewed"}},
@@ -322,17 +309,15 @@ static void a_quiet_wait_shows_its_keep_alives(void **state)
 	     {" clients "}},
 	    {"lease grant 9; lease keep-alive 1 &; kill S1; wait 15", {"LEADER, term 2"}}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		expect_picture(&cases[i], 80, 24);
 }
 
-static void stepping_shows_the_newest_event(void **state)
+static void stepping_shows_the_newest_event(void **)
 {
 	struct rig r;
 	int events = 0;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, CROWDED);
 	struct player_position start = player_at(r.p);
@@ -352,7 +337,7 @@ static void stepping_shows_the_newest_event(void **state)
 	rig_close(&r);
 }
 
-static void the_gap_takes_no_row_from_a_put(void **state)
+static void the_gap_takes_no_row_from_a_put(void **)
 {
 	static const char *const sessions[] = {
 	    "new --members=5; put a 1", "new --members=4; watch b; watch c; watch d; put a 1",
@@ -361,7 +346,6 @@ static void the_gap_takes_no_row_from_a_put(void **state)
 	    "new --members=5; watch a; watch b; watch c; watch d; watch e; watch f; put a 1",
 	    {"─ OK ─", "apply 2"}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++)
 		for (int rows = 32; rows <= 36; rows++)
 			expect_picture(
@@ -370,11 +354,10 @@ static void the_gap_takes_no_row_from_a_put(void **state)
 	expect_picture(&crowded, 120, 33);
 }
 
-static void keys_that_give_way_are_named_with_the_way_to_see_them(void **state)
+static void keys_that_give_way_are_named_with_the_way_to_see_them(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, EIGHT_KEYS "put i 1; put j 1");
 	assert_contains(rig_draw(&r, 120, 35), "… a, b, c (4 z)");
@@ -432,9 +415,8 @@ static struct heartbeats heartbeats_to_s3(const char *commands)
 	return count;
 }
 
-static void a_heartbeat_is_in_flight_only_while_the_network_has_it(void **state)
+static void a_heartbeat_is_in_flight_only_while_the_network_has_it(void **)
 {
-	(void)state;
 	assert_int_equal(heartbeats_to_s3(SLOW_PUT "wait 120ms").in_flight, 1);
 	assert_int_equal(
 	    heartbeats_to_s3(SLOW_PUT "wait 120ms; pause-member S3; wait 200ms").in_flight, 1);
@@ -448,11 +430,10 @@ static void a_heartbeat_is_in_flight_only_while_the_network_has_it(void **state)
 	    2);
 }
 
-static void a_heartbeat_of_unknown_fate_is_not_drawn(void **state)
+static void a_heartbeat_of_unknown_fate_is_not_drawn(void **)
 {
 	struct heartbeats cut_off = heartbeats_to_s3(SLOW_PUT "wait 120ms; partition S3; wait 1");
 
-	(void)state;
 	assert_int_equal(cut_off.in_flight, 0);
 	assert_int_equal(cut_off.delivered, 0);
 	cut_off = heartbeats_to_s3(
@@ -461,7 +442,7 @@ static void a_heartbeat_of_unknown_fate_is_not_drawn(void **state)
 	assert_int_not_equal(heartbeats_to_s3(SLOW_PUT "get a; wait 3").delivered, 0);
 }
 
-static void a_dropped_heartbeat_does_not_arrive_after_the_repair(void **state)
+static void a_dropped_heartbeat_does_not_arrive_after_the_repair(void **)
 {
 	static const char *const sessions[] = {
 	    SLOW_PUT "wait 120ms; partition S3; wait 500ms; heal; wait 1",
@@ -470,7 +451,6 @@ static void a_dropped_heartbeat_does_not_arrive_after_the_repair(void **state)
 	    SLOW_PUT "wait 120ms; kill S3; wait 3; restart S3; wait 1",
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++)
 		assert_int_equal(heartbeats_to_s3(sessions[i]).longest_ms, 150);
 	struct heartbeats varying = heartbeats_to_s3(

@@ -3,11 +3,10 @@
 
 #define NOTE "note: exported variables apply until"
 
-static void the_screen_names_the_variable_of_a_rejected_command(void **state)
+static void the_screen_names_the_variable_of_a_rejected_command(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	press(s, ":export ETCDCTL_ENDPOINTS=https://10.0.0.11:2379\rput a 1\r");
 	assert_shows(s, NOTE " `unset ETCDCTL_ENDPOINTS`");
@@ -19,11 +18,10 @@ static void the_screen_names_the_variable_of_a_rejected_command(void **state)
 	stop(s);
 }
 
-static void the_prompt_prints_the_usage_hint_too(void **state)
+static void the_prompt_prints_the_usage_hint_too(void **)
 {
 	struct seen *s = start(100, 24, (const char *const[]){"repl", NULL});
 
-	(void)state;
 	wait_for(s, "S1> ");
 	type(s, "export ETCDCTL_ENDPOINTS=S2\rget a --prefx\r");
 	wait_until_shown(s, "Did you mean --prefix?");

@@ -24,22 +24,20 @@ static struct seen *start_with(int columns, int rows, const char *first, const c
 	return s;
 }
 
-static void a_value_keeps_its_case(void **state)
+static void a_value_keeps_its_case(void **)
 {
 	struct seen *s = start_with(200, 55, NULL, NULL);
 
-	(void)state;
 	press(s, ":whatif put k 'a, stored'; get k\r");
 	assert_shows(s, "WHAT IF");
 	assert_shows(s, "error; \"a, stored\"");
 	stop(s);
 }
 
-static void f4_shows_the_last_command(void **state)
+static void f4_shows_the_last_command(void **)
 {
 	struct seen *s = start_with(80, 24, NULL, NULL);
 
-	(void)state;
 	press(s, F4);
 	assert_shows(s, "! Error: no command has sent a request");
 	press(s, ":put k old\rput k new\r");
@@ -74,11 +72,10 @@ static void a_table_has_an_answer_and_outlasts_a_side_question(void **)
 	stop(s);
 }
 
-static void a_cell_opens_as_a_branch(void **state)
+static void a_cell_opens_as_a_branch(void **)
 {
 	struct seen *s = start_with(100, 30, NULL, NULL);
 
-	(void)state;
 	press(s, ":put k old\rwhatif put k new\r" RIGHT "\r");
 	assert_shows(s, "Branch b replays this run");
 	press(s, "   ");
@@ -95,12 +92,11 @@ static void a_cell_opens_as_a_branch(void **state)
 	stop(s);
 }
 
-static void the_table_returns_after_a_zoomed_run(void **state)
+static void the_table_returns_after_a_zoomed_run(void **)
 {
 	static const char *const keys[] = {"r", F3};
 	struct seen *s = start_with(100, 30, NULL, NULL);
 
-	(void)state;
 	press(s, ":whatif put k new\r");
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		press(s, "\r");
@@ -112,11 +108,10 @@ static void the_table_returns_after_a_zoomed_run(void **state)
 	stop(s);
 }
 
-static void a_cell_of_free_play_is_no_demo(void **state)
+static void a_cell_of_free_play_is_no_demo(void **)
 {
 	struct seen *s = start_with(100, 30, NULL, NULL);
 
-	(void)state;
 	press(s, ":whatif put k new\r\r");
 	assert_shows(s, "Branch b replays this run");
 	press(s, ":new\rput a 1\r");
@@ -125,11 +120,10 @@ static void a_cell_of_free_play_is_no_demo(void **state)
 	stop(s);
 }
 
-static void a_click_opens_a_cell(void **state)
+static void a_click_opens_a_cell(void **)
 {
 	struct seen *s = start_with(80, 24, NULL, NULL);
 
-	(void)state;
 	press(s, ":whatif put k v\r");
 	press(s, "\033[<0;70;8M\033[<0;70;8m");
 	press(s, " ");
@@ -137,21 +131,19 @@ static void a_click_opens_a_cell(void **state)
 	stop(s);
 }
 
-static void a_timeout_offers_it(void **state)
+static void a_timeout_offers_it(void **)
 {
 	struct seen *s = start_with(100, 30, NULL, NULL);
 
-	(void)state;
 	press(s, ":partition S1\rput k v --endpoints=S1\r");
 	assert_shows(s, "`whatif` shows");
 	stop(s);
 }
 
-static void a_second_command_does_not_run(void **state)
+static void a_second_command_does_not_run(void **)
 {
 	struct seen *s = start_with(100, 30, NULL, NULL);
 
-	(void)state;
 	press(s, ":put a kept\rwhatif put b 1; del a\r");
 	assert_shows(s, "then `del a`: the result of each command");
 	press(s, "q:whatif put b 1 && del a\r");
@@ -162,11 +154,10 @@ static void a_second_command_does_not_run(void **state)
 	stop(s);
 }
 
-static void a_large_table_scrolls(void **state)
+static void a_large_table_scrolls(void **)
 {
 	struct seen *s = start_with(60, 16, NULL, NULL);
 
-	(void)state;
 	press(s, ":whatif put k v --endpoints=S2\r" RIGHT RIGHT RIGHT RIGHT RIGHT);
 	press(s, DOWN DOWN DOWN DOWN DOWN DOWN DOWN);
 	assert_shows(s, "row 7 (last: 7), column ");
@@ -175,22 +166,20 @@ static void a_large_table_scrolls(void **state)
 	stop(s);
 }
 
-static void a_row_of_a_long_wait_opens(void **state)
+static void a_row_of_a_long_wait_opens(void **)
 {
 	struct seen *s = start_with(80, 24, NULL, NULL);
 
-	(void)state;
 	press(s, ":lease grant 300\rwhatif wait 301\r" DOWN "\r");
 	press(s, " ");
 	assert_shows(s, "wait 30");
 	stop(s);
 }
 
-static void a_script_shows_it_in_its_step(void **state)
+static void a_script_shows_it_in_its_step(void **)
 {
 	struct buf path = {0};
 
-	(void)state;
 	buf_printf(&path, "%s/whatif.scope", state_dir);
 	FILE *f = fopen(path.p, "w");
 	assert_non_null(f);
@@ -270,14 +259,13 @@ static void check_cells(struct rig *r, const char *name, size_t cells)
 	rig_close(r);
 }
 
-static void a_cell_of_a_users_demo_opens(void **state)
+static void a_cell_of_a_users_demo_opens(void **)
 {
 	static const char demo[] =
 	    "#? One?\nput k a\n#? Two?\nwhatif put k b\n\n#? Three?\nget k\n";
 	struct buf path = {0};
 	struct rig r;
 
-	(void)state;
 	buf_printf(&path, "%s/cells.scope", state_dir);
 	create_file(path.p, demo);
 	rig_open_script(&r, demo);
@@ -285,9 +273,8 @@ static void a_cell_of_a_users_demo_opens(void **state)
 	buf_free(&path);
 }
 
-static void slow_every_cell_of_the_lessons_opens(void **state)
+static void slow_every_cell_of_the_lessons_opens(void **)
 {
-	(void)state;
 	for (int demo = 6; demo <= 8; demo++) {
 		struct rig r;
 
@@ -296,14 +283,13 @@ static void slow_every_cell_of_the_lessons_opens(void **state)
 	}
 }
 
-static void a_demo_says_which_faults_have_no_column(void **state)
+static void a_demo_says_which_faults_have_no_column(void **)
 {
 	static const struct {
 		int demo;
 		const char *ending;
 	} cases[] = {{6, "the client."}, {8, "the result."}};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -316,11 +302,10 @@ static void a_demo_says_which_faults_have_no_column(void **state)
 	}
 }
 
-static void an_unsolved_exercise_forbids_it(void **state)
+static void an_unsolved_exercise_forbids_it(void **)
 {
 	struct seen *s = start_with(80, 24, "demo", "e14");
 
-	(void)state;
 	press(s, ":get /color\r");
 	assert_false(shows(s, "F4 what if"));
 	press(s, F4);

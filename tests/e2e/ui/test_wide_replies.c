@@ -81,18 +81,16 @@ static void expect_readable(struct session session, char separator, int columns,
 	buf_free(&pages);
 }
 
-static void every_cell_of_a_boxed_table_is_shown(void **state)
+static void every_cell_of_a_boxed_table_is_shown(void **)
 {
-	(void)state;
 	expect_readable((struct session){"new --etcd=3.6", STATUS_TABLE}, '|', 80, 24);
 	expect_readable((struct session){"new --etcd=3.6", STATUS_TABLE}, '|', 120, 36);
 }
 
-static void every_reply_of_a_step_is_shown(void **state)
+static void every_reply_of_a_step_is_shown(void **)
 {
 	struct buf path = {0}, pages = {0}, output = {0};
 
-	(void)state;
 	buf_printf(&path, "%s/tables.scope", state_dir);
 	create_file(buf_str(&path),
 		    "set etcd 3.6\n\n#? Which tables?\n" STATUS_TABLE "\nmember list -w table\n");
@@ -110,9 +108,8 @@ static void every_reply_of_a_step_is_shown(void **state)
 	buf_free(&output);
 }
 
-static void every_word_of_a_long_or_wide_reply_is_shown(void **state)
+static void every_word_of_a_long_or_wide_reply_is_shown(void **)
 {
-	(void)state;
 	expect_readable(
 	    (struct session){"new --etcd=3.6; kube on", "get /registry --prefix --keys-only"}, ' ',
 	    80, 24);
@@ -120,11 +117,10 @@ static void every_word_of_a_long_or_wide_reply_is_shown(void **state)
 			' ', 80, 24);
 }
 
-static void a_search_and_a_new_command_set_the_first_row(void **state)
+static void a_search_and_a_new_command_set_the_first_row(void **)
 {
 	struct seen *s = start_zoomed(&(struct session){"new --etcd=3.6", STATUS_TABLE}, 80, 24);
 
-	(void)state;
 	assert_false(shows(s, "DOWNGRADE ENABLED"));
 	press(s, "/DOWNGRADE ENABLED\r");
 	assert_shows(s, "| DOWNGRADE ENABLED |");
@@ -134,11 +130,10 @@ static void a_search_and_a_new_command_set_the_first_row(void **state)
 	stop(s);
 }
 
-static void the_title_names_the_zoom_only_while_a_line_is_cut(void **state)
+static void the_title_names_the_zoom_only_while_a_line_is_cut(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "member list -w table");
 	assert_contains(rig_draw(&r, 80, 24), "… wider (1 z)");
@@ -156,11 +151,10 @@ static void the_title_names_the_zoom_only_while_a_line_is_cut(void **state)
 	rig_close(&r);
 }
 
-static void the_zoom_marks_the_cut_lines_of_an_earlier_table(void **state)
+static void the_zoom_marks_the_cut_lines_of_an_earlier_table(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "new --etcd=3.6; " STATUS_TABLE "; put a 1");
 	r.v.focus = PANE_CLIENT;
@@ -171,11 +165,10 @@ static void the_zoom_marks_the_cut_lines_of_an_earlier_table(void **state)
 	rig_close(&r);
 }
 
-static void a_long_command_alone_does_not_name_the_zoom(void **state)
+static void a_long_command_alone_does_not_name_the_zoom(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r,
 		 "put a-key-that-is-longer-than-the-pane-is-wide and-a-value-that-is-just-as-long");
@@ -184,11 +177,10 @@ static void a_long_command_alone_does_not_name_the_zoom(void **state)
 	rig_close(&r);
 }
 
-static void tabs_are_measured_as_they_are_drawn(void **state)
+static void tabs_are_measured_as_they_are_drawn(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(
 	    &r,
@@ -202,7 +194,7 @@ static void tabs_are_measured_as_they_are_drawn(void **state)
 	rig_close(&r);
 }
 
-static void the_tabs_of_a_reply_itself_are_spaces(void **state)
+static void the_tabs_of_a_reply_itself_are_spaces(void **)
 {
 	static const char *const cases[][2] = {
 	    {"role add r; role grant-permission r read /app/ --prefix; role get r",
@@ -214,7 +206,6 @@ static void the_tabs_of_a_reply_itself_are_spaces(void **state)
 	     "\n     Labels:       app=web\n"},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -235,11 +226,10 @@ static void assert_client_title(struct rig *r, int columns, int rows, const char
 	assert_contains(rig_row(r, r->s.l.title[PANE_CLIENT]), part);
 }
 
-static void the_path_strip_covers_nothing_in_the_title(void **state)
+static void the_path_strip_covers_nothing_in_the_title(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo(&r, 26);
 	assert_true(player_step(r.p));
 	assert_client_title(&r, 80, 24, "WRITE kubectl√ API√ append√");
@@ -252,11 +242,10 @@ static void the_path_strip_covers_nothing_in_the_title(void **state)
 	rig_close(&r);
 }
 
-static void a_narrow_title_keeps_the_member_and_the_zoom_keys(void **state)
+static void a_narrow_title_keeps_the_member_and_the_zoom_keys(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_bare(&r, 3);
 	rig_type(&r, "member list -w table");
 	assert_client_title(&r, 40, 24, "asks S1");
@@ -284,9 +273,8 @@ static void expect_parts(const char *table_text, const char *first, const char *
 	assert_true(bytes_is(boxed_table_part(&table, line, border, 12).text, second));
 }
 
-static void a_table_is_divided_between_characters(void **state)
+static void a_table_is_divided_between_characters(void **)
 {
-	(void)state;
 	expect_parts("+------+----+\n| 日本 | éa |", "| 日本 |", "| éa |");
 	expect_parts("+------+----+\n| 日本語x | éa |", "| 日本語", "語x | éa |");
 }

@@ -73,39 +73,34 @@ static void expect_only_words(const char *const *args, const char *keys)
 	stop(s);
 }
 
-static void every_name_on_the_start_page(void **state)
+static void every_name_on_the_start_page(void **)
 {
 	char settings[256];
 
-	(void)state;
 	expect_only_words((const char *[]){"--motion=off", NULL}, "");
 	snprintf(settings, sizeof settings, "%s/etcdscope/settings.json", state_dir);
 	assert_int_not_equal(access(settings, F_OK), 0);
 }
 
-static void every_name_in_free_play(void **state)
+static void every_name_in_free_play(void **)
 {
-	(void)state;
 	expect_only_words((const char *[]){"--motion=off", NULL}, ":lease grant 5\rput a 1\r\033");
 }
 
-static void every_name_in_a_demo(void **state)
+static void every_name_in_a_demo(void **)
 {
-	(void)state;
 	expect_only_words((const char *[]){"demo", "2", "--motion=off", NULL}, "  ");
 }
 
-static void every_name_in_an_exercise(void **state)
+static void every_name_in_an_exercise(void **)
 {
-	(void)state;
 	expect_only_words((const char *[]){"demo", "e5", "--motion=off", NULL}, ":put a 1\r\033");
 }
 
-static void a_lone_letter_is_still_a_key(void **state)
+static void a_lone_letter_is_still_a_key(void **)
 {
 	struct seen *s = start(80, 24, NULL);
 
-	(void)state;
 	sync_screen(s);
 	buf_clear(&s->raw);
 	type(s, "l"); /* no key follows, so it acts when the wait is over */
@@ -113,7 +108,7 @@ static void a_lone_letter_is_still_a_key(void **state)
 	stop(s);
 }
 
-static void editing_follows_the_shell(void **state)
+static void editing_follows_the_shell(void **)
 {
 	static const struct {
 		const char *keys, *line;
@@ -128,7 +123,6 @@ static void editing_follows_the_shell(void **state)
 	static const char *const screen[] = {NULL}, *const repl[] = {"repl", NULL};
 	char expected[64];
 
-	(void)state;
 	for (int in_repl = 0; in_repl < 2; in_repl++) {
 		struct seen *s = start(80, 24, in_repl ? repl : screen);
 

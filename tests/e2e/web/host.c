@@ -114,16 +114,14 @@ static void take_solution(const char *name, struct bytes text)
 	web_add_solution();
 }
 
-static void take_settings(const char *name, struct bytes text)
+static void take_settings(const char *, struct bytes text)
 {
-	(void)name;
 	host_put_named("", text);
 	web_add_file();
 }
 
-static void take_history(const char *name, struct bytes text)
+static void take_history(const char *, struct bytes text)
 {
-	(void)name;
 	host_put(text);
 	web_add_history();
 }
@@ -187,9 +185,8 @@ static bool has_same_scripts(const char *stored, const char *reopened)
 	return is_same;
 }
 
-static void take_work(const char *name, struct bytes text)
+static void take_work(const char *, struct bytes text)
 {
-	(void)name;
 	host_put(text);
 	if (!web_open_lesson(0))
 		fprintf(stderr, "the stored work does not open: %s\n", web_error());

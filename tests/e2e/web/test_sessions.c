@@ -337,27 +337,23 @@ static void run_sessions(const char *pattern)
 	assert_true(ok);
 }
 
-static void exercises(void **state)
+static void exercises(void **)
 {
-	(void)state;
 	run_sessions("demos/exercises/*.scope");
 }
 
-static void demos(void **state)
+static void demos(void **)
 {
-	(void)state;
 	run_sessions("demos/*.scope");
 }
 
-static void incidents(void **state)
+static void incidents(void **)
 {
-	(void)state;
 	run_sessions("demos/incidents/*.scope");
 }
 
-static void named_lessons(void **state)
+static void named_lessons(void **)
 {
-	(void)state;
 	for (char **path = arguments + 1; *path; path++)
 		assert_true(session_succeeds(*path));
 }

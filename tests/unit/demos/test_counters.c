@@ -56,12 +56,11 @@ struct line {
 static struct line lines[512];
 static size_t nlines;
 
-static int read_table(void **state)
+static int read_table(void **)
 {
 	char text[256];
 	FILE *f = fopen("tests/unit/demos/counters.tsv", "r");
 
-	(void)state;
 	if (!f)
 		return -1;
 	while (fgets(text, sizeof text, f)) {

@@ -91,17 +91,15 @@ static struct late_commands leave_each(const char *pattern)
 	return late;
 }
 
-static void a_demo_with_a_long_step(void **state)
+static void a_demo_with_a_long_step(void **)
 {
-	(void)state;
 	assert_true(leave_each("demos/21-*.scope").in_earlier_step > 0);
 }
 
-static void slow_every_demo_and_incident(void **state)
+static void slow_every_demo_and_incident(void **)
 {
 	struct late_commands late = leave_each("demos/*.scope");
 
-	(void)state;
 	assert_true(late.in_earlier_step > 0 && late.in_last_step > 0);
 	assert_true(leave_each("demos/incidents/*.scope").in_earlier_step > 0);
 }

@@ -21,11 +21,10 @@ static void expect_selection(const struct demo_list *list, const char *name, con
 	buf_free(&err);
 }
 
-static void each_title_and_file_name_selects_its_demo(void **state)
+static void each_title_and_file_name_selects_its_demo(void **)
 {
 	struct demo_list list = {0};
 
-	(void)state;
 	demos_find(&list);
 	assert_true(list.v.n > 0);
 	for (size_t i = 0; i < list.v.n; i++) {

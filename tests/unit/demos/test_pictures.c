@@ -107,9 +107,8 @@ static void close_album(struct album *a)
 	demo_close(&a->d);
 }
 
-static void by_steps(void **state)
+static void by_steps(void **)
 {
-	(void)state;
 	for (const int *n = demo_numbers; *n; n++) {
 		struct album a = {0};
 
@@ -137,9 +136,8 @@ static void must_end_like(const struct album *a, size_t step, const struct seen 
 
 /* Where a step ends by events, it is as it is where it ends by steps.  (A step without an event of
  * its own, which only asks a question, is passed over.) */
-static void slow_by_events(void **state)
+static void slow_by_events(void **)
 {
-	(void)state;
 	for (const int *n = short_demos; *n; n++) {
 		struct album a = {0};
 		struct seen last, now;
@@ -177,9 +175,8 @@ static bool is_a_state_of(const struct album *a, uint64_t hash)
 /* Back by events: every state was there on the way forward, and a position in the middle of a
  * command has the same picture.  (Between commands there are several positions for one state: the
  * lines of narration.) */
-static void slow_back_by_events(void **state)
+static void slow_back_by_events(void **)
 {
-	(void)state;
 	for (const int *n = short_demos; *n; n++) {
 		struct album a = {0};
 

@@ -105,9 +105,8 @@ static void look_through(int demo, struct size z)
 	demo_close(&d);
 }
 
-static void all_demos(void **state)
+static void all_demos(void **)
 {
-	(void)state;
 	for (const int *demo = demo_numbers; *demo; demo++)
 		for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++)
 			look_through(*demo, sizes[i]);

@@ -63,12 +63,11 @@ static unsigned check_trace(const struct trace *t)
 	return kinds;
 }
 
-static void the_lines_of_the_lessons_fit(void **state)
+static void the_lines_of_the_lessons_fit(void **)
 {
 	unsigned kinds = 0;
 	glob_t found;
 
-	(void)state;
 	assert_int_equal(glob("demos/[0-9]*.scope", 0, NULL, &found), 0);
 	assert_int_equal(glob("demos/incidents/[0-9]*.scope", GLOB_APPEND, NULL, &found), 0);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
@@ -84,7 +83,7 @@ static void the_lines_of_the_lessons_fit(void **state)
 }
 
 /* These requests, faults and errors have the name of a kind among their words. */
-static void the_lines_of_rare_commands_fit(void **state)
+static void the_lines_of_rare_commands_fit(void **)
 {
 	static const char *const commands[] = {"lease grant 5",
 					       "lease grant -1",
@@ -109,7 +108,6 @@ static void the_lines_of_rare_commands_fit(void **state)
 					       "put a @repeat(1000000,x)"};
 	struct buf ignored = {0};
 
-	(void)state;
 	for (int kine = 0; kine <= 1; kine++) {
 		struct trace *t = trace_new(TRACE_STORY);
 		struct config cfg;
@@ -131,11 +129,10 @@ static void the_lines_of_rare_commands_fit(void **state)
 	buf_free(&ignored);
 }
 
-static void the_reply_of_each_error_fits(void **state)
+static void the_reply_of_each_error_fits(void **)
 {
 	struct buf line = {0};
 
-	(void)state;
 	for (enum error e = ERR_NONE; e < ERR_COUNT; e++) {
 		buf_clear(&line);
 		buf_printf(&line, "S1 reply r1 %s", error_text(e));

@@ -78,9 +78,8 @@ static void sync_endpoints(struct sync *s)
 	    sync_expect;
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *old, bool)
 {
-	(void)gone;
 	if (o->kind == ENDPOINTS)
 		queue_add(p, sync_endpoints, o->key, 0);
 	else

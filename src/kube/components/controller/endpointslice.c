@@ -153,9 +153,8 @@ static void sync_slices(struct sync *s)
 	vec_free(&slices);
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *old, bool)
 {
-	(void)gone;
 	if (o->kind == SERVICES || o->kind == PODS)
 		backends_changed(p, sync_slices, o, old);
 	else if (o->kind == ENDPOINT_SLICES && o->controller)

@@ -125,9 +125,8 @@ static void owner_read(struct sync *s, const struct step *step, const struct ans
 		    owner && next_dependent(s->p, o, NULL) ? KUBE_FOREGROUND : KUBE_BACKGROUND;
 }
 
-static void dependent_read(struct sync *s, const struct step *step, const struct answer *a)
+static void dependent_read(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (a->object && !a->object->deleting && a->object->owners)
 		read_owner(s, a->object, a->object->owners);
 }

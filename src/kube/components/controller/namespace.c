@@ -111,9 +111,8 @@ static bool must_wait(struct sync *s)
 	return true;
 }
 
-static void finalize(struct sync *s, const struct step *step, const struct answer *a)
+static void finalize(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (!a->object || !a->object->deleting)
 		return;
 	report(s, a->object, list_remaining(s, RESOURCES, "has"),
@@ -136,9 +135,8 @@ static void delete_all(struct sync *s, const struct resource *r)
 }
 
 /* Pods may need the other objects for as long as they run. */
-static void delete_the_rest(struct sync *s, const struct step *step, const struct answer *a)
+static void delete_the_rest(struct sync *s, const struct step *, const struct answer *a)
 {
-	(void)step;
 	if (!a->object || !a->object->deleting)
 		return;
 	if (must_wait(s)) {
@@ -166,9 +164,8 @@ static void sync_namespace(struct sync *s)
 	plan_get(s, ns)->then = delete_the_rest;
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool gone)
 {
-	(void)old;
 	if (o->deleting && !gone)
 		queue_add(p, sync_namespace, o->key, PAUSE_MS);
 }

@@ -195,15 +195,13 @@ static void start(struct process *p)
 	queue_add(p, monitor, "#monitor", 0);
 }
 
-static bool selects(const struct process *p, const struct object *o)
+static bool selects(const struct process *, const struct object *o)
 {
-	(void)p;
 	return o->kind != LEASES || same(o->ns, "kube-node-lease");
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool gone)
 {
-	(void)old;
 	if (o->kind == NODES && gone)
 		record_normal(p, o, "RemovingNode",
 			      plane_text(p, "Node %s event: Removing Node %s from Controller",

@@ -6,12 +6,11 @@
 
 enum { PERIOD_MS = 20000, QUARANTINE_MS = 40000 };
 
-static void node_read(struct sync *s, const struct step *step, const struct answer *a)
+static void node_read(struct sync *s, const struct step *, const struct answer *a)
 {
 	static const struct condition why = {"DisruptionTarget", "True", "DeletionByPodGC",
 					     "PodGC: node no longer exists"};
 
-	(void)step;
 	if (a->reply.code != 404)
 		return;
 	cache_each (pod, cache_of(s->p, PODS), "") {
@@ -48,11 +47,10 @@ static void sweep_unscheduled(struct sync *s)
 	}
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool gone)
 {
 	const char *node = o->kind == NODES ? o->name : gone ? "" : o->node;
 
-	(void)old;
 	if (o->kind == PODS && o->deleting && !gone && !*node)
 		queue_timer(p, sweep_unscheduled, "#unscheduled",
 			    PERIOD_MS - now_ms(p) % PERIOD_MS);

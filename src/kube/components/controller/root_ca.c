@@ -21,9 +21,8 @@ static void sync_certificate(struct sync *s)
 	plan_create(s, CONFIG_MAPS, map)->accepts = 409;
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool gone)
 {
-	(void)old;
 	if (o->kind == NAMESPACES || gone)
 		queue_add(p, sync_certificate, gone ? o->ns : o->name, 0);
 }

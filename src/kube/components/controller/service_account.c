@@ -10,9 +10,8 @@ static void sync_account(struct sync *s)
 		    ->accepts = 409;
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool gone)
 {
-	(void)old;
 	if (o->kind == NAMESPACES || gone)
 		queue_add(p, sync_account, gone ? o->ns : o->name, 0);
 }

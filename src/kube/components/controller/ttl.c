@@ -11,9 +11,8 @@ static void sync_ttl(struct sync *s)
 		plan_patch(s, node, KUBE_WHOLE, new_texts(path, "0"));
 }
 
-static void changed(struct process *p, const struct object *o, const struct object *old, bool gone)
+static void changed(struct process *p, const struct object *o, const struct object *, bool gone)
 {
-	(void)old;
 	if (!gone)
 		queue_add(p, sync_ttl, o->name, 0);
 }

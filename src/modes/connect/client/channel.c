@@ -143,11 +143,10 @@ static int on_data(nghttp2_session *session, uint8_t flags, int32_t id, const ui
 	return 0;
 }
 
-static int on_close(nghttp2_session *session, int32_t id, uint32_t error, void *channel)
+static int on_close(nghttp2_session *, int32_t id, uint32_t error, void *channel)
 {
 	struct channel_stream *s = find_stream(channel, id);
 
-	(void)session;
 	if (!s)
 		return 0;
 	if (!s->status_text.n)

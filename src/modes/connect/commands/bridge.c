@@ -46,11 +46,10 @@ static void note_doubt(struct bridge *b, const struct request *request, bool in_
 			    "may take effect\n");
 }
 
-static void cancel_request(struct world *w, void *state, const struct call *c)
+static void cancel_request(struct world *, void *state, const struct call *c)
 {
 	struct bridge *b = bridge_of(state);
 
-	(void)w;
 	for (size_t i = b->calls.n; i-- > 0;) {
 		struct remote_call *call = &b->calls.v[i].call;
 		if (b->calls.v[i].id != c->id)
@@ -66,7 +65,7 @@ static void cancel_request(struct world *w, void *state, const struct call *c)
 	}
 }
 
-static void queue_watch(struct world *w, void *state, const struct watch_client *c)
+static void queue_watch(struct world *, void *state, const struct watch_client *c)
 {
 	struct bridge *b = bridge_of(state);
 	struct remote_watch watch = {.spec = {.range = c->range,
@@ -76,17 +75,15 @@ static void queue_watch(struct world *w, void *state, const struct watch_client 
 				     .members = members_at(c->asked, c->nasked),
 				     .token = token_of(b, c->user)};
 
-	(void)w;
 	vec_push(&b->watches, (struct bridged_watch){
 				  c->stream, c->number, c->session ? c->session : c->number, watch,
 				  b->remote->now_ms + b->remote->options->dial_timeout_ms});
 }
 
-static void unwatch(struct world *w, void *state, uint64_t stream)
+static void unwatch(struct world *, void *state, uint64_t stream)
 {
 	struct bridge *b = bridge_of(state);
 
-	(void)w;
 	for (size_t i = b->watches.n; i-- > 0;) {
 		if (b->watches.v[i].stream == stream) {
 			remote_watch_close(&b->watches.v[i].watch);
@@ -96,12 +93,11 @@ static void unwatch(struct world *w, void *state, uint64_t stream)
 }
 
 /* The watchers of one `watch -i` have separate streams here; `stream` is that of the first. */
-static void request_progress(struct world *w, void *state, uint64_t stream)
+static void request_progress(struct world *, void *state, uint64_t stream)
 {
 	struct bridge *b = bridge_of(state);
 	uint32_t session = 0;
 
-	(void)w;
 	for (size_t i = 0; i < b->watches.n; i++) {
 		if (b->watches.v[i].stream == stream)
 			session = b->watches.v[i].session;

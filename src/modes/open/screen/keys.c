@@ -86,9 +86,8 @@ static void next_change(struct browser *b, int64_t direction)
 			     : "The file has no earlier change of the key.");
 }
 
-static void go_to_parting(struct browser *b, int unused)
+static void go_to_parting(struct browser *b, int)
 {
-	(void)unused;
 	if (!b->parting.index) {
 		say(b, "The logs do not differ.");
 		return;
@@ -139,33 +138,29 @@ static void next_tab(struct browser *b, int64_t direction)
 	browser_show_tab(b, tab);
 }
 
-static void next_member(struct browser *b, int unused)
+static void next_member(struct browser *b, int)
 {
-	(void)unused;
 	b->in->shown = (b->in->shown + 1) % b->in->n;
 	browser_show_tab(b, b->tab);
 }
 
-static void close_page_or_filter(struct browser *b, int unused)
+static void close_page_or_filter(struct browser *b, int)
 {
-	(void)unused;
 	if (!b->overlay.title.n)
 		buf_clear(&b->filter);
 	page_free(&b->overlay);
 }
 
-static void close_page_or_quit(struct browser *b, int unused)
+static void close_page_or_quit(struct browser *b, int)
 {
-	(void)unused;
 	b->quit = !b->overlay.title.n;
 	page_free(&b->overlay);
 }
 
-static void show_help(struct browser *b, int unused)
+static void show_help(struct browser *b, int)
 {
 	struct buf text = {0};
 
-	(void)unused;
 	browser_put_key_help(&text);
 	page_set(&b->overlay, BYTES("Keys"), buf_bytes(&text));
 	buf_free(&text);

@@ -33,11 +33,10 @@ static struct stream *stream_of(nghttp2_session *h2, int32_t id)
 	return nghttp2_session_get_stream_user_data(h2, id);
 }
 
-static int on_begin_frame(nghttp2_session *h2, const nghttp2_frame_hd *frame, void *arg)
+static int on_begin_frame(nghttp2_session *, const nghttp2_frame_hd *frame, void *arg)
 {
 	struct http2 *h = ((struct connection *)arg)->http2;
 
-	(void)h2;
 	h->continuations = frame->type == NGHTTP2_CONTINUATION ? h->continuations + 1 : 0;
 	h->in_goaway = frame->type == NGHTTP2_GOAWAY && frame->stream_id == 0;
 	return h->continuations > CONTINUATIONS_MAX ? NGHTTP2_ERR_CALLBACK_FAILURE : 0;

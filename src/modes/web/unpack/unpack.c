@@ -15,15 +15,13 @@
 
 enum { HEADER = LZMA_PROPS_SIZE + 8 }; /* of a .lzma file: the properties, then a size */
 
-static void *take(ISzAllocPtr from, size_t n)
+static void *take(ISzAllocPtr, size_t n)
 {
-	(void)from;
 	return malloc(n);
 }
 
-static void give_back(ISzAllocPtr to, void *p)
+static void give_back(ISzAllocPtr, void *p)
 {
-	(void)to;
 	free(p);
 }
 

@@ -39,12 +39,10 @@ static void answered(struct world *inner, struct actor *bridge, const struct cal
 			 events_response_outside(inner->heap, c->response));
 }
 
-static void relayed(struct world *inner, struct actor *bridge, uint32_t relay,
-		    const struct delivery *d)
+static void relayed(struct world *, struct actor *bridge, uint32_t relay, const struct delivery *d)
 {
 	struct world *w = outer_of(bridge);
 
-	(void)inner;
 	endpoint_send(w, idmap_get(&etcd_of(w)->streams, relay), *d);
 }
 
@@ -80,11 +78,10 @@ static const struct actor_kind bridge_kind = {.name = "bridge",
 
 /* ---- the inner clock ---- */
 
-static int64_t next_ms(const struct world *w, const void *state)
+static int64_t next_ms(const struct world *, const void *state)
 {
 	const struct events_etcd *e = state;
 
-	(void)w;
 	return e->epoch_ms + sim_next_ms(e->inner);
 }
 
@@ -119,9 +116,8 @@ static void run(struct world *w, struct actor *a)
 	settle(w, a->state);
 }
 
-static void describe(const void *state, struct buf *out)
+static void describe(const void *, struct buf *out)
 {
-	(void)state;
 	buf_puts(out, "tick of E1");
 }
 
@@ -168,12 +164,11 @@ static void watch(struct world *w, void *state, const struct watch_client *c)
 	settle(w, e);
 }
 
-static void unwatch(struct world *w, void *state, uint64_t stream)
+static void unwatch(struct world *, void *state, uint64_t stream)
 {
 	struct events_etcd *e = state;
 	uint64_t relay = idmap_take(&e->relays, stream);
 
-	(void)w;
 	if (idmap_take(&e->streams, relay) != IDMAP_NONE)
 		sim_unwatch(e->inner, (uint32_t)relay);
 }

@@ -53,9 +53,8 @@ static void watch(struct world *w, void *state, const struct watch_client *c)
 	endpoint_wake(w, ADDRESS_K1);
 }
 
-static void unwatch(struct world *w, void *state, uint64_t stream)
+static void unwatch(struct world *, void *state, uint64_t stream)
 {
-	(void)w;
 	watchable_cancel(&((struct kine *)state)->watchers, stream);
 }
 
@@ -67,9 +66,8 @@ static void request_progress(struct world *w, void *state, uint64_t stream)
 
 /* ---- keys with a TTL ---- */
 
-static int64_t next_ms(const struct world *w, const void *state)
+static int64_t next_ms(const struct world *, const void *state)
 {
-	(void)w;
 	return agenda_first(&((const struct kine *)state)->expiry).at;
 }
 
@@ -82,9 +80,8 @@ static void expire(struct world *w, struct actor *a)
 	endpoint_wake(w, ADDRESS_K1);
 }
 
-static void describe(const void *state, struct buf *out)
+static void describe(const void *, struct buf *out)
 {
-	(void)state;
 	buf_puts(out, "a key expires at K1");
 }
 

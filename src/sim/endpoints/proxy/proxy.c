@@ -114,9 +114,8 @@ static void stop(struct world *w, void *state)
 			sim_call_cancel(w, w->calls.v[i].id);
 }
 
-static int64_t next_ms(const struct world *w, const void *state)
+static int64_t next_ms(const struct world *, const void *state)
 {
-	(void)w;
 	return agenda_first(&((const struct proxy *)state)->renewals.due).at;
 }
 

@@ -241,12 +241,11 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 
 /* ---- keys ---- */
 
-static size_t count_lines(const struct scene *s, struct rect body)
+static size_t count_lines(const struct scene *s, struct rect)
 {
 	line_list lines = list_lines(s);
 	size_t n = lines.n;
 
-	(void)body;
 	vec_free(&lines);
 	return n;
 }

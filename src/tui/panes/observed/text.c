@@ -23,9 +23,8 @@ static void put_story(const struct scene *s, struct buf *out)
 		buf_printf(out, "%s\n", o->story[i]);
 }
 
-static void put_trace(const struct scene *s, struct buf *out)
+static void put_trace(const struct scene *, struct buf *out)
 {
-	(void)s;
 	buf_puts(out, "etcd's API does not show Raft messages, votes, log entries, the WAL, who "
 		      "wrote a key, or other clients' reads and watches. `etcdscope demo 8` shows "
 		      "an election in the simulator.");
