@@ -14,7 +14,7 @@
 struct idmap {
 	struct idmap_slot {
 		uint64_t id, value; /* IDMAP_NONE as the value: a free slot */
-	} * slots;
+	} *slots;
 	size_t n, cap; /* the numbers of used and of all slots; `cap` is 0 or a power of two */
 };
 

@@ -16,7 +16,7 @@ struct names {
 	VEC(uint32_t) ends; /* each name's end offset in `text`; ends.n is the number of names */
 	struct name_slot {
 		uint32_t hash, number; /* `number` is the name's number + 1; 0: the slot is empty */
-	} * slots;
+	} *slots;
 	size_t nslots;
 };
 

@@ -45,7 +45,7 @@ enum fault_class fault_class_of(const struct action *a)
 	if (a->kind == ACT_KILL)
 		return a->how == KILL_POWER ? CLASS_POWER : CLASS_KILL;
 	if (faults[a->kind] && !faults[a->kind]->ends)
-		return (enum fault_class)faults[a->kind]->often[0].class;
+		return faults[a->kind]->often[0].class;
 	return (enum fault_class)classes[a->kind];
 }
 

@@ -49,7 +49,7 @@ enum action_kind {
 enum { ACT_KEYS = 6, ACT_RANGES = 4, ACT_GROUPS = 3 };
 
 /* The users: none, root, and one with limited permissions.  Their passwords are their names. */
-enum { ACT_NOBODY, ACT_ROOT, ACT_USER, ACT_USERS };
+enum action_user : uint8_t { ACT_NOBODY, ACT_ROOT, ACT_USER, ACT_USERS };
 
 /* Which links an ACT_NET is about. */
 enum { LINK_AT_ALL, LINK_AT_MEMBER, LINK_AT_PAIR, LINK_AT_CLIENT };
@@ -62,8 +62,8 @@ struct action {
 	uint8_t member;	   /* the endpoint or the fault's target; 0: the current leader */
 	uint8_t peer;	   /* a second member; for ACT_PARTITION, the possible number of members */
 	uint8_t group[MEMBERS_MAX];
-	uint8_t how, at;  /* enum kill_how, kill_point */
-	uint8_t user;	  /* ACT_NOBODY, ACT_ROOT or ACT_USER */
+	uint8_t how, at; /* enum kill_how, kill_point */
+	enum action_user user;
 	bool flag, flag2; /* options that depend on the kind: serializable, prev_kv, one-way */
 	uint32_t value;	  /* the number in the value to write: 17 for "v17" */
 	bool twice;	  /* ACT_TXN: it first deletes from its key on, so the key changes twice */
@@ -82,7 +82,7 @@ struct action {
 typedef VEC(struct action) action_list;
 
 /* The classes of faults that --faults selects. */
-enum fault_class {
+enum fault_class : uint8_t {
 	CLASS_ALWAYS, /* not a fault, or a repair */
 #define CLASS(NAME, word) CLASS_##NAME,
 #include "commands/faults/faults.def"
@@ -126,7 +126,7 @@ struct drawing {
 struct weight {
 	enum action_kind kind;
 	unsigned weight;
-	unsigned class; /* enum fault_class; the weight counts only if it is in plan.usual */
+	enum fault_class class; /* the weight counts only if it is in plan.usual */
 };
 
 static inline unsigned draw_below(struct drawing *d, unsigned n)

@@ -139,10 +139,10 @@ const char *kubectl_no_answer(struct kubectl *k, const char *method, const char 
 
 const char *kubectl_reply_text(struct kubectl *k)
 {
-	static const char *const methods[] = {
-	    [KUBE_GET] = "Get",	     [KUBE_LIST] = "Get",   [KUBE_WATCH] = "Get",
-	    [KUBE_CREATE] = "Post",  [KUBE_UPDATE] = "Put", [KUBE_PATCH] = "Patch",
-	    [KUBE_DELETE] = "Delete"};
+	static const char *const methods[] = {[KUBE_GET] = "Get",      [KUBE_LIST] = "Get",
+					      [KUBE_WATCH] = "Get",    [KUBE_CREATE] = "Post",
+					      [KUBE_UPDATE] = "Put",   [KUBE_PATCH] = "Patch",
+					      [KUBE_DELETE] = "Delete"};
 	const struct kube_request *r = &k->request;
 	struct buf *path = kubectl_buf(k);
 

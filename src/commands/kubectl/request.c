@@ -142,10 +142,10 @@ static bool avoids_default_objects(struct kubectl *k, const struct kube_request 
 /* Without a binding, any other user than the administrator may do nothing. */
 static bool is_allowed(struct kubectl *k, const struct kube_request *r)
 {
-	static const char *const verbs[] = {
-	    [KUBE_GET] = "get",	      [KUBE_LIST] = "list",	[KUBE_WATCH] = "watch",
-	    [KUBE_CREATE] = "create", [KUBE_UPDATE] = "update", [KUBE_PATCH] = "patch",
-	    [KUBE_DELETE] = "delete", [KUBE_HEALTH] = "get"};
+	static const char *const verbs[] = {[KUBE_GET] = "get",	      [KUBE_LIST] = "list",
+					    [KUBE_WATCH] = "watch",   [KUBE_CREATE] = "create",
+					    [KUBE_UPDATE] = "update", [KUBE_PATCH] = "patch",
+					    [KUBE_DELETE] = "delete", [KUBE_HEALTH] = "get"};
 	struct bytes group = resource_group(r->resource);
 	const char *user = kubectl_flag(k, "as");
 

@@ -2,10 +2,7 @@
 #include "etcd/grpc/forms.h"
 
 #define PART(name, kind, member, ...)                                                              \
-	{                                                                                          \
-		.flag = (name), .type = PART_##kind, .at = offsetof(struct request, member),       \
-		__VA_ARGS__                                                                        \
-	}
+	{.flag = (name), .type = PART_##kind, .at = offsetof(struct request, member), __VA_ARGS__}
 #define WORD(kind, member) PART(NULL, kind, member, )
 #define FLAG(name, kind, member) PART(name, kind, member, )
 
@@ -125,9 +122,7 @@ const struct form request_forms[REQ_KIND_COUNT] = {
 };
 
 #define WATCH(name, kind, member)                                                                  \
-	{                                                                                          \
-		.flag = (name), .type = PART_##kind, .at = offsetof(struct watch_create, member)   \
-	}
+	{.flag = (name), .type = PART_##kind, .at = offsetof(struct watch_create, member)}
 
 static const struct part watch[] = {
     WATCH(NULL, RANGE, range),		 WATCH("rev", DECIMAL, revision),

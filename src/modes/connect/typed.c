@@ -291,11 +291,12 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 }
 
 static enum session_result export(struct live *lv, const struct command_line *l, struct buf *out,
-				  struct buf *err) {
+				  struct buf *err)
+{
 	struct command_line screen = {0};
 
 	if (lv->console && command_line_peek(&screen, BYTES("show screen")))
-	    fetch_for_picture(lv, &screen);
+		fetch_for_picture(lv, &screen);
 	command_line_free(&screen);
 	return session_run_here(lv->session, l, out, err);
 }

@@ -100,7 +100,7 @@ static void draw_user(struct drawing *d, struct action *a)
 	bool alone = a->kind == ACT_DEFRAG || a->kind == ACT_DISARM || a->kind == ACT_MOVE_LEADER;
 
 	if (d->nauth > ACT_AUTH_ENABLE && !sets_up && !alone)
-		a->user = (uint8_t)draw_below(d, ACT_USERS);
+		a->user = (enum action_user)draw_below(d, ACT_USERS);
 }
 
 static void draw_request(struct drawing *d, struct action *a)

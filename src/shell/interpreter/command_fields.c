@@ -15,9 +15,8 @@ static void mark(const struct finder *f, struct bytes range, enum output_field f
 	uintptr_t begin = (uintptr_t)range.p - (uintptr_t)f->command.p;
 
 	if (begin < f->command.n)
-		output_mark(f->parts, (struct output_part){.begin = begin,
-							   .end = begin + range.n,
-							   .field = (uint8_t)field});
+		output_mark(f->parts, (struct output_part){
+					  .begin = begin, .end = begin + range.n, .field = field});
 }
 
 /* The row's completion says which arguments are keys. */

@@ -35,7 +35,7 @@ void output_mark_field(struct output_marker *marker, size_t end, enum output_fie
 	struct output_part *part = &marker->next;
 
 	part->end = end;
-	part->field = part->begin < BYTES_WITH_FIELDS ? (uint8_t)field : OUTPUT_PLAIN;
+	part->field = part->begin < BYTES_WITH_FIELDS ? field : OUTPUT_PLAIN;
 	if (part->field || part->kind != OUTPUT_RESPONSE || part->is_late || part->command)
 		output_mark(marker->parts, *part);
 	part->begin = end;

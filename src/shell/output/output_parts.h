@@ -22,7 +22,7 @@ enum output_kind {
 };
 
 /* What a range is within its line.  The screen shortens only keys, and leaves out only details. */
-enum output_field {
+enum output_field : uint8_t {
 	OUTPUT_PLAIN,
 	OUTPUT_KEY,
 	OUTPUT_VALUE,
@@ -38,8 +38,8 @@ struct output_part {
 	uint32_t command; /* the number of the command whose job or watcher printed it late; or 0 */
 	uint32_t label_length; /* of the "rN: " or "NAME: " that begins its lines, in bytes; or 0 */
 	enum output_kind kind;
-	uint8_t field; /* enum output_field */
-	bool is_late;  /* it follows the command's own output, and bypasses its filters */
+	enum output_field field;
+	bool is_late; /* it follows the command's own output, and bypasses its filters */
 };
 
 /* Returns output_part.command for the lines of request rN.  A command that a watch runs has no number,

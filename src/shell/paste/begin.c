@@ -130,10 +130,10 @@ static bool is_recorded(struct bytes first, struct bytes text)
 static size_t skip_plain(struct bytes text, size_t n)
 {
 	/* 0xe2 is the first byte of the arrows that prompts have, and with the others of lookalikes. */
-	static const bool signs[256] = {
-	    [0] = 1,   ['\''] = 1, ['"'] = 1,  ['\\'] = 1, [';'] = 1,  ['&'] = 1,
-	    ['<'] = 1, ['>'] = 1,  ['$'] = 1,  ['#'] = 1,  ['%'] = 1,  ['|'] = 1,
-	    ['`'] = 1, [0xc2] = 1, [0xe2] = 1, [0xe3] = 1, [0xef] = 1, ['\n'] = 1};
+	static const bool signs[256] = {[0] = 1,    ['\''] = 1, ['"'] = 1, ['\\'] = 1, [';'] = 1,
+					['&'] = 1,  ['<'] = 1,	['>'] = 1, ['$'] = 1,  ['#'] = 1,
+					['%'] = 1,  ['|'] = 1,	['`'] = 1, [0xc2] = 1, [0xe2] = 1,
+					[0xe3] = 1, [0xef] = 1, ['\n'] = 1};
 
 	while (n < text.n && !signs[(unsigned char)text.p[n]])
 		n++;

@@ -10,7 +10,7 @@
 
 enum { OBSERVED_SECONDS = 120, OBSERVED_LEASES = 8, OBSERVED_STORY = 100 };
 
-enum observed_role {
+enum observed_role : uint8_t {
 	OBSERVED_NOT_DIALED,
 	OBSERVED_SILENT,
 	OBSERVED_NO_RAFT, /* its Status has no member ID, as that of kine */
@@ -22,7 +22,7 @@ enum observed_role {
 };
 
 struct member_sample {
-	uint8_t role; /* enum observed_role */
+	enum observed_role role;
 	bool lagging;
 };
 

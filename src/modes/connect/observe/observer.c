@@ -230,7 +230,7 @@ static void take_sample(struct observer *ob)
 		enum observed_role role =
 		    m->url && m->silent_ms > SAMPLE_MS * 3 / 2 ? OBSERVED_SILENT : m->role;
 		m->samples[0] = (struct member_sample){
-		    .role = (uint8_t)role, .lagging = m->lag && role >= OBSERVED_LEARNER};
+		    .role = role, .lagging = m->lag && role >= OBSERVED_LEARNER};
 	}
 	const struct observation *last =
 	    ob->samples.n ? &ob->samples.v[ob->samples.n - 1]->observation : NULL;

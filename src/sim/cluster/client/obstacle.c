@@ -25,7 +25,7 @@ static bool loss_explains_wait(unsigned percent, int64_t waited_ms)
 
 static struct obstacle at(enum obstacle_kind kind, unsigned address)
 {
-	return (struct obstacle){.kind = (uint8_t)kind, .address = (uint8_t)address};
+	return (struct obstacle){.kind = kind, .address = (uint8_t)address};
 }
 
 static struct obstacle of_process(const struct member *m)
@@ -316,7 +316,7 @@ void obstacle_note_drop(struct world *w, unsigned from, unsigned to, const struc
 							: OBSTACLE_NOT_LEADER;
 
 	set_forward(w, msg,
-		    (struct obstacle){.kind = (uint8_t)kind,
+		    (struct obstacle){.kind = kind,
 				      .address = (uint8_t)to,
 				      .from = (uint8_t)from,
 				      .forward = FORWARD_LOST});

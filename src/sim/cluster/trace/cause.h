@@ -16,7 +16,7 @@ enum call_ending {
 	ENDED_BY_SILENCE
 };
 
-enum obstacle_kind {
+enum obstacle_kind : uint8_t {
 	OBSTACLE_NONE,
 	OBSTACLE_CLIENT_PAUSED, /* the client cannot send the request, or read the response */
 	/* The process at `address`: */
@@ -46,13 +46,13 @@ enum obstacle_kind {
 };
 
 /* What has become of the proposal that a follower forwarded for a write. */
-enum forward_state { FORWARD_NONE, FORWARD_PENDING, FORWARD_RECEIVED, FORWARD_LOST };
+enum forward_state : uint8_t { FORWARD_NONE, FORWARD_PENDING, FORWARD_RECEIVED, FORWARD_LOST };
 
 /* The first thing on a request's path that keeps it from completing. */
 struct obstacle {
-	uint8_t kind; /* enum obstacle_kind */
+	enum obstacle_kind kind;
 	uint8_t address, from;
-	uint8_t forward; /* enum forward_state: of a proposal that `from` forwarded to `address` */
+	enum forward_state forward; /* of a proposal that `from` forwarded to `address` */
 	/* The client's member, if it is not ready; else 0.  `kind` is then what holds that member. */
 	uint8_t starting;
 	/* The remaining fields are for OBSTACLE_NO_QUORUM. */
