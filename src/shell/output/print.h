@@ -45,8 +45,7 @@ void print_simple(struct buf *out, const struct response *r, const struct reques
 void print_json(struct buf *out, const struct response *r, const struct print_options *o);
 bool print_fields(struct buf *out, const struct response *r, const struct print_options *o);
 /* Users, roles and authentication. */
-void print_auth(struct buf *out, const struct response *r, const struct request *req,
-		const struct print_options *o);
+void print_auth(struct buf *out, const struct response *r, const struct request *req);
 void print_member_table(struct buf *out, const struct response *r);
 
 /* Answers of several endpoints; names as typed.  r[i] NULL: that one failed and is left out. */

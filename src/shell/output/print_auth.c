@@ -80,8 +80,7 @@ static void put_revoked(struct buf *out, const struct request *q)
 	buf_printf(out, " is revoked from role %.*s\n", TEXT(q->auth.role));
 }
 
-void print_auth(struct buf *out, const struct response *r, const struct request *q,
-		const struct print_options *o)
+void print_auth(struct buf *out, const struct response *r, const struct request *q)
 {
 	struct bytes user = q->auth.user, role = q->auth.role;
 

@@ -205,7 +205,7 @@ void print_simple(struct buf *out, const struct response *r, const struct reques
 		break;
 	default:
 		if (request_is_auth(req))
-			print_auth(out, r, req, o);
+			print_auth(out, r, req);
 		break; /* the others have printers of their own */
 	}
 }
