@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "base/text_form.h"
 #include "commands/faults/faults.h"
+#include "commands/simulator/rows.h"
 #include "session/script/escape.h"
 #include "session/script/release.h"
 #include "session/script/rows.h"
@@ -83,10 +84,17 @@ static bool starts_without_wal(const struct command_line *l)
 	       (l->row == &cmd_restart && command_line_has_argument(l, "--initial-cluster-state"));
 }
 
+/* An informer's new list would change the IDs of the leases that its member grants later. */
+static bool needs_simple_joins(const struct command_line *l)
+{
+	return starts_without_wal(l) ||
+	       (l->row == &cmd_informer && command_line_has_argument(l, "--endpoints"));
+}
+
 static const struct old_model simple_faults = {"set fault-model simple\n", "set fault-model etcd\n",
 					       is_fault};
 static const struct old_model simple_joins = {"set join-model simple\n", "set join-model etcd\n",
-					      starts_without_wal};
+					      needs_simple_joins};
 
 /* Sets the model from each cluster's first command that needs it to the end of the file. */
 static void select_model(struct buf *text, const struct old_model *model)

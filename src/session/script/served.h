@@ -4,8 +4,8 @@
  * The migration selects those rules with the hidden setting `fault-model simple`: a client tries an unreachable endpoint,
  * a watch follows the leader, a slow leader sends late, peers ignore a wiped member, and `wait leader` needs no quorum.
  *
- * Before 1.0.24, a new member joined at once, and a client with several endpoints stayed with a learner.
- * The hidden setting `join-model simple` selects those rules.
+ * Before 1.0.24, a new member joined at once, a client with several endpoints stayed with a learner, and an informer
+ * with endpoints gave up after "no leader".  The hidden setting `join-model simple` selects those rules.
  */
 #ifndef SESSION_SCRIPT_SERVED_H
 #define SESSION_SCRIPT_SERVED_H

@@ -22,4 +22,13 @@ is 'the status of the recording' $? 0
 } >manifests.scope
 try run manifests.scope
 is 'the objects of manifests with a raw byte' "$(tail -n 1 out)" "$(printf 'b\357\277\275c')"
+
+# 1.0.23 granted this lease.  Its informer did not list again, which uses up an ID of S3.
+{
+	head -n 1 old.scope
+	printf '%s\n' '# recorded by etcdscope 1.0.23' 'new --etcd=3.6' 'set lease-ids member' 'informer /a --endpoints=S2,S3' \
+		'partition S2' 'wait 6' heal 'wait 1' 'lease grant 600 --endpoints=S3' 'put k v --lease=0e489b76daa80001'
+} >informer.scope
+try run informer.scope
+is 'a put with a lease that was granted after an informer lost its leader' "$(tail -n 1 out)" OK
 finish

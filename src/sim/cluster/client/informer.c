@@ -20,6 +20,11 @@ void informer_list(struct world *w, struct watch_client *c)
 	c->list_call = sim_call(w, req, &o);
 }
 
+static bool lists_again(const struct world *w, enum error reason)
+{
+	return reason == ERR_COMPACTED || (reason == ERR_NO_LEADER && !w->cfg.simple_joins);
+}
+
 void watch_client_cancel(struct world *w, struct watch_client *c, enum error reason,
 			 int64_t compact)
 {
@@ -33,7 +38,7 @@ void watch_client_cancel(struct world *w, struct watch_client *c, enum error rea
 						 .kind = NOTE_CANCELED,
 						 .reason = reason,
 						 .revision = compact});
-	if (c->informer && (reason == ERR_COMPACTED || reason == ERR_NO_LEADER))
+	if (c->informer && lists_again(w, reason))
 		informer_list(w, c);
 }
 
