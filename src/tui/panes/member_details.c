@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "sim/cluster/join.h"
 #include "sim/cluster/sim.h"
 #include "sim/cluster/trace/trace.h"
 #include "tui/layout/scene.h"
@@ -82,7 +83,8 @@ void draw_member_details(const struct scene *s, struct canvas *c, struct rect r,
 	struct buf b = {0};
 	int y = r.y;
 
-	buf_printf(&b, "S%u  %s  id %llx   %s ", m->number, role_word(member_role(m)),
+	buf_printf(&b, "S%u  %s  id %llx   %s ", m->number,
+		   member_is_joining(m) ? "joining" : role_word(member_role(m)),
 		   (unsigned long long)m->id,
 		   m->condition == MEMBER_PAUSED ? "PAUSED since" : "since");
 	put_seconds(&b, m->since_ms);

@@ -10,6 +10,7 @@
 #include "session/interactive/session.h"
 #include "session/player/outputs.h"
 #include "session/player/whatif.h"
+#include "sim/cluster/join.h"
 #include "tui/model/caption/caption.h"
 #include "commands/why/story/narrative.h"
 #include "tui/panes/parts.h"
@@ -51,6 +52,7 @@ static struct said look_at(const struct world *w, const struct member *m)
 {
 	return (struct said){.role = member_role_in_cluster(w, m),
 			     .paused = m->condition == MEMBER_PAUSED,
+			     .joining = member_is_joining(m),
 			     .rate_ppm = m->clock.rate_ppm,
 			     .term = server_term(m),
 			     .last = server_last_index(m),
@@ -61,9 +63,9 @@ static struct said look_at(const struct world *w, const struct member *m)
 
 static bool same(const struct said *a, const struct said *b)
 {
-	return a->role == b->role && a->paused == b->paused && a->rate_ppm == b->rate_ppm &&
-	       a->term == b->term && a->last == b->last && a->committed == b->committed &&
-	       a->applied == b->applied && a->rev == b->rev;
+	return a->role == b->role && a->paused == b->paused && a->joining == b->joining &&
+	       a->rate_ppm == b->rate_ppm && a->term == b->term && a->last == b->last &&
+	       a->committed == b->committed && a->applied == b->applied && a->rev == b->rev;
 }
 
 static const char *role_name(enum role r)
@@ -127,10 +129,10 @@ void plain_members(struct plain *t, bool all)
 		    &t->out,
 		    "S%u: %s%s, term %llu, last %llu, committed %llu, applied %llu, revision "
 		    "%lld.\n",
-		    i + 1, role_name(now.role), now.paused ? ", paused" : "",
-		    (unsigned long long)now.term, (unsigned long long)now.last,
-		    (unsigned long long)now.committed, (unsigned long long)now.applied,
-		    (long long)now.rev);
+		    i + 1, now.joining ? "joining" : role_name(now.role),
+		    now.paused ? ", paused" : "", (unsigned long long)now.term,
+		    (unsigned long long)now.last, (unsigned long long)now.committed,
+		    (unsigned long long)now.applied, (long long)now.rev);
 		if (now.rate_ppm)
 			tell_clock(t, i + 1, &w->members[i]->clock);
 		t->said[i] = now;

@@ -8,7 +8,7 @@
 
 struct said { /* a member's state when it was last reported */
 	enum role role;
-	bool paused;
+	bool paused, joining;
 	int64_t rate_ppm; /* the skew of its clock */
 	uint64_t term, last, committed, applied;
 	int64_t rev;

@@ -30,4 +30,8 @@ for last in quit play 'goto x'; do
 	has "$work/out" 'Demo 2 '
 	has "$work/out" 'Your 1 command is kept'
 done
+
+plain 'new --etcd=3.6 --members=1' 'member add S2 --peer-urls=http://127.0.0.1:22380' 'start S2' 'wait 10'
+has "$work/out" 'S2: joining, term 0'
+has "$work/out" 'S2: follower, term 2'
 finish
