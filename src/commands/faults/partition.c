@@ -12,8 +12,9 @@ static const struct flag_row cut_flags[CUT_FLAGS] = {
     [CUT_ONEWAY] = {.name = "oneway",
 		    .orders_arguments = true,
 		    .type = FLAG_BOOL,
-		    .help = "drop only the packets from the first <end> to the second; the other "
-			    "direction stalls after 300 ms, because TCP gets no acknowledgements"},
+		    .help = "make the cut asymmetric, or one-way: drop only the packets from the "
+			    "first <end> to the second; the other direction stalls after 300 ms, "
+			    "because TCP gets no acknowledgements"},
 };
 
 /* The parts of a partition: 0 is for those who are not named. */

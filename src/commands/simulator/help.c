@@ -16,6 +16,12 @@ static void help_run(struct shell *s, struct job *j, const struct parsed *p)
 	command_end(j);
 }
 
+/* A flag is a topic too, as in `help --election-timeout`. */
+static bool passes_flags(const struct parsed *)
+{
+	return true;
+}
+
 const struct command_row cmd_help = {
     .name = "help",
     .modes = IN_ANY_MODE,
@@ -23,10 +29,12 @@ const struct command_row cmd_help = {
     .usage = "help [all | flags | script | shell | words | <command> | <term>]",
     .summary = "Explains a command or a term",
     .description = "`help all` lists the commands, `help flags` the flags that all etcdctl "
-		   "commands share, and `help words` the terms. Any other word is searched for in "
+		   "commands share, `help versions` the differences between etcd 3.4, 3.5 and 3.6, "
+		   "and `help words` the terms. Any other word or --flag is searched for in "
 		   "the descriptions of the commands, terms and settings.",
     .example = "help put",
     .looks = true,
     .arguments = "@topic",
+    .passes_flags = passes_flags,
     .run = help_run,
 };

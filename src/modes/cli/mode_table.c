@@ -319,6 +319,7 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	{.name = "why",
 	 .operands = "['TEXT'|FILE...]",
 	 .summary = "explain a real cluster's error or log",
+	 .page = "etcdscope-why",
 	 .introduction =
 	     "Explains a real cluster's errors: the cause, what to check and a related demo.\n"
 	     "It gives a fix only if it has matched the whole message.\n"

@@ -11,6 +11,7 @@
 
 #include "etcd/api/version.h"
 #include "shell/interpreter/help/help.h"
+#include "shell/interpreter/help/version_table.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "commands/simulator/show.h"
@@ -460,6 +461,14 @@ static void put_legend(void)
 	put_literal(&text, false);
 }
 
+static void put_versions(void)
+{
+	struct buf text = {0};
+
+	version_table_put(&text);
+	put_literal(&text, false);
+}
+
 static void put_modes(void)
 {
 	puts(".Bl -tag -width Ds -compact");
@@ -498,7 +507,7 @@ static void put_options(enum mode mode)
 {
 	puts(".Bl -tag -width Ds");
 	for (const struct option_row *row = option_table; row->name; row++)
-		if (option_is_described_in(row, mode))
+		if (option_is_described_in(row, mode) && !row->is_only_in_manual)
 			put_option(row);
 	puts(".El");
 }
@@ -531,6 +540,7 @@ static const struct {
     {.name = "modes", .put = put_modes},	{.name = "views", .put = put_views},
     {.name = "synopsis", .put = put_synopsis},	{.name = "screen", .put = put_screen},
     {.name = "legend", .put = put_legend},	{.name = "display", .put = put_display_settings},
+    {.name = "versions", .put = put_versions},
 };
 
 /* The table that a line begins or ends; NULL: none. */

@@ -37,7 +37,7 @@ say 'set watch-progress-notify-interval 1m' set 'help set' 'help request' | grep
 [ "$(say 'help all' | sed -n '2,7s/^  \([a-z]*\) .*/\1/p' | xargs)" = 'put get compact wait kill partition' ] ||
 	fail 'help all does not begin with the six commands'
 # A word that names nothing, then a name that the search must find.
-for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut w1:drop r2:why; do
+for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut asymmetric:cut --keys-only:get w1:drop r2:why; do
 	say "help ${pair%:*}" | grep -q "^ *${pair#*:} " || fail "help ${pair%:*} does not find ${pair#*:}"
 done
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'
@@ -87,5 +87,28 @@ done
 for name in election-timeout pre-vote; do
 	[ "$(say "help $name" | tail -n 1)" = "$(say "help set $name" | tail -n 1)" ] || fail "help $name omits the setting"
 done
+for flag in --election-timeout --election-timeout=500; do
+	[ "$(say "help $flag")" = "$(say 'help election-timeout')" ] || fail "help $flag differs from help election-timeout"
+done
+[ "$(say 'help --command-timeout')" = "$(say 'help flags')" ] || fail 'help does not explain a global flag'
+
+say 'help versions' >"$TMPDIR/versions"
+for topic in upgrade 3.5; do
+	say "help $topic" | cmp - "$TMPDIR/versions" || fail "help $topic does not print the table of versions"
+done
+grep -E '^(yes|no) .{70}' "$TMPDIR/versions" && fail 'the table of versions is too wide for the manual'
+grep '^yes yes yes' "$TMPDIR/versions" && fail 'the table of versions has a row without a difference'
+# The start of a row, commands, and text that they print on the versions for which the row says yes.
+while IFS=: read -r row commands text; do
+	cells=$(for version in 3.4 3.5 3.6; do
+		if say "new --etcd=$version" "$commands" | grep -q "$text"; then printf 'yes '; else printf 'no  '; fi
+	done)
+	grep -qF "$cells $row" "$TMPDIR/versions" || fail "the table of versions lacks: $cells $row"
+done <<'EOF'
+`member list` and:kill S2 S3; member list:^Error
+A watch from a negative:watch a --rev=-1:canceled
+get --count-only:get a --count-only -w fields:^"Count"
+snapshot status:snapshot save s.db; snapshot status s.db: kB$
+EOF
 say 'help terminate' | grep -q SIGTERM || fail 'a hidden command has no help'
 exit $status

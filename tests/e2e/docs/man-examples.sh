@@ -11,14 +11,14 @@ render() # PAGE [WIDTH]
 for page in man/*.[1-9]; do
 	render "$page" 1000 | tr -s ' \t' ' ' >"$work/rendered"
 	awk '/^\.Ed/ { block = 0 } block || sub(/^\.Dl /, ""); /^\.Bd -literal/ { block = 1 }' "$page" | grep -vF '\[u' |
-		sed 's/"\\&\(.*\)"$/\1/; s/\\&//g; s/\\(dq/"/g; s/\\(ga/`/g; s/\\(aq/'"'"'/g; s/\\e/\\/g' | tr -s ' \t' ' ' >"$work/examples"
+		sed 's/"\\&\(.*\)"$/\1/; s/\\&//g; s/\\-/-/g; s/\\(dq/"/g; s/\\(ga/`/g; s/\\(aq/'"'"'/g; s/\\e/\\/g' | tr -s ' \t' ' ' >"$work/examples"
 	while read -r line; do
 		grep -qF -- "$line" "$work/rendered" || complain "$page does not show: $line"
 	done <"$work/examples"
 done
 
-# In etcdscope(1), each command of a shell or of the prompt goes to N.sh or N.typed, and its output to N.shown.
-render man/etcdscope.1 200 | awk -v dir="$work" '
+# In etcdscope(1) and etcdscope-why(1), each command of a shell or of the prompt goes to N.sh or N.typed, and its output to N.shown.
+for page in etcdscope.1 etcdscope-why.1; do render man/$page 200; done | awk -v dir="$work" '
 !/[^ ]/ { margin = 0 }
 !margin && match($0, /^ +(\$|S1>) /) { margin = match($0, /[^ ]/); n++ }
 !margin { next }

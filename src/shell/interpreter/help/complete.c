@@ -270,7 +270,7 @@ static void offer_commands(struct asking *a, const struct bytes *before)
 /* Terms of one word: a longer one would need quotes. */
 static void offer_topics(struct asking *a)
 {
-	static const char *const pages[] = {"all", "flags", "script", "serve", "words"};
+	static const char *const pages[] = {"all", "flags", "script", "serve", "versions", "words"};
 
 	offer_commands(a, NULL);
 	for (size_t i = 0; i < sizeof pages / sizeof *pages; i++)

@@ -11,6 +11,7 @@
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/overview.h"
 #include "shell/interpreter/help/search.h"
+#include "shell/interpreter/help/version_table.h"
 #include "sim/cluster/config.h"
 #include "shell/interpreter/help/real_cluster.h"
 #include "etcd/api/version.h"
@@ -370,9 +371,42 @@ static void put_term(struct buf *out, const struct word *w)
 		buf_printf(out, "  See demo %d.\n", w->demo);
 }
 
-void command_help_in(struct command_table table, struct bytes name, struct buf *out,
+static void put_versions(struct buf *out)
+{
+	say_wrapped(
+	    out,
+	    "The simulated versions of etcd differ as follows, and in the wording and format "
+	    "of some output. `new --etcd=3.5` chooses one for all members, so a rolling "
+	    "upgrade cannot be simulated. For the version of a key, see `help version`.",
+	    0);
+	buf_putc(out, '\n');
+	version_table_put(out);
+}
+
+/* Returns NAME for --NAME or --NAME=VALUE, and any other topic unchanged. */
+static struct bytes without_flag_syntax(struct bytes topic)
+{
+	if (topic.n <= strlen("--") || !bytes_starts(topic, BYTES("--")))
+		return topic;
+	const char *name = topic.p + strlen("--");
+	const char *equals = memchr(topic.p, '=', topic.n);
+
+	return (struct bytes){name, (size_t)((equals ? equals : topic.p + topic.n) - name)};
+}
+
+static bool is_global_flag(struct bytes name)
+{
+	for (size_t i = 0; i < global_flag_count(); i++)
+		if (bytes_is(name, global_flags[i].name))
+			return true;
+	return false;
+}
+
+void command_help_in(struct command_table table, struct bytes topic, struct buf *out,
 		     unsigned version)
 {
+	struct bytes name = without_flag_syntax(topic);
+	bool is_flag = name.n != topic.n;
 	struct bytes asked = asked_word(name);
 	const struct word *w = name.n ? word_find(asked.n ? asked : name) : NULL;
 	const struct setting *setting = find_setting(table, name);
@@ -385,8 +419,10 @@ void command_help_in(struct command_table table, struct bytes name, struct buf *
 		buf_puts(out, "\n`help TERM` defines a term.\n");
 	} else if (bytes_is(name, "legend") || bytes_is(name, "marks")) {
 		legend_put(out);
-	} else if (bytes_is(name, "flags")) {
+	} else if (bytes_is(name, "flags") || (is_flag && is_global_flag(name))) {
 		put_global_flags(out, version);
+	} else if (choice_index("versions|upgrade|upgrades|" ETCD_VERSION_NAMES, name) >= 0) {
+		put_versions(out);
 	} else if (page_about(name)) {
 		buf_puts(out, page_about(name));
 	} else if (w && (asked.n || !names_command(table, name))) {
