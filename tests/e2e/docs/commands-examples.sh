@@ -14,6 +14,6 @@ start { print substr($0, start) >(work "/session-" count) }'
 
 [ -e "$work/session-5" ] || { echo 'fewer than five sessions were found' && exit 1; }
 for session in "$work"/session-*; do
-	sed -n 's/^> //p' "$session" | "$ETCDSCOPE" run - 2>&1 | grep . >"$work/printed"
+	sed -n 's/^> //p' "$session" | "$ETCDSCOPE" run - 2>&1 | sed 's/ *$//' | grep . >"$work/printed"
 	grep -v '^> ' "$session" | diff -u - "$work/printed"
 done
