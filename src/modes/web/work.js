@@ -82,15 +82,25 @@ function leaveLesson(text, state) {
 
 // ---- a lesson that has been exported again
 
+const scriptOf = (work) => atob(work.branches[0].script);
+const COMMENTARY = /^(#(?!\?)|say )/m;
 // The lines of a lesson's script.  Those that are neither a command nor a question are empty.
-const outlineOf = (work) => atob(work.branches[0].script).split("\n").map((line) => /^(#(?!\?)|say )/.test(line) ? "" : line.trim());
+const outlineOf = (work) => scriptOf(work).split("\n").map((line) => COMMENTARY.test(line) ? "" : line.trim());
 const stepsOf = (work) => outlineOf(work).filter(Boolean).join("\n");
+const hasSameOutline = (a, b) => outlineOf(a).join("\n") === outlineOf(b).join("\n");
+// Whether a step with a question has an answer or narration, which --no-answers removes.
+const hasAnswers = (work) => scriptOf(work).split(/^#\? ?/m).slice(1).some((step) => /^\S/.test(step) && COMMENTARY.test(step));
 
 // Whether this page has only a script, and the record was begun in a page with the same title, commands and questions.
+// Free play is no such script: what is typed extends it.  Work that would keep its text must not show or hide the answers.
 function hasOwnSteps({ id, work }) {
   const own = JSON.parse(ownLesson);
-  if (!id.startsWith("page ") || own.exercise || own.branches.length > 1 || own.branches[0].annotations) return false;
-  try { return work.title === own.title && stepsOf(work) === stepsOf(own); } catch { return false; } // the record is damaged
+  if (!id.startsWith("page ") || own.title === "free play") return false;
+  if (own.exercise || own.branches.length > 1 || own.branches[0].annotations) return false;
+  try {
+    if (work.title !== own.title || stepsOf(work) !== stepsOf(own)) return false;
+    return hasSameOutline(work, own) || hasAnswers(work) === hasAnswers(own);
+  } catch { return false; } // the record is damaged
 }
 
 // The hash covers the narration and the opening position, which a new export may change.
@@ -104,14 +114,14 @@ function adoptEarlierId() {
 function withTodaysText({ id, work }) {
   if (id !== ownId || !hasOwnSteps({ id, work })) return work;
   const own = JSON.parse(ownLesson), [main, ...others] = work.branches;
-  if (outlineOf(work).join("\n") !== outlineOf(own).join("\n")) return work;
+  if (!hasSameOutline(work, own)) return work;
   return { ...work, branches: [{ ...main, script: own.branches[0].script }, ...others] };
 }
 
 // ---- opening
 
 // The command with which the engine begins an attempt, such as "exercise swap"; undefined in other work.
-const exerciseOf = (work) => work.exercise && atob(work.branches[0].script).match(/^exercise \S+/m)?.[0];
+const exerciseOf = (work) => work.exercise && scriptOf(work).match(/^exercise \S+/m)?.[0];
 
 const ownExercise = () => ownLesson && JSON.parse(ownLesson).exercise;
 const namesOwnExercise = (work) => Boolean(ownExercise()) && exerciseOf(work) === exerciseOf(JSON.parse(ownLesson));
@@ -268,7 +278,7 @@ async function openFile(file) {
 // ---- releases up to 0.4 kept one {lesson, work} for each page, under its path
 
 function idOfReleased(lessonText, work) {
-  const scriptOf = ({ branches }) => atob(branches[0].script), lesson = JSON.parse(lessonText);
+  const lesson = JSON.parse(lessonText);
   if (lesson && scriptOf(work).startsWith(scriptOf(lesson))) return "page " + hash(lessonText);
   return exerciseOf(work) ?? "released";
 }

@@ -103,6 +103,39 @@ async function workStaysWithALessonThatIsExportedAgain() {
   }
 }
 
+async function workNeitherShowsNorHidesTheAnswersOfAPage() {
+  const solved = path.join(process.env.TMPDIR, "solved.html");
+  const openScripts = async (file) => (await open(file), scriptsOf(await value("openWork()")));
+  // The first introduction moves in the handout, so that work cannot get the other page's text.
+  for (const [introduction, isShared] of [["# Look.\n", false], ["", true]]) {
+    const lesson = write("both.scope", `# Both\n${introduction}#?\nput /cfg base\n#? First?\n#= SECRET\nput a 1\n`);
+    repl(["demo", lesson], `export ${solved} --force`, `export ${handout} --force --no-answers`);
+    for (const [first, second] of [[solved, handout], [handout, solved]]) {
+      await newTab();
+      await open(first);
+      await run("goto 2", "put /mine 1");
+      const scripts = await openScripts(second);
+      assert.deepStrictEqual([/SECRET/.test(scripts), /mine/.test(scripts)], [second === solved, isShared]);
+      assert.match(await openScripts(first), /mine/);
+    }
+  }
+}
+
+async function exportedFreePlayHasItsOwnWork() {
+  repl(["repl"], "put a 1", `export ${handout} --force`);
+  await open(handout);
+  await run("put b 1", "export mine.html");
+  const mine = path.join(process.env.TMPDIR, "mine.html");
+  fs.copyFileSync(await download("mine.html"), mine);
+  await open(mine);
+  await run("put c 1");
+  await reload();
+  await shows("> put c 1");
+  await open(handout);
+  await shows("> put b 1");
+  await lacks("put c 1");
+}
+
 async function aRealFirstStepIsNotSkipped() {
   const starts = ["#?\n# Look.\nput /cfg base", "#?\nsay Look.\nput /cfg base", "put b 1\n#?\nput /cfg base", "#?\n#= Yes.\nput /cfg base",
     "#?\nput /cfg base\n#?\nget /cfg", "#? Really?\nput /cfg base"];
@@ -332,7 +365,7 @@ async function savedFileIsADemo() {
 }
 
 check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp, aNarratedSetUpIsPlayedAndKeepsItsText,
-  workStaysWithALessonThatIsExportedAgain, aRealFirstStepIsNotSkipped,
+  workStaysWithALessonThatIsExportedAgain, workNeitherShowsNorHidesTheAnswersOfAPage, exportedFreePlayHasItsOwnWork, aRealFirstStepIsNotSkipped,
   studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
   variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, anOwnExportReturnsAfterAReload,
   aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
