@@ -118,9 +118,8 @@ bool app_accepts_answer(const struct app *a, const char *line, struct buf *err)
 	const struct attempt *attempt = player_attempt(a->p);
 	struct command_line l = {0};
 
-	/* The words of a line with a variable or a second command are not known yet. */
 	if (!attempt_awaits_answer(attempt) || session_asks(a->session)[0] ||
-	    !expects_number(attempt) || strpbrk(line, "$;"))
+	    !expects_number(attempt))
 		return true;
 	bool is_answer =
 	    command_line_peek(&l, bytes_of(line)) && l.row == &cmd_submit && l.nargs == 1;

@@ -118,7 +118,7 @@ static void a_request_for_help_is_no_answer(void **)
 
 static void a_word_is_rejected_where_the_answer_is_a_number(void **)
 {
-	static const char *const words[] = {"hlep", "skip", "idk", "submit 'S3'"};
+	static const char *const words[] = {"hlep", "skip", "idk", "submit 'S3'", "$", "idk;"};
 	struct seen *s = start_with("demo", "e1");
 
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
