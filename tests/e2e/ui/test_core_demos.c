@@ -69,6 +69,18 @@ static void the_timeline_shows_a_renewal_and_the_crash_of_its_client(void **)
 	rig_close(&r);
 }
 
+static void the_timeline_shows_the_pause_of_a_client(void **)
+{
+	struct rig r;
+
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "new --etcd=3.6; as A lock m &; pause A");
+	assert_contains(rig_draw(&r, 100, 30), "│ A paused");
+	rig_type_each(&r, "wait 1; resume A");
+	assert_contains(rig_draw(&r, 100, 30), "│ A resumes");
+	rig_close(&r);
+}
+
 static void an_answer_keeps_its_question_where_there_is_room(void **)
 {
 	struct buf story = {0};
@@ -162,6 +174,7 @@ int main(void)
 	    cmocka_unit_test(the_screen_shows_what_the_narration_names),
 	    cmocka_unit_test(a_small_screen_shows_the_point_of_a_step),
 	    cmocka_unit_test(the_timeline_shows_a_renewal_and_the_crash_of_its_client),
+	    cmocka_unit_test(the_timeline_shows_the_pause_of_a_client),
 	    cmocka_unit_test(an_answer_keeps_its_question_where_there_is_room),
 	    cmocka_unit_test(committed_entries_have_the_style_of_their_term),
 	    cmocka_unit_test(a_lease_is_stopped_only_if_its_own_client_has_ended),
