@@ -5,10 +5,12 @@ tar -xzf tests/golden/released/50bf0d9f.tar.gz -C "$TMPDIR" demos
 # Prints a lesson's commands, and "#?" where a step begins.  That release's restores had no cluster token.
 # Its Demo 31 had other names for the clients A and B; no command can refer to such a name.
 # Its watches followed the leader, so Demos 6, 19 and 20 needed no `unwatch` and no endpoint, and Demo 8 had a shorter wait.
+# Its Demo 17 froze no client, so only the number of steps is compared.
 steps() {
 	sed -e 's/^#?.*/#?/p' -e '/^[#|]/d' -e '/^$/d' -e 's/ --initial-cluster-token=[^ ]*//' "$1" | case $1 in
 	*demos/06-*) sed '/^unwatch w2$/d' ;;
 	*demos/08-*) sed 's/^wait 15$/wait 4/' ;;
+	*demos/17-*) grep '^#?' ;;
 	*demos/19-* | *demos/20-*) sed '/^informer /s/ --endpoints=S2//' ;;
 	*) cat ;;
 	esac
