@@ -137,9 +137,8 @@ static void try_option(const struct option_row *row, enum mode mode)
 	}
 }
 
-static void every_option_works_in_every_spelling_and_place(void **state)
+static void every_option_works_in_every_spelling_and_place(void **)
 {
-	(void)state;
 	for (enum mode mode = 0; mode < MODE_COUNT; mode++)
 		for (const struct option_row *row = option_table; row->name; row++)
 			if (option_is_in(row, mode))
@@ -155,11 +154,10 @@ static int count_meanings(enum mode mode, const char *name)
 	return n;
 }
 
-static void options_of_other_modes_are_rejected(void **state)
+static void options_of_other_modes_are_rejected(void **)
 {
 	struct parsed p;
 
-	(void)state;
 	for (enum mode mode = 0; mode < MODE_COUNT; mode++)
 		for (const struct option_row *row = option_table; row->name; row++) {
 			assert_in_range(count_meanings(mode, row->name), 0, 1);
@@ -183,9 +181,8 @@ static void expect_words(const char *line, enum mode mode, const char *words)
 	buf_free(&got);
 }
 
-static void options_end_where_the_mode_says(void **state)
+static void options_end_where_the_mode_says(void **)
 {
-	(void)state;
 	expect_words("run a --verify - b", MODE_RUN, "a - b");
 	expect_words("run -- --verify --endpoints=x", MODE_RUN, "--verify --endpoints=x");
 	expect_words("-- run --verify", MODE_RUN, "--verify");
@@ -198,7 +195,7 @@ static void options_end_where_the_mode_says(void **state)
 		     "a get k -w json -- --wal-dir");
 }
 
-static void errors_say_what_is_expected(void **state)
+static void errors_say_what_is_expected(void **)
 {
 	static const char *const cases[][2] = {
 	    {"serve --recrd=x",
@@ -223,18 +220,16 @@ static void errors_say_what_is_expected(void **state)
 	};
 	struct parsed p;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		assert_false(parse(&p, "%s", cases[i][0]));
 		assert_string_equal(p.error, cases[i][1]);
 	}
 }
 
-static void the_environment_gives_defaults_to_connect_but_not_to_run(void **state)
+static void the_environment_gives_defaults_to_connect_but_not_to_run(void **)
 {
 	struct parsed p;
 
-	(void)state;
 	setenv("ETCDCTL_DIAL_TIMEOUT", "7s", 1);
 	assert_true(parse(&p, "connect"));
 	assert_int_equal(p.a.connect.dial_timeout_ms, 7000);

@@ -346,8 +346,8 @@ struct member {
 	struct backend_batch batch;
 	struct member_stats stats;
 	QUEUE(struct own_proposal)
-	own_proposals; /* those that are pending, oldest first; for /metrics */
-	int64_t corrupt_checked_ms;	     /* when the corruption check was last due */
+	own_proposals;		    /* those that are pending, oldest first; for /metrics */
+	int64_t corrupt_checked_ms; /* when the corruption check was last due */
 	const struct lost_lease *lost_lease; /* the latest that it saw as leader; NULL: none */
 	const char *failure; /* why the process ends or ended by itself, or refuses to start, in
 				etcd's words; in the heap; NULL: it does not */

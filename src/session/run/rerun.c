@@ -386,7 +386,8 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
 	runner_init(&x->runner, x->o, x->scope.name, !x->scope.has_questions, x->want_trace);
 	/* --update would name this release, which rejects such a line. */
-	x->runner.reader.ignores_hosts = x->o->mode != RUN_UPDATE && release_is_lenient(x->scope.release);
+	x->runner.reader.ignores_hosts =
+	    x->o->mode != RUN_UPDATE && release_is_lenient(x->scope.release);
 	diff_init(&x->diff, x->scope.name, x->out);
 	x->diff.marks_spaces = true;
 	bool ok = rerun_items(x, flow, err);

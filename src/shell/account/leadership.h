@@ -27,8 +27,8 @@ struct leadership_event {
 	/* The leader that stepped down for this campaign's vote request; 0: none. */
 	uint8_t deposed;
 	int64_t ms;
-	uint64_t term;		  /* LEADERSHIP_HIGHER_TERM: that of the message */
-	enum fault_kind exit;	  /* LEADERSHIP_EXIT */
+	uint64_t term;	      /* LEADERSHIP_HIGHER_TERM: that of the message */
+	enum fault_kind exit; /* LEADERSHIP_EXIT */
 	/* LEADERSHIP_LOST_QUORUM and LEADERSHIP_TIMEOUT: the cause.  LEADERSHIP_EXIT: what was already
 	 * silencing the leader.  It may be none. */
 	struct obstacle obstacle;

@@ -115,14 +115,14 @@ struct call {
 	uint64_t done_event;		 /* event number at which it ended */
 	const struct response *response; /* set when done; error inside */
 	enum call_ending ending;
-	struct obstacle obstacle; /* what held it when it failed */
-	struct obstacle forward;  /* its latest forwarded proposal; kind: what lost it */
-	uint32_t command;	  /* the shell command that made it; 0: none did */
-	uint32_t lease_stream;	  /* that carries this renewal; 0: none */
-	call_end *answered;	  /* NULL: nobody in the world waits for it */
-	uint32_t actor;		  /* whose it is; 0: no actor's */
-	uint32_t connection;	  /* see sim_disconnect */
-	uint64_t forwarded;	  /* the call that its endpoint made for it; 0: none */
+	struct obstacle obstacle;      /* what held it when it failed */
+	struct obstacle forward;       /* its latest forwarded proposal; kind: what lost it */
+	uint32_t command;	       /* the shell command that made it; 0: none did */
+	uint32_t lease_stream;	       /* that carries this renewal; 0: none */
+	call_end *answered;	       /* NULL: nobody in the world waits for it */
+	uint32_t actor;		       /* whose it is; 0: no actor's */
+	uint32_t connection;	       /* see sim_disconnect */
+	uint64_t forwarded;	       /* the call that its endpoint made for it; 0: none */
 	const struct response *unread; /* a result that came while its client was paused; or NULL */
 };
 

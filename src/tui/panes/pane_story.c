@@ -51,7 +51,8 @@ static const char *narration_without_title(const struct player *p)
 struct story {
 	struct buf told, question, answer;
 	bool answered; /* the question was asked before; the answer belongs to what is told */
-	const char *earlier_question; /* the one that `told` answers, if `question` is the next; or NULL */
+	const char
+	    *earlier_question; /* the one that `told` answers, if `question` is the next; or NULL */
 };
 
 static void story_free(struct story *t)
@@ -260,7 +261,8 @@ static int draw_earlier_question(struct canvas *c, struct rect r, const struct s
 	if (rows + all_rows(c, t, r.w) > r.h)
 		rows = 0;
 	if (rows)
-		draw_block(c, (struct rect){r.x, r.y, r.w, rows}, STYLE_HINT, 0, buf_str(&text), "");
+		draw_block(c, (struct rect){r.x, r.y, r.w, rows}, STYLE_HINT, 0, buf_str(&text),
+			   "");
 	buf_free(&text);
 	return rows;
 }

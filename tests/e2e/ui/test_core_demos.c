@@ -1,7 +1,7 @@
 /* The screen shows what the narration of Demos 1 to 8 names, and STORY narrates only what has run. */
 #include "support.h"
 
-static void the_screen_shows_what_the_narration_names(void **state)
+static void the_screen_shows_what_the_narration_names(void **)
 {
 	static const struct {
 		int demo;
@@ -23,7 +23,6 @@ static void the_screen_shows_what_the_narration_names(void **state)
 	    {8, 12, {"─ FAILURE ─", "header.revision 3"}},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
 		struct rig r;
 
@@ -111,7 +110,7 @@ static void committed_entries_have_the_style_of_their_term(void **)
 
 #define RENEWED_BY_A "as A lease grant 10; as A lease keep-alive 1 &; "
 
-static void a_lease_is_stopped_only_if_its_own_client_has_ended(void **state)
+static void a_lease_is_stopped_only_if_its_own_client_has_ended(void **)
 {
 	static const struct {
 		const char *commands;
@@ -129,7 +128,6 @@ static void a_lease_is_stopped_only_if_its_own_client_has_ended(void **state)
 	    {"as A lease grant 10; as B lease keep-alive 1 &; kill B", false},
 	};
 
-	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
@@ -143,11 +141,10 @@ static void a_lease_is_stopped_only_if_its_own_client_has_ended(void **state)
 }
 
 /* The run that whatif opens leaves the demo before the step's put. */
-static void a_step_that_was_cut_short_is_not_narrated(void **state)
+static void a_step_that_was_cut_short_is_not_narrated(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo_at(&r, 9, 3);
 	assert_contains(rig_draw(&r, 100, 30), "Entry 4 is on two disks");
 	rig_enter_each(&r, "whatif --open=0,1");
@@ -156,11 +153,10 @@ static void a_step_that_was_cut_short_is_not_narrated(void **state)
 	rig_close(&r);
 }
 
-static void space_is_not_offered_after_the_last_step_is_undone(void **state)
+static void space_is_not_offered_after_the_last_step_is_undone(void **)
 {
 	struct rig r;
 
-	(void)state;
 	rig_open_demo_at(&r, 3, 11);
 	assert_contains(rig_draw(&r, 80, 24), "SPACE next");
 	player_drop_later_commands(r.p);

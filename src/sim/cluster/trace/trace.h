@@ -89,8 +89,8 @@ struct trace_msg {
 	bool repairs; /* sent by a leader that has committed the entries already */
 	bool link_is_cut;
 	enum peer_absence absence; /* TRACE_LOST only */
-	bool sender_is_removed; /* TRACE_LOST only: by the membership that the peer knows */
-	uint8_t denial;		/* enum vote_denial; set in the TRACE_RECV of a vote request */
+	bool sender_is_removed;	   /* TRACE_LOST only: by the membership that the peer knows */
+	uint8_t denial;		   /* enum vote_denial; set in the TRACE_RECV of a vote request */
 	uint64_t term, index, log_term, commit, hint;
 	uint64_t first, last; /* entries; first > last: none */
 };
