@@ -188,10 +188,24 @@ static void resume_watcher(struct shell *s, struct job *j, struct bytes name)
 		sim_resume(s->w, watcher);
 }
 
+static void reject_unknown_client(struct shell *s, struct job *j, struct bytes name)
+{
+	if (s->w->paused_clients.n)
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "unknown client \"%.*s\": expected a paused one, such as %s",
+			     (int)name.n, name.p, s->w->paused_clients.v[0].name);
+	else
+		command_fail(s, j, STATUS_BAD_ARGS,
+			     "unknown client \"%.*s\": no command is paused; `jobs` lists the "
+			     "commands and watchers",
+			     (int)name.n, name.p);
+}
+
 void resume_client(struct shell *s, struct job *j, struct bytes name)
 {
 	const struct job *target = find_job(s, name);
 	const char *typed = keep_name(s, name);
+	uint64_t number;
 
 	command_end(j);
 	if (target && world_paused_client(s->w, target->command))
@@ -201,10 +215,8 @@ void resume_client(struct shell *s, struct job *j, struct bytes name)
 	else if (target && (!target->relay || is_reading(world_watch(s->w, target->relay))))
 		command_fail(s, j, STATUS_BAD_ARGS, "%s is not paused: `pause %s` pauses it", typed,
 			     typed);
-	else if (s->w->paused_clients.n && !names_client(s, name))
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "unknown client \"%.*s\": expected a paused one, such as %s",
-			     (int)name.n, name.p, s->w->paused_clients.v[0].name);
-	else
+	else if (background_named(s, name).count || background_number(name, 'w', &number))
 		resume_watcher(s, j, name);
+	else
+		reject_unknown_client(s, j, name);
 }
