@@ -157,9 +157,10 @@ static const struct word words[] = {
 		"version identifies the format of a member's data."},
     {.names = {"metrics", "livez", "readyz"},
      .brief = "monitoring data that a member serves over HTTP",
-     .meaning = "A member serves Prometheus metrics at /metrics. In etcd 3.5.16 and 3.6, /livez "
-		"reports whether the member needs a restart, and /readyz reports whether the "
-		"member can serve requests.",
+     .meaning = "A member serves Prometheus metrics at /metrics. The command show metrics "
+		"prints those of the simulation. In etcd 3.5.16 and 3.6, /livez reports whether "
+		"the member needs a restart, and /readyz reports whether the member can serve "
+		"requests.",
      .demo = 31},
     {.names = {"clock skew", "skew"},
      .brief = "a clock that runs too fast or too slow",
