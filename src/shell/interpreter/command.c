@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "etcd/server/cluster/identity.h"
 #include "shell/interpreter/accounting.h"
 #include "shell/interpreter/decoded.h"
 #include "shell/interpreter/labels.h"
@@ -422,7 +423,7 @@ void command_use_endpoint(const struct shell *s, struct job *j, unsigned address
 {
 	const char *url = address_is_endpoint(address)
 			      ? address_url(address)
-			      : client_url_of(s, address, s->w->peers[address - 1].client_url);
+			      : client_url_of(s, address, member_client_url(address));
 
 	j->endpoints[0] = (uint8_t)address;
 	j->shown[0] = bytes_of(strrchr(url, '/') + 1);
