@@ -8,6 +8,8 @@ need_page()
 need_browser()
 {
 	need_page
-	CHROMIUM=$(command -v chromium || command -v chromium-browser) || { echo 'chromium is not installed' && exit 77; }
+	# The headless shell is several times as fast, because it makes no window for each test.
+	CHROMIUM=$(command -v chromium-headless-shell || command -v chromium || command -v chromium-browser) ||
+		{ echo 'chromium is not installed' && exit 77; }
 	export CHROMIUM
 }
