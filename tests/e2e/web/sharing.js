@@ -233,7 +233,7 @@ async function anOwnExportReturnsAfterAReload() {
   await run("goto end", "put b 1");
   await reload();
   await run("new", "put c $ETCDCTL_ENDPOINTS");
-  await shows("put c S2");
+  await shows("put --endpoints=S2 c S2");
 }
 
 async function aRunSurvivesAReload() {
@@ -243,6 +243,8 @@ async function aRunSurvivesAReload() {
   await shows("What happens?");
   await click("Leave run");
   await lacks("What happens?");
+  await shows("WHAT IF");
+  await key("Escape");
   await shows("> put a 1");
 }
 
@@ -262,8 +264,8 @@ async function submitRunsHintAndUndo() {
   const answers = async () => scriptsOf(await value("openWork(false)")).match(/^submit .*/gm) ?? [];
   for (const word of ["hint", "undo"]) await submit(word);
   assert.deepStrictEqual(await answers(), []);
-  await submit("new");
-  assert.deepStrictEqual(await answers(), ["submit new"]);
+  await submit("99");
+  assert.deepStrictEqual(await answers(), ["submit 99"]);
   await submit("undo");
   assert.deepStrictEqual(await answers(), []);
 }
