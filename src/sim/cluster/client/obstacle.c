@@ -126,13 +126,23 @@ static struct obstacle of_voters(const struct world *w, const struct conf_state 
 	return o;
 }
 
+/* Reads only the committed entries: without a quorum, there may be very many others. */
+static bool has_unapplied_change(const struct member *m)
+{
+	for (uint64_t i = m->applied + 1; m->raft && i <= raft_commit(m->raft); i++) {
+		const struct entry *e = server_entry(m, i);
+
+		if (e && e->type != ENTRY_NORMAL)
+			return true;
+	}
+	return false;
+}
+
 /* The voters are not known while a committed change of them is unapplied, as after --force-new-cluster. */
 static struct obstacle of_quorum(const struct world *w, const struct member *m, bool count_slow,
 				 int64_t waited_ms)
 {
-	uint64_t change = server_pending_conf(m);
-
-	if (change && change <= raft_commit(m->raft))
+	if (has_unapplied_change(m))
 		return (struct obstacle){0};
 	return of_voters(w, server_conf(m), m, count_slow, waited_ms);
 }
