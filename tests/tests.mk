@@ -140,8 +140,7 @@ endif
 check-core:
 	$(Q)$(MAKE) $(jobs) program $(call if_installed,cmocka,unit-tests)
 	@$(run_tests) -b $(B) -s core
-check-release: test-programs
-	$(Q)$(MAKE) page-if-possible
+check-release: slow-programs
 	@$(run_tests) -b $(B) -s release
 check-slow: slow-programs
 	@$(run_tests) -b $(B) -s slow
