@@ -15,10 +15,12 @@ endif
 # gcc clears a small struct with `rep stos`, which takes long to start; a put has some forty of them.
 fast_flags += $(shell $(CC) -mstringop-strategy=libcall -E -x c /dev/null >/dev/null 2>&1 && echo -mstringop-strategy=libcall)
 
-# This build is shipped, and it parses foreign files and listens on sockets.  clang lacks -fhardened, and GCC has it only on Linux.
-clang_hardening = -D_FORTIFY_SOURCE=3 -ftrivial-auto-var-init=zero -fstack-protector-strong -fstack-clash-protection \
-	$(if $(filter x86_64,$(shell uname -m)),-fcf-protection) -fPIE -pie -Wl,-z,relro,-z,now -Wno-unused-command-line-argument
-HARDENING ?= $(if $(filter Linux,$(shell uname -s)),$(if $(filter 0,$(is_clang)),-fhardened,$(clang_hardening)))
+# This build is shipped, and it parses foreign files and listens on sockets.  These are the flags of -fhardened, which clang lacks,
+# and which omits the linker's part, with a warning, if GCC's configuration has linker options of its own.
+linux_hardening = -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3 -ftrivial-auto-var-init=zero -fstack-protector-strong -fstack-clash-protection \
+	$(if $(filter x86_64,$(shell uname -m)),-fcf-protection) -fPIE -pie -Wl,-z,relro,-z,now \
+	$(if $(filter 0,$(is_clang)),,-Wno-unused-command-line-argument)
+HARDENING ?= $(if $(filter Linux,$(shell uname -s)),$(linux_hardening))
 $(call remember,hardening,$(call quoted,$(HARDENING)))
 
 make_fast = $(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(HARDENING) $(fast_flags))
