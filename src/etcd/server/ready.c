@@ -87,7 +87,7 @@ static inline bool leads_alone(const struct member *m)
 	const struct conf_state *conf = &m->storage.snapshot.conf;
 
 	return conf->nvoters == 1 && conf->voters[0] == m->id && m->role_seen == STATE_LEADER &&
-	       !server_pending_conf(m);
+	       !server_pending_conf(m, server_last_index(m));
 }
 
 /* The raft of etcd 3.4 and 3.5 counts the only voter's entries as committed before they are written,

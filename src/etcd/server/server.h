@@ -531,9 +531,9 @@ bool server_is_removed(const struct member *m);
 bool server_is_learner(const struct member *m);
 /* The configuration as this member has applied it. */
 const struct conf_state *server_conf(const struct member *m);
-/* The index of the committed or appended change of the configuration that it has not applied yet;
- * 0: none. */
-uint64_t server_pending_conf(const struct member *m);
+/* Returns the index of the first change of the configuration that it has not applied, or 0 if its log
+ * has none up to the index `last`. */
+uint64_t server_pending_conf(const struct member *m, uint64_t last);
 /* First and last index in its log: first > last if it is empty.  The entry before the first was
  * compacted or is what a snapshot ended with (0: nothing was ever dropped). */
 uint64_t server_first_index(const struct member *m);

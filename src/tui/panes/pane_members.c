@@ -19,7 +19,7 @@ enum { BADGE_COLUMNS = 12 };
 static void put_configuration(struct buf *out, const struct world *w)
 {
 	const struct member *m = world_member(w, world_counters_member(w));
-	uint64_t pending = server_pending_conf(m);
+	uint64_t pending = server_pending_conf(m, server_last_index(m));
 
 	if (pending)
 		buf_printf(out, ", conf change at entry %llu", (unsigned long long)pending);

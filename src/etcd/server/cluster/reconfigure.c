@@ -451,9 +451,9 @@ uint64_t server_committed(const struct member *m)
 	return m->raft || commit > m->applied ? commit : m->applied;
 }
 
-uint64_t server_pending_conf(const struct member *m)
+uint64_t server_pending_conf(const struct member *m, uint64_t last)
 {
-	for (uint64_t i = m->applied + 1; m->raft && i <= raft_last_index(m->raft); i++) {
+	for (uint64_t i = m->applied + 1; m->raft && i <= last; i++) {
 		const struct entry *e = raft_entry(m->raft, i);
 		if (e && e->type != ENTRY_NORMAL)
 			return i;

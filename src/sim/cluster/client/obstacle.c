@@ -126,23 +126,12 @@ static struct obstacle of_voters(const struct world *w, const struct conf_state 
 	return o;
 }
 
-/* Reads only the committed entries: without a quorum, there may be very many others. */
-static bool has_unapplied_change(const struct member *m)
-{
-	for (uint64_t i = m->applied + 1; m->raft && i <= raft_commit(m->raft); i++) {
-		const struct entry *e = server_entry(m, i);
-
-		if (e && e->type != ENTRY_NORMAL)
-			return true;
-	}
-	return false;
-}
-
-/* The voters are not known while a committed change of them is unapplied, as after --force-new-cluster. */
+/* The voters are not known while a committed change of them is unapplied, as after --force-new-cluster.
+ * Only the committed entries are searched: without a quorum, there may be very many others. */
 static struct obstacle of_quorum(const struct world *w, const struct member *m, bool count_slow,
 				 int64_t waited_ms)
 {
-	if (has_unapplied_change(m))
+	if (server_pending_conf(m, server_commit_index(m)))
 		return (struct obstacle){0};
 	return of_voters(w, server_conf(m), m, count_slow, waited_ms);
 }
