@@ -5,6 +5,7 @@
 #include "session/attempt/pattern.h"
 #include "session/attempt/rows.h"
 #include "shell/interpreter/table.h"
+#include "shell/paste/paste.h"
 #include "tui/app/app.h"
 
 static bool awaits_student(const struct player *p)
@@ -113,6 +114,18 @@ static bool expects_number(const struct attempt *attempt)
 	return (ends_clause || !rest.n) && decimal_read(first, &number);
 }
 
+/* The word is not expanded yet, so only the session knows its value. */
+static bool has_variable(struct bytes word)
+{
+	for (size_t i = 0; i + 1 < word.n; i++) {
+		struct bytes rest = {word.p + i + 1, word.n - i - 1};
+
+		if (word.p[i] == '$' && (rest.p[0] == '{' || pasted_name(rest)))
+			return true;
+	}
+	return false;
+}
+
 bool app_accepts_answer(const struct app *a, const char *line, struct buf *err)
 {
 	const struct attempt *attempt = player_attempt(a->p);
@@ -123,7 +136,8 @@ bool app_accepts_answer(const struct app *a, const char *line, struct buf *err)
 		return true;
 	bool is_answer =
 	    command_line_peek(&l, bytes_of(line)) && l.row == &cmd_submit && l.nargs == 1;
-	bool accepts = !is_answer || pattern_answer_is_number(l.args[0]) ||
+	bool accepts = !is_answer || has_variable(l.args[0]) ||
+		       pattern_answer_is_number(l.args[0]) ||
 		       is_listed_answer(attempt->exercise, l.args[0]);
 
 	if (!accepts) {

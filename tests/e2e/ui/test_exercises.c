@@ -135,6 +135,22 @@ static void a_word_is_rejected_where_the_answer_is_a_number(void **)
 	stop(s);
 }
 
+static void a_variable_can_hold_the_number(void **)
+{
+	static const char *const answers[] = {"$N", "submit $N", "submit \"${N}\""};
+
+	for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
+		struct seen *s = start_with("demo", "e1");
+
+		press(s, "export N=3\r");
+		press(s, answers[i]);
+		press(s, "\r");
+		assert_shows(s, "GOALS question 2 of 5");
+		assert_false(shows(s, "× Not"));
+		stop(s);
+	}
+}
+
 static void undo_is_no_answer_but_back_is(void **)
 {
 	struct seen *s = start_with("demo", "e16");
@@ -300,6 +316,7 @@ int main(void)
 	    cmocka_unit_test(the_menu_opens_a_prediction),
 	    cmocka_unit_test(a_request_for_help_is_no_answer),
 	    cmocka_unit_test(a_word_is_rejected_where_the_answer_is_a_number),
+	    cmocka_unit_test(a_variable_can_hold_the_number),
 	    cmocka_unit_test(undo_is_no_answer_but_back_is),
 	    cmocka_unit_test(a_listed_answer_is_no_request_for_help),
 	    cmocka_unit_test(a_lease_of_zero_meets_no_goal),
