@@ -41,15 +41,6 @@ static bool type_quoted_commands(const struct trial *t)
 	return true;
 }
 
-/* Advice does not foresee that a change of the membership which is in doubt will be committed. */
-static bool membership_has_changed(const struct trial *t)
-{
-	const struct membership *old = &most_applied_member(t->before)->membership;
-	const struct membership *now = &most_applied_member(t->sh->w)->membership;
-
-	return old->n != now->n || old->nremoved != now->nremoved;
-}
-
 /* Probes the failed command's endpoint with a put.  An alarm rejects that, so under one the probe is a read,
  * unless a put had failed. */
 static bool request_succeeds(const struct trial *t)
@@ -60,44 +51,21 @@ static bool request_succeeds(const struct trial *t)
 
 	snprintf(probe, sizeof probe, "%s%.15s", writes ? "put probe 1" : "get probe",
 		 endpoints ? endpoints : "");
-	return type(t->sh, bytes_of(probe)) || membership_has_changed(t);
+	return type(t->sh, bytes_of(probe));
 }
 
-static bool a_member_has_changed_its_voters(const struct trial *t)
-{
-	for (unsigned i = 1; i <= t->before->nmembers; i++)
-		if (server_conf(world_member(t->before, i))->nvoters !=
-		    server_conf(world_member(t->sh->w, i))->nvoters)
-			return true;
-	return false;
-}
-
-/* A leader counts the old voters until it has applied a change, even one that another member has applied. */
 static bool write_fails(const struct trial *t)
 {
-	return !type(t->sh, BYTES("put probe 1")) || a_member_has_changed_its_voters(t);
+	return !type(t->sh, BYTES("put probe 1"));
 }
 
-/* Without pre-vote, elections can outlast the advised wait, so the advice has a condition. */
-static bool still_lacks_leader(const struct trial *t, const struct watch_client *k)
-{
-	bool is_canceled_again = k->state == WATCH_IS_CANCELED &&
-				 k->cancel_reason == ERR_NO_LEADER &&
-				 k->connection.opened_ms > t->before->now_ms;
-
-	return is_canceled_again && !t->sh->w->cfg.pre_vote &&
-	       strstr(t->sentence, "if its member has a leader");
-}
-
-/* Advice does not foresee a compaction that is in doubt either. */
 static bool watch_lives(const struct trial *t)
 {
 	unsigned long number =
 	    strtoul(strstr(t->sentence, "`resume w") + strlen("`resume w"), NULL, 10);
 	const struct watch_client *k = world_watch(t->sh->w, (uint32_t)number);
 
-	return k->state == WATCH_LIVE || membership_has_changed(t) || still_lacks_leader(t, k) ||
-	       k->cancel_compact > most_applied_member(t->before)->store.compact_rev;
+	return k->state == WATCH_LIVE;
 }
 
 static bool write_has_arrived(const struct trial *t)
