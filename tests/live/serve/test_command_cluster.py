@@ -50,6 +50,13 @@ class ManualClock(WrappedCase):
         self.assertRegex(self.output(script, "--clock=manual"), r"^t 2\.000 ")
         self.assertNotRegex(self.output(script), r"^t 2\.000 ")
 
+    def test_a_lock_passes_at_the_time_of_the_expiry(self):
+        holders = "".join(f"ctl 'as {name} lock m --ttl={ttl} &'; " for name, ttl in [("A", 5), ("B", 20), ("C", 600)])
+        for fault in ("pause", "kill"):
+            activity = self.output(f"{{ {holders} ctl {fault} A; ctl {fault} B; ctl wait 60; }} >/dev/null; ctl show activity", "--clock=manual")
+            self.assertEqual(re.findall(r"(\d+)\.\d+ s +(?:lease \w+ (expired)|lock m passes to (\w))", activity),
+                             [("5", "expired", ""), ("5", "", "B"), ("20", "expired", ""), ("20", "", "C")], activity)
+
     def test_why_names_it_while_a_request_waits_for_an_election(self):
         server = self.server = Server(self.folder, "--clock=manual")
         self.addCleanup(server.kill)

@@ -108,31 +108,47 @@ static void narrate_lock(struct activity *log, const struct lock_change *change)
 	buf_free(&text);
 }
 
-static void narrate_locks(struct serving *sv, const struct member *m)
+static void narrate_locks_of(struct serving *sv, const struct member *m, int64_t last_revision)
 {
 	size_t n = 0;
 
 	while (n < LOCK_CHANGES && m->lock_changes[n] &&
 	       m->lock_changes[n]->revision > sv->narrated_locks)
 		n++;
-	while (n--) {
+	while (n-- && m->lock_changes[n]->revision <= last_revision) {
 		narrate_lock(&sv->activity, m->lock_changes[n]);
 		sv->narrated_locks = m->lock_changes[n]->revision;
 	}
 }
 
+static void narrate_locks(struct serving *sv, int64_t last_revision)
+{
+	const struct world *w = serving_world(sv);
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		narrate_locks_of(sv, w->members[i], last_revision);
+}
+
+/* A lock's change has no record.  Its line follows those of the instant at which its revision was applied. */
 void narrate_cluster(struct serving *sv)
 {
 	const struct world *w = serving_world(sv);
 	const struct trace *t = w->trace;
+	int64_t applied = 0;
 
 	for (uint64_t i = sv->narrated_trace > t->first ? sv->narrated_trace : t->first; i < t->end;
-	     i++)
+	     i++) {
+		const struct trace_record *r = trace_get(t, i);
+
+		if (r->ms > sv->activity.now_ms)
+			narrate_locks(sv, applied);
 		narrate_record(sv, t, i);
+		if (r->kind == TRACE_APPLY && r->apply.revision_after > applied)
+			applied = r->apply.revision_after;
+	}
+	narrate_locks(sv, INT64_MAX);
 	sv->narrated_trace = t->end;
 	sv->activity.now_ms = w->now_ms;
-	for (unsigned i = 0; i < w->nmembers; i++)
-		narrate_locks(sv, w->members[i]);
 }
 
 void narrate_restart(struct serving *sv)
