@@ -60,6 +60,10 @@ has "$work/err" 'no key is left to restore'
 has "$work/err" 'deleted keys that exist again are left out'
 is 'undelete of it and another' "$(answer "$work/again.db" 'undelete "" --prefix' | grep '^put')" 'put -- "gone" "2"'
 has "$work/err" 'deleted keys that exist again are left out'
+is 'undelete of its saved value' "$(answer "$work/again.db" 'undelete again' | grep '^put')" 'put -- "again" "default"'
+is 'undelete of it since its deletion' "$(answer "$work/again.db" 'undelete again --since=3')" ''
+has "$work/err" 'deleted keys that exist again are left out'
+is 'undelete of its earlier value' "$(answer "$work/again.db" 'undelete again --rev=2' | grep '^put')" 'put -- "again" "good"'
 answer "$work/again.db" 'undelete g --prefix' >/dev/null
 is 'messages for a key that was deleted twice' "$(grep -c 'exist again' "$work/err")" 0
 answer "$work/again.db" "undelete '' --prefix --out=$work/again.db" >/dev/null

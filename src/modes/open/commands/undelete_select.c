@@ -164,7 +164,7 @@ void undelete_select(struct undelete *u)
 	u->plan.revision = u->rev;
 	if (u->rev)
 		select_existing(u);
-	else if (named && !s->ops->head(s, named).deleted)
+	else if (named && !u->has_since && !s->ops->head(s, named).deleted)
 		add_if_matching(u, named);
 	else
 		select_deleted(u);
