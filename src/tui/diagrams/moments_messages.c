@@ -189,6 +189,21 @@ static size_t find_flight(const struct moment_reader *a, unsigned from, unsigned
 	return SIZE_MAX;
 }
 
+/* Whether the member's ack, which has just arrived, is for an earlier read than the newest.  Then the
+ * newest read's heartbeat to it, or the response to that, is still in flight. */
+static bool confirms_earlier_read(const struct moment_reader *a, unsigned member)
+{
+	for (size_t i = 0; i < a->flights.n; i++) {
+		const struct sent_message *f = &a->flights.v[i];
+
+		if (f->msg.has_context &&
+		    ((f->msg.type == MSG_HEARTBEAT && f->to == member) ||
+		     (f->msg.type == MSG_HEARTBEAT_RESP && f->from == member)))
+			return true;
+	}
+	return false;
+}
+
 void moments_read_arrival(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
@@ -215,7 +230,8 @@ void moments_read_arrival(struct moment_reader *a)
 	a->m->list.v[sent].hits_wall = r->msg.link_is_cut;
 	if (r->msg.type == MSG_APP_RESP)
 		a->m->list.v[sent].minor = is_late_ack(a, &r->msg);
-	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost) {
+	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost &&
+	    !confirms_earlier_read(a, from)) {
 		a->confirmations++;
 		a->m->list.v[sent].minor = a->confirmations > a->quorum;
 	}

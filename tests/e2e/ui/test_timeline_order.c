@@ -414,6 +414,33 @@ static void a_follower_does_not_commit_before_it_appends(void **)
 	rig_close(&r);
 }
 
+/* A waiter that gets a lock reads twice in one instant, and the second read begins before the first one's last ack. */
+static void each_read_has_the_ack_that_confirms_it(void **)
+{
+	for (unsigned members = 3; members <= 5; members += 2) {
+		struct rig r;
+		unsigned acks = 0, replies = 0;
+
+		rig_open_bare(&r, members);
+		rig_type(&r, "as A lock m --ttl=5 &");
+		rig_type(&r, "as B lock m --ttl=5 &");
+		rig_type(&r, "kill A");
+		rig_type(&r, "wait 6");
+		rig_draw(&r, 200, 55);
+		for (int y = row_with(&r, "─ B get ─"); y < r.c.rows; y++) {
+			acks = strstr(rig_row(&r, y), "─ heartbeat ─") ? 0 : acks;
+			acks += strstr(rig_row(&r, y), "─ ack ─") != nullptr;
+			if (!strstr(rig_row(&r, y), "─ reply ─"))
+				continue;
+			replies++;
+			if (acks < members / 2)
+				fail_msg("row %d lacks an ack:\n%s", y, buf_str(&r.picture));
+		}
+		assert_true(replies > 0);
+		rig_close(&r);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -425,6 +452,7 @@ int main(void)
 	    cmocka_unit_test(the_next_step_moves_nothing_that_has_arrived),
 	    cmocka_unit_test(the_late_ack_gives_way_before_the_followers_apply),
 	    cmocka_unit_test(a_follower_does_not_commit_before_it_appends),
+	    cmocka_unit_test(each_read_has_the_ack_that_confirms_it),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);
