@@ -441,6 +441,30 @@ static void each_read_has_the_ack_that_confirms_it(void **)
 	}
 }
 
+static void overlapping_reads_have_an_ack_each(void **)
+{
+	static const char *const lines[] = {"net --delay=10ms",
+					    "as A get a &",
+					    "as B get a &",
+					    "wait 5ms",
+					    "as C get a --endpoints=S2 &",
+					    "wait 1"};
+	struct rig r;
+	unsigned heartbeats = 0, acks = 0;
+
+	rig_open_bare(&r, 3);
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+		rig_type(&r, lines[i]);
+	rig_draw(&r, 200, 120);
+	for (int y = 0; y < r.c.rows; y++) {
+		heartbeats += strstr(rig_row(&r, y), "─ heartbeat +10ms ─") != nullptr;
+		acks += strstr(rig_row(&r, y), "─ ack +10ms ─") != nullptr;
+	}
+	assert_int_equal(heartbeats, 3);
+	assert_int_equal(acks, 2 * heartbeats);
+	rig_close(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -453,6 +477,7 @@ int main(void)
 	    cmocka_unit_test(the_late_ack_gives_way_before_the_followers_apply),
 	    cmocka_unit_test(a_follower_does_not_commit_before_it_appends),
 	    cmocka_unit_test(each_read_has_the_ack_that_confirms_it),
+	    cmocka_unit_test(overlapping_reads_have_an_ack_each),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);
