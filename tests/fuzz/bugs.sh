@@ -38,11 +38,23 @@ script()
 	passed=$((passed + 1))
 }
 
+# A bug can violate other invariants too, and sim stops at the first violation.
+search() # NAME RULE
+{
+	first=1
+	while [ "$first" -le "$seeds" ]; do
+		(ulimit -t 120 && exec "$build/etcdscope" sim --bug="$1" --seeds="$first..$seeds" --out="$work/found.scope") >"$work/log" 2>/dev/null
+		grep -q "^seed [0-9]*: $2: " "$work/log" && return 0
+		other=$(sed -n '1s/^seed \([0-9]*\): .*/\1/p' "$work/log")
+		first=$((${other:-$seeds} + 1))
+	done
+	return 1
+}
+
 # name, rule
 random()
 {
-	(ulimit -t 120 && exec "$build/etcdscope" sim --bug="$1" --seeds=1.."$seeds" --out="$work/found.scope") >"$work/log" 2>/dev/null
-	grep -q "^seed [0-9]*: $2: " "$work/log" || { fail "$1: sim should break $2: $(sed -n 1p "$work/log")"; return; }
+	search "$1" "$2" || { fail "$1: sim should break $2: $(sed -n 1p "$work/log")"; return; }
 	"$build/etcdscope" run --check=step "$work/found.scope" 2>/dev/null | grep -q "^$2 is broken: " ||
 		{ fail "$1: what sim has written does not break $2"; return; }
 	"$build/etcdscope" sim --bug="$1" --check=off --seeds=1..200 --out="$work/found.scope" >"$work/on" 2>&1 ||
