@@ -65,7 +65,7 @@ static const struct difference {
      .behavior = ETCDCTL_HEALTH_CHECKS_ALARMS,
      .text = "`endpoint health` fails while an alarm is active"},
     {.behavior = ETCDCTL_STATUS_HAS_QUOTA,
-     .text = "`endpoint status -w table` has the size in use and the quota"},
+     .text = "`endpoint status -w table` adds IN USE and QUOTA"},
     {.behavior = ETCD_CORRUPT_ALARM_HAS_MEMBER, .text = "The CORRUPT alarm names the member"},
     {.behavior = ETCD_HEALTH_HAS_REASON,
      .text = "/health gives a reason, and takes ?serializable=true"},
