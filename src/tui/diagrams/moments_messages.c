@@ -230,10 +230,9 @@ void moments_read_arrival(struct moment_reader *a)
 	a->m->list.v[sent].hits_wall = r->msg.link_is_cut;
 	if (r->msg.type == MSG_APP_RESP)
 		a->m->list.v[sent].minor = is_late_ack(a, &r->msg);
-	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost) {
-		bool is_late = confirms_earlier_read(a, from);
-
-		a->confirmations += !is_late;
-		a->m->list.v[sent].minor = is_late || a->confirmations > a->quorum;
+	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost &&
+	    !confirms_earlier_read(a, from)) {
+		a->confirmations++;
+		a->m->list.v[sent].minor = a->confirmations > a->quorum;
 	}
 }

@@ -465,6 +465,29 @@ static void overlapping_reads_have_an_ack_each(void **)
 	rig_close(&r);
 }
 
+/* The later heartbeat is that of another read, or a periodic one.  Only earlier steps omit minor acks if there is room. */
+static void a_later_heartbeat_hides_no_ack_that_a_reply_needs(void **)
+{
+	static const char *const sessions[][6] = {{"net --delay=10ms", "as A get a &", "wait 5ms",
+						   "as C get a --endpoints=S2 &", "wait 1"},
+						  {"new --members=5", "net --delay=10ms",
+						   "as A get a &", "wait 5ms",
+						   "as C get a --endpoints=S2 &", "wait 1"},
+						  {"net --delay=150ms", "get a"}};
+
+	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		for (size_t k = 0; k < sizeof *sessions / sizeof **sessions && sessions[i][k]; k++)
+			rig_type(&r, sessions[i][k]);
+		rig_type(&r, "wait 3");
+		rig_draw(&r, 200, 120);
+		assert_contains(rig_row(&r, row_with(&r, "─ ack +")), i < 2 ? "0.01 s" : "0.15 s");
+		rig_close(&r);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -478,6 +501,7 @@ int main(void)
 	    cmocka_unit_test(a_follower_does_not_commit_before_it_appends),
 	    cmocka_unit_test(each_read_has_the_ack_that_confirms_it),
 	    cmocka_unit_test(overlapping_reads_have_an_ack_each),
+	    cmocka_unit_test(a_later_heartbeat_hides_no_ack_that_a_reply_needs),
 	};
 
 	return cmocka_run_group_tests(tests, nullptr, nullptr);
