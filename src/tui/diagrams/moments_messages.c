@@ -189,8 +189,8 @@ static size_t find_flight(const struct moment_reader *a, unsigned from, unsigned
 	return SIZE_MAX;
 }
 
-/* Whether the member's ack, which has just arrived, is for an earlier read than the newest.  Then the
- * newest read's heartbeat to it, or the response to that, is still in flight. */
+/* Whether a later read's heartbeat to the member, or the response to that, is still in flight when its
+ * ack arrives.  If that heartbeat was lost, the ack is taken for the newest read's. */
 static bool confirms_earlier_read(const struct moment_reader *a, unsigned member)
 {
 	for (size_t i = 0; i < a->flights.n; i++) {
