@@ -465,25 +465,27 @@ static void overlapping_reads_have_an_ack_each(void **)
 	rig_close(&r);
 }
 
-/* The later heartbeat is that of another read, or a periodic one.  Only earlier steps omit minor acks if there is room. */
+/* A read's acks leave one delay after its heartbeat.  The last `wait` makes the read an earlier step,
+ * of which the timeline omits the acks that it takes for surplus. */
 static void a_later_heartbeat_hides_no_ack_that_a_reply_needs(void **)
 {
-	static const char *const sessions[][6] = {{"net --delay=10ms", "as A get a &", "wait 5ms",
-						   "as C get a --endpoints=S2 &", "wait 1"},
-						  {"new --members=5", "net --delay=10ms",
-						   "as A get a &", "wait 5ms",
-						   "as C get a --endpoints=S2 &", "wait 1"},
-						  {"net --delay=150ms", "get a"}};
+	static const struct {
+		unsigned members;
+		const char *ack_time, *lines[5];
+	} cases[] = {
+	    {3, "0.01 s", {"net --delay=10ms", "as A get a &", "wait 5ms", "get a --endpoints=S2"}},
+	    {5, "0.01 s", {"net --delay=10ms", "as A get a &", "wait 5ms", "get a --endpoints=S2"}},
+	    {3, "0.15 s", {"net --delay=150ms", "get a"}}}; /* a periodic heartbeat follows */
 
-	for (size_t i = 0; i < sizeof sessions / sizeof *sessions; i++) {
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
 
-		rig_open_bare(&r, 3);
-		for (size_t k = 0; k < sizeof *sessions / sizeof **sessions && sessions[i][k]; k++)
-			rig_type(&r, sessions[i][k]);
+		rig_open_bare(&r, cases[i].members);
+		for (const char *const *line = cases[i].lines; *line; line++)
+			rig_type(&r, *line);
 		rig_type(&r, "wait 3");
 		rig_draw(&r, 200, 120);
-		assert_contains(rig_row(&r, row_with(&r, "─ ack +")), i < 2 ? "0.01 s" : "0.15 s");
+		assert_contains(rig_row(&r, row_with(&r, "─ ack +")), cases[i].ack_time);
 		rig_close(&r);
 	}
 }
