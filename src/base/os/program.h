@@ -4,7 +4,7 @@
 
 #include "base/buf.h"
 
-#define PROGRAM_VERSION "1.0.24"
+#define PROGRAM_VERSION "1.0.25"
 
 /* Appends the path of the running program's file.  False: the system does not say (only Linux is
  * asked); then demos and themes are found where they were installed. */
