@@ -5,6 +5,8 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "base/die.h"
+
 struct bytes {
 	const char *p;
 	size_t n;
@@ -15,6 +17,20 @@ struct bytes {
 static inline struct bytes bytes_of(const char *s)
 {
 	return (struct bytes){s, strlen(s)};
+}
+
+/* Returns s without its first n bytes.  Aborts if s has fewer. */
+static inline struct bytes bytes_from(struct bytes s, size_t n)
+{
+	check_that(n <= s.n);
+	return n ? (struct bytes){s.p + n, s.n - n} : s; /* an empty slice may be NULL */
+}
+
+/* Returns the bytes from `first` up to, but not including, `end`.  Aborts if end precedes first. */
+static inline struct bytes bytes_between(const char *first, const char *end)
+{
+	check_that(first <= end);
+	return (struct bytes){first, (size_t)(end - first)};
 }
 
 /* Byte order, the order of keys in etcd. */

@@ -34,4 +34,12 @@ char *xstrdup(const char *s);
 void xfree(void *p);
 #define free(p) xfree(p)
 
+/* Declares a local `struct type` that type_free frees when its block ends:
+ *
+ *	scoped(buf) text = {0};
+ *
+ * The variable needs an initialiser, and must not be copied or returned: it would be freed twice.
+ * The compiler checks neither. */
+#define scoped(type) [[gnu::cleanup(type##_free)]] struct type
+
 #endif

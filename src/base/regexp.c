@@ -69,7 +69,7 @@ static bool skip(struct bytes *rest, const char *text)
 {
 	size_t n = bytes_starts(*rest, bytes_of(text)) ? strlen(text) : 0;
 
-	*rest = (struct bytes){rest->p + n, rest->n - n};
+	*rest = bytes_from(*rest, n);
 	return n > 0;
 }
 
@@ -79,7 +79,7 @@ static uint32_t take_character(struct bytes *rest)
 	uint32_t code = 0;
 	size_t n = rest->n ? (size_t)utf8_decode(rest->p, rest->n, &code) : 0;
 
-	*rest = (struct bytes){rest->p + n, rest->n - n};
+	*rest = bytes_from(*rest, n);
 	return code;
 }
 

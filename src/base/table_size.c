@@ -8,7 +8,7 @@ enum { LINES_READ = 100, LINE_BYTES_READ = 1000 };
 static bool has_columns(struct bytes line)
 {
 	while (line.n && line.p[0] == ' ')
-		line = (struct bytes){line.p + 1, line.n - 1};
+		line = bytes_from(line, 1);
 	return bytes_starts(line, BYTES("+--")) || bytes_find(line, BYTES("  "));
 }
 

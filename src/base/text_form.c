@@ -95,7 +95,7 @@ const char *text_read_error(int error)
 
 void text_give_back(struct buf *out, struct bytes text, const struct text_form *form)
 {
-	struct buf lines = {0};
+	scoped(buf) lines = {0};
 
 	for (size_t i = 0; i < text.n; i++) {
 		if (text.p[i] == '\n' && form->crlf)
@@ -104,5 +104,4 @@ void text_give_back(struct buf *out, struct bytes text, const struct text_form *
 	}
 	buf_add(out, marks[form->code], form->mark_length);
 	text_convert(out, form->code, buf_bytes(&lines), TEXT_UTF8);
-	buf_free(&lines);
 }

@@ -322,7 +322,7 @@ static size_t count_rows(struct bytes text)
 
 static size_t rows_used(const struct report *r)
 {
-	return count_rows((struct bytes){r->out->p + r->start, r->out->n - r->start});
+	return count_rows(bytes_from(buf_bytes(r->out), r->start));
 }
 
 /* Takes back the text of a finding, from `start` on, unless it leaves a row for put_left_out. */
@@ -548,7 +548,7 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 			  const char *program)
 {
 	enum { QUOTED_MAX = 400 };
-	struct buf plain = {0};
+	scoped(buf) plain = {0};
 	struct error_log *l = new_log(index, FINDER_MESSAGE);
 
 	plain_line(&plain, text);
@@ -569,7 +569,6 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 		buf_putc(out, '\n');
 	}
 	error_log_free(l);
-	buf_free(&plain);
 	return known;
 }
 

@@ -64,7 +64,7 @@ static void split_lines(struct error_log *log, struct buf *line, struct bytes te
 		if (newline || line->n > LINE_BYTES_MAX)
 			end_line(log, line);
 		n += newline != NULL;
-		text = (struct bytes){text.p + n, text.n - n};
+		text = bytes_from(text, n);
 	}
 }
 
@@ -73,7 +73,7 @@ static bool explain_lines(struct input *in, struct buf *text, struct text_form f
 			  struct buf *out)
 {
 	struct error_log *log = error_log_new(in->index);
-	struct buf line = {0};
+	scoped(buf) line = {0};
 	char separator = line_separator(buf_bytes(text));
 
 	while (in->block.n) {
@@ -85,14 +85,13 @@ static bool explain_lines(struct input *in, struct buf *text, struct text_form f
 	if (line.n)
 		end_line(log, &line);
 	bool known = !in->err->n && error_log_explain(log, out, program);
-	buf_free(&line);
 	error_log_free(log);
 	return known;
 }
 
 static bool explain_text(struct input *in, struct buf *out)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_put_bytes(&text, buf_bytes(&in->block));
 	struct text_form form = text_decode(&text);
@@ -109,7 +108,6 @@ static bool explain_text(struct input *in, struct buf *out)
 		    out,
 		    "note: the input is not text. Convert a log to UTF-8 first; `etcdscope open` "
 		    "reads etcd's files.\n");
-	buf_free(&text);
 	return known;
 }
 

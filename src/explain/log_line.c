@@ -69,7 +69,7 @@ static struct bytes quoted_value(const char *start, const char *end)
 
 	while (at < end && !(*at == '"' && (at == start || at + 1 == end || strchr(",}]", at[1]))))
 		at++;
-	return (struct bytes){start, (size_t)(at - start)};
+	return bytes_between(start, at);
 }
 
 struct bytes log_line_error(struct bytes line)

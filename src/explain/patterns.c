@@ -88,7 +88,7 @@ static void add_expansions(struct pattern_index *index, const struct known_error
 			   const char *text)
 {
 	const char *open = find_alternatives(text);
-	struct buf expansion = {0};
+	scoped(buf) expansion = {0};
 
 	if (!open) {
 		add_pattern(index, e, text);
@@ -102,7 +102,6 @@ static void add_expansions(struct pattern_index *index, const struct known_error
 		buf_puts(&expansion, close + 1);
 		add_expansions(index, e, buf_str(&expansion));
 	}
-	buf_free(&expansion);
 }
 
 struct pattern_index *pattern_index_new(void)
@@ -138,7 +137,7 @@ static bool has_longest_part(const struct pattern *p, struct bytes line, size_t 
 	if (key_end < p->key_end)
 		return false;
 	size_t start = key_end - p->key_end;
-	return bytes_starts((struct bytes){line.p + start, line.n - start}, p->longest);
+	return bytes_starts(bytes_from(line, start), p->longest);
 }
 
 /* Extends a match over the parts that follow after <~>, and advances *rest. */
@@ -150,8 +149,7 @@ static bool match_near_parts(const char **rest, struct bytes line, struct match 
 		if (window.n > SHORT_GAP_BYTES + part.n)
 			window.n = SHORT_GAP_BYTES + part.n;
 		const char *at = bytes_find(window, part);
-		if (!at ||
-		    bytes_find((struct bytes){window.p, (size_t)(at - window.p)}, BYTES(": ")))
+		if (!at || bytes_find(bytes_between(window.p, at), BYTES(": ")))
 			return false;
 		m->end = (size_t)(at - line.p) + part.n;
 		m->literal_bytes += part.n;
@@ -193,7 +191,7 @@ static bool match_phrase(const char **rest, struct bytes line, struct match *m)
 
 	if (is_anchored && part.n < line.n)
 		end = line.p + part.n;
-	for (; (at = bytes_find((struct bytes){at, (size_t)(end - at)}, part)); at++) {
+	for (; (at = bytes_find(bytes_between(at, end), part)); at++) {
 		const char *after = *rest;
 		size_t offset = (size_t)(at - line.p);
 		struct match longer = {.error = m->error,

@@ -14,7 +14,7 @@ static void say_labelled(struct buf *out, const char *label, const char *text)
 void say_quoted(struct buf *out, const char *label, struct bytes text)
 {
 	enum { HALF = 60, INDENT = 4 };
-	struct buf quoted = {0};
+	scoped(buf) quoted = {0};
 
 	buf_printf(&quoted, "%s: \"", label);
 	if (text.n > 2 * HALF + strlen(" ... ")) {
@@ -26,7 +26,6 @@ void say_quoted(struct buf *out, const char *label, struct bytes text)
 	buf_putc(&quoted, '"');
 	buf_puts(out, "  ");
 	say_wrapped(out, quoted.p, INDENT);
-	buf_free(&quoted);
 }
 
 /* Commands are not wrapped, because they are copied into a shell. */

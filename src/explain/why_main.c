@@ -20,28 +20,26 @@ static int unreadable(const char *name, const char *reason)
 static int explain_stream(FILE *in, const char *name, struct buf *out)
 {
 	struct pattern_index *index = pattern_index_new();
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	if (isatty(fileno(in)))
 		message_put(BYTES("Paste an error or a log, then press Ctrl-D on an empty line."));
 	int status = log_file_explain(index, in, out, &err) ? STATUS_EXPLAINED : STATUS_NOT_KNOWN;
 	if (err.n)
 		status = unreadable(name, buf_str(&err));
-	buf_free(&err);
 	pattern_index_free(index);
 	return status;
 }
 
 static bool is_data_directory(const char *path)
 {
-	struct buf inner = {0};
+	scoped(buf) inner = {0};
 
 	buf_printf(&inner, "%s/member", path);
 	bool has_member = access(buf_str(&inner), F_OK) == 0;
 	buf_clear(&inner);
 	buf_printf(&inner, "%s/snap/db", path);
 	bool has_database = access(buf_str(&inner), F_OK) == 0;
-	buf_free(&inner);
 	return has_member || has_database;
 }
 
@@ -106,12 +104,11 @@ static int explain_files(int n, char **paths, struct buf *out)
 
 static int explain_words(int n, char **words, struct buf *out)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (int i = 0; i < n; i++)
 		buf_printf(&text, "%s%s", i ? " " : "", words[i]);
 	bool known = error_text_explain(buf_bytes(&text), out, "etcdscope ");
-	buf_free(&text);
 	return known ? STATUS_EXPLAINED : STATUS_NOT_KNOWN;
 }
 
@@ -128,7 +125,7 @@ static int explain_after_dash(int n, char **words, struct buf *out)
 
 int why_main(int n, char **words)
 {
-	struct buf out = {0};
+	scoped(buf) out = {0};
 	int status, first = n > 1 && strcmp(words[0], "--") == 0;
 
 	if (n == 0 || (n == 1 && strcmp(words[0], "-") == 0))
@@ -140,6 +137,5 @@ int why_main(int n, char **words)
 	else
 		status = explain_words(n - first, words + first, &out);
 	fwrite(buf_str(&out), 1, out.n, stdout);
-	buf_free(&out);
 	return status;
 }

@@ -54,7 +54,7 @@ static bool parse(struct parsed *p, const struct command_row *row, const struct 
 static void run_subcommand(struct shell *s, struct job *j, const struct command_row *row,
 			   const struct parsed *line, size_t name_words)
 {
-	struct parsed p = {.etcd_version = line->etcd_version};
+	scoped(parsed) p = {.etcd_version = line->etcd_version};
 
 	if (row->since > p.etcd_version) {
 		command_fail(s, j, STATUS_ERROR, "unknown command \"%s\" for \"etcdutl\"",
@@ -70,7 +70,6 @@ static void run_subcommand(struct shell *s, struct job *j, const struct command_
 		j->row = row;
 		row->run(s, j, &p);
 	}
-	parsed_free(&p);
 }
 
 static void no_subcommand(struct shell *s, struct job *j, const struct bytes *words, size_t n)

@@ -19,15 +19,11 @@ bool names_client(const struct shell *s, struct bytes word)
 /* Returns the name as it can be typed, in the world's heap. */
 static const char *keep_name(struct shell *s, struct bytes name)
 {
-	struct buf word = {0}, text = {0};
+	scoped(buf) word = {0}, text = {0};
 
 	spelling_put_word(&word, name);
 	text_safe(&text, buf_bytes(&word), false);
-	const char *kept = command_keep(s, buf_bytes(&text)).p;
-
-	buf_free(&word);
-	buf_free(&text);
-	return kept;
+	return command_keep(s, buf_bytes(&text)).p;
 }
 
 /* ---- pause ---- */
@@ -143,7 +139,7 @@ static void note_missed_deadline(struct shell *s, const struct job *client)
 		if (j->command != paused->command || !job_sends_keep_alives(j) ||
 		    j->deadline_ms > s->w->now_ms)
 			continue;
-		struct buf text = {0};
+		scoped(buf) text = {0};
 
 		buf_printf(&text, "pause %s", paused->name);
 		active_faults_add_client(
@@ -154,7 +150,6 @@ static void note_missed_deadline(struct shell *s, const struct job *client)
 					  .ms = paused->since_ms,
 					  .event = s->w->events,
 					  .key = recipe(j) ? recipe(client)->key : BYTES("")});
-		buf_free(&text);
 	}
 }
 

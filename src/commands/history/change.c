@@ -68,7 +68,7 @@ void change_put_command(struct buf *out, const struct store *s, const struct cha
 
 void change_put_value(struct buf *out, const struct store *s, const struct change *c)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct key_value kv;
 
 	if (!store_read(s, c, &kv))
@@ -78,13 +78,12 @@ void change_put_value(struct buf *out, const struct store *s, const struct chang
 	if (!text.n || text.p[text.n - 1] != '\n')
 		buf_putc(&text, '\n');
 	text_safe(out, buf_bytes(&text), true);
-	buf_free(&text);
 }
 
 void change_put_patch(struct buf *out, const struct store *old_store, const struct change *old,
 		      const struct store *new_store, const struct change *new)
 {
-	struct buf before = {0}, after = {0}, patch = {0};
+	scoped(buf) before = {0}, after = {0}, patch = {0};
 	struct diff d;
 
 	if (old && !old_store->ops->head(old_store, old).deleted)
@@ -96,9 +95,6 @@ void change_put_patch(struct buf *out, const struct store *old_store, const stru
 	diff_end(&d);
 	const char *hunks = strstr(buf_str(&patch), "@@"); /* behind the names of files */
 	buf_puts(out, hunks ? hunks : "");
-	buf_free(&before);
-	buf_free(&after);
-	buf_free(&patch);
 }
 
 /* ---- JSON ---- */
@@ -110,14 +106,13 @@ void change_report_date(struct buf *out, const struct dates *dates, int64_t revi
 					    [DATE_BEFORE] = "before",
 					    [DATE_AFTER] = "after"};
 	struct date date = dates_of(dates, revision);
-	struct buf time = {0};
+	scoped(buf) time = {0};
 
 	if (date.kind == DATE_NONE)
 		return;
 	date_put_time(&time, date.us);
 	report_text(out, "time", buf_str(&time));
 	report_text(out, "time_is", kinds[date.kind]);
-	buf_free(&time);
 }
 
 void change_report_origin(struct buf *out, const struct change_head *head)
@@ -131,7 +126,7 @@ void change_report_origin(struct buf *out, const struct change_head *head)
 
 static void report_value(struct buf *out, const struct key_value *kv)
 {
-	struct buf kind = {0};
+	scoped(buf) kind = {0};
 
 	if (object_put_kind(&kind, kv->value))
 		report_bytes(out, "kind", buf_bytes(&kind));
@@ -142,7 +137,6 @@ static void report_value(struct buf *out, const struct key_value *kv)
 	if (kv->lease)
 		report_id(out, "lease", (uint64_t)kv->lease);
 	report_bytes(out, "value", kv->value);
-	buf_free(&kind);
 }
 
 void change_report(struct buf *out, const char *name, const struct store *s, const struct change *c)

@@ -211,7 +211,7 @@ static void put_advice(struct buf *out, const struct diff_script *script)
 void diff_script_end(struct diff_script *script)
 {
 	const struct history_call *call = script->call;
-	struct buf advice = {0};
+	scoped(buf) advice = {0};
 
 	put_advice(&advice, script);
 	if (script->ignored)
@@ -228,7 +228,6 @@ void diff_script_end(struct diff_script *script)
 		buf_put_bytes(call->warnings, buf_bytes(&advice));
 		leased_keys_report_permanent(script->leased.permanent, call->warnings);
 	}
-	buf_free(&advice);
 }
 
 void diff_script_free(struct diff_script *script)

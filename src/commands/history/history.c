@@ -11,14 +11,13 @@ static void put_line_start(struct buf *out, const struct store *s, const struct 
 {
 	struct change_head head = s->ops->head(s, c);
 	struct date date = dates_of(s->dates, head.rev.main);
-	struct buf revision = {0};
+	scoped(buf) revision = {0};
 
 	change_put_revision(&revision, &head);
 	buf_printf(out, "%8s  %s", revision.p, date.kind == DATE_EXACT ? " " : "");
 	date_put(out, date);
 	buf_puts(out, date.kind ? "  " : "");
 	change_put_command(out, s, c);
-	buf_free(&revision);
 }
 
 static void put_change(const struct history_call *call, const struct change *c)

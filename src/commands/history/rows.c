@@ -26,7 +26,7 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 	unsigned shown = world_view(s->w);
 	struct store store =
 	    store_of_mvcc(&world_member(s->w, shown ? shown : 1)->store, s->w->cfg.etcd_version);
-	struct buf message = {0};
+	scoped(buf) message = {0};
 	struct history_call call = {.store = &store,
 				    .shell = s,
 				    .p = p,
@@ -48,7 +48,6 @@ static void run(struct shell *s, struct job *j, const struct parsed *p,
 			put_hint(&call);
 		command_end(j);
 	}
-	buf_free(&message);
 }
 
 /* The store does not say why a key was deleted, but the account may. */

@@ -200,7 +200,7 @@ void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 	struct flag_row rows[N_FLAGS];
 	struct command_row row = {
 	    .group = GROUP_ACTORS, .flags = rows, .nflags = flags_of(line->verb, rows)};
-	struct parsed p = {.keeps_all = true};
+	scoped(parsed) p = {.keeps_all = true};
 
 	line->flags = cJSON_CreateObject();
 	line->args = cJSON_CreateArray();
@@ -221,7 +221,6 @@ void flags_read(struct invocation *line, const struct bytes *words, size_t n)
 	line->dash = p.dash ? p.dash_at : p.args.n;
 	line->help = p.help;
 	line->has_unsimulated_flag = is_unsimulated(&p);
-	parsed_free(&p);
 }
 
 static void check_connection(struct kubectl *k)

@@ -199,14 +199,13 @@ static struct bytes next_document(struct bytes *text, struct bytes *invalid)
 	for (struct bytes line; bytes_split(text, '\n', &line);) {
 		if (!bytes_starts(line, BYTES("---")))
 			continue;
-		struct bytes rest =
-		    without_outer_whitespace((struct bytes){line.p + 3, line.n - 3});
+		struct bytes rest = without_outer_whitespace(bytes_from(line, 3));
 
 		*invalid = rest.n && *rest.p != '#' ? rest : BYTES("");
 		if (invalid->n || line.p > start)
-			return (struct bytes){start, (size_t)(line.p - start)};
+			return bytes_between(start, line.p);
 	}
-	return (struct bytes){start, (size_t)(text->p - start)};
+	return bytes_between(start, text->p);
 }
 
 /* False: the rest of the file is left unread. */

@@ -162,7 +162,7 @@ static void run_next_kubectl(struct shell *s, struct job *j, const struct kubect
 	const struct piped *output = k->piped;
 	struct bytes words = j->pipes[0].text;
 	char *input = xcalloc(output->total + 1, 1);
-	struct parsed line = {.row = j->row};
+	scoped(parsed) line = {.row = j->row};
 
 	for (const struct piped *piece = output; piece; piece = piece->earlier)
 		memcpy(input + piece->total - piece->text.n, piece->text.p, piece->text.n);
@@ -172,7 +172,6 @@ static void run_next_kubectl(struct shell *s, struct job *j, const struct kubect
 	kubectl_run(
 	    s, j,
 	    (struct kubectl){.typed = &line, .input = {input, output->total}, .next = k->first});
-	parsed_free(&line);
 	free(input);
 }
 

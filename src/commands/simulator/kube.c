@@ -188,7 +188,7 @@ static bool start_override(struct shell *s, struct job *j, const struct parsed *
 		       command_refuse(
 			   s, j, "--events-quota-bytes needs --etcd-servers-overrides=/events#E1");
 	if (!bytes_starts(value, events) || memchr(value.p, ',', value.n) ||
-	    !stands_for_e1((struct bytes){value.p + events.n, value.n - events.n}))
+	    !stands_for_e1(bytes_from(value, events.n)))
 		return command_refuse(s, j,
 				      "the override \"%.*s\" is not simulated: expected /events#E1",
 				      (int)value.n, value.p);
@@ -266,7 +266,7 @@ static bool read_target(struct shell *s, struct job *j, struct bytes name, enum 
 {
 	struct kube_target t = kube_target_named(s->w, name);
 	unsigned member = command_member(s->w, name);
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	if (member)
 		members[member - 1] = true;
@@ -282,7 +282,6 @@ static bool read_target(struct shell *s, struct job *j, struct bytes name, enum 
 		command_fail(s, j, STATUS_BAD_ARGS, "%s", buf_str(&why));
 	if (j->failed && bytes_starts(j->text, BYTES("k ")))
 		command_note(s, "k is short for kill here; type kubectl in full");
-	buf_free(&why);
 	return !j->failed;
 }
 

@@ -48,7 +48,7 @@ static bool check_providers(const cJSON *config, struct buf *err)
 /* A NULL text turns encryption off. */
 static void configure(struct shell *s, struct job *j, struct bytes text)
 {
-	struct buf err = {0};
+	scoped(buf) err = {0};
 	cJSON *config = text.p ? encryption_read(text, &err) : NULL;
 
 	if (!kube_is_on(s->w))
@@ -63,24 +63,21 @@ static void configure(struct shell *s, struct job *j, struct bytes text)
 				 "a real kube-apiserver also needs `apiVersion: "
 				 "apiserver.config.k8s.io/v1` and `kind: EncryptionConfiguration`");
 	cJSON_Delete(config);
-	buf_free(&err);
 }
 
 static void configure_from_file(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct bytes name = flag_text(p, FILENAME_FLAG), file = flag_text(p, FILE_FLAG);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (p->block.p)
 		configure(s, j, p->block);
 	else if (file.n > name.n && file.p[name.n] == '=' &&
-		 go_read_base64(&text, (struct bytes){file.p + name.n + 1, file.n - name.n - 1},
-				NULL))
+		 go_read_base64(&text, bytes_from(file, name.n + 1), NULL))
 		configure(s, j, (struct bytes){buf_str(&text), text.n});
 	else
 		command_fail(s, j, STATUS_BAD_ARGS, "cannot read %.*s: no such file", (int)name.n,
 			     name.p);
-	buf_free(&text);
 }
 
 static void run(struct shell *s, struct job *j, const struct parsed *p)
@@ -108,15 +105,11 @@ static void run(struct shell *s, struct job *j, const struct parsed *p)
 /* Empty if the flag is absent or the line is invalid. */
 static struct bytes flag_in(const struct bytes *words, size_t n, size_t flag)
 {
-	struct parsed p = {0};
-	struct buf ignored = {0};
-	struct bytes value = parse_flags(&p, &cmd_kube_encryption, words, n, &ignored)
-				 ? flag_text(&p, flag)
-				 : BYTES("");
+	scoped(parsed) p = {0};
+	scoped(buf) ignored = {0};
 
-	parsed_free(&p);
-	buf_free(&ignored);
-	return value;
+	return parse_flags(&p, &cmd_kube_encryption, words, n, &ignored) ? flag_text(&p, flag)
+									 : BYTES("");
 }
 
 static enum shell_block opens_block(const struct command_row *, const struct bytes *words, size_t n)

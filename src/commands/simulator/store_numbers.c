@@ -29,7 +29,7 @@ static void count_keys(struct numbers *numbers, const struct mvcc *m)
 	size_t n = mvcc_row_count(m);
 	const struct row **rows = sorted_rows(m, n);
 	struct share key = {0};
-	struct buf kind = {0};
+	scoped(buf) kind = {0};
 
 	for (size_t i = 0; i < n; i++) {
 		const struct row *r = rows[i];
@@ -46,7 +46,6 @@ static void count_keys(struct numbers *numbers, const struct mvcc *m)
 			buf_clear(&kind);
 		}
 	}
-	buf_free(&kind);
 	free(rows);
 }
 

@@ -29,7 +29,7 @@ void store_put_numbers(struct buf *out, const struct mvcc *m, int columns)
 	enum { LONG_FORM_FROM = 56 };
 	int64_t rev = m->current_rev, keys = m->live_keys;
 	uint64_t rows = mvcc_row_count(m);
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	if (columns >= LONG_FORM_FROM)
 		buf_printf(&b, "revision %" PRId64 "   keys %" PRId64 "   rows %" PRIu64 "   ", rev,
@@ -49,14 +49,13 @@ void store_put_numbers(struct buf *out, const struct mvcc *m, int columns)
 		buf_printf(out, "rev %" PRId64, rev);
 	else
 		buf_put_bytes(out, buf_bytes(&b));
-	buf_free(&b);
 }
 
 /* Appends "{2 3 4t} {5}", with as many of the newest revisions as fit in the columns. */
 static void store_put_generations(struct buf *out, const struct key_index_view *k, int columns)
 {
 	size_t first = 0;
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	for (;; first++) {
 		size_t n = 0;
@@ -83,7 +82,6 @@ static void store_put_generations(struct buf *out, const struct key_index_view *
 	buf_puts(out, first ? ".." : "");
 	if ((int)b.n <= columns)
 		buf_puts(out, buf_str(&b));
-	buf_free(&b);
 }
 
 struct tables {
@@ -192,7 +190,7 @@ static void place_columns(struct tables *t, struct widths w)
 
 static void put_key(struct tables *t, const struct key_index_view *k)
 {
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	store_put_generations(&b, k, t->key_create - t->generations - 1);
 	text_row_key(&t->line, t->x, t->generations - t->x - 2, k->key);
@@ -202,7 +200,6 @@ static void put_key(struct tables *t, const struct key_index_view *k)
 		text_row_printf(&t->line, t->key_version, "%7u", k->latest->version);
 	}
 	end_line(t);
-	buf_free(&b);
 }
 
 /* Returns the number of lines. */

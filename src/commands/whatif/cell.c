@@ -75,7 +75,7 @@ static void put_response(struct buf *text, const struct outcome *o, size_t index
 					       [COMMAND_WAIT] = {"", "", ""}};
 	const struct command_outcome *of = &o->of[index];
 	const char *lock = c->row[index]->holds;
-	struct buf read = {0};
+	scoped(buf) read = {0};
 
 	cell_put_read(&read, o, index, c);
 	if (of->held.p)
@@ -92,7 +92,6 @@ static void put_response(struct buf *text, const struct outcome *o, size_t index
 		put_separator(text);
 		buf_put_bytes(text, buf_bytes(&read));
 	}
-	buf_free(&read);
 }
 
 /* Beside another command, OK implies "stored", and a get shows the effect itself.
@@ -125,7 +124,7 @@ static void put_commands(struct whatif_run *run, const struct outcome *o,
 			 const struct comparison *c)
 {
 	struct buf *text = &run->text;
-	struct buf part = {0};
+	scoped(buf) part = {0};
 
 	for (size_t i = 0; i < c->ncommands; i++) {
 		buf_clear(&part);
@@ -139,7 +138,6 @@ static void put_commands(struct whatif_run *run, const struct outcome *o,
 			run->surprise_end = text->n;
 		}
 	}
-	buf_free(&part);
 }
 
 /* --- the cluster */

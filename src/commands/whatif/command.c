@@ -27,25 +27,19 @@ static const struct flag_row flags[WHATIF_FLAGS] = {
 
 bool whatif_prints_json(const struct command_line *l)
 {
-	struct parsed p = {0};
-	struct buf ignored = {0};
-	bool is_json = parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
-		       bytes_is(flag_text(&p, WHATIF_WRITE_OUT), "json");
+	scoped(parsed) p = {0};
+	scoped(buf) ignored = {0};
 
-	parsed_free(&p);
-	buf_free(&ignored);
-	return is_json;
+	return parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
+	       bytes_is(flag_text(&p, WHATIF_WRITE_OUT), "json");
 }
 
 bool whatif_opens_run(const struct command_line *l)
 {
-	struct parsed p = {0};
-	struct buf ignored = {0};
-	bool opens = parse_flags(&p, l->row, l->args, l->nargs, &ignored) && p.own[WHATIF_OPEN].set;
+	scoped(parsed) p = {0};
+	scoped(buf) ignored = {0};
 
-	parsed_free(&p);
-	buf_free(&ignored);
-	return opens;
+	return parse_flags(&p, l->row, l->args, l->nargs, &ignored) && p.own[WHATIF_OPEN].set;
 }
 
 /* The rest of the line from the command's name on; empty unless all of that belongs to the command. */
@@ -58,7 +52,7 @@ static struct bytes typed_command(const struct job *j, const struct parsed *p)
 	for (size_t i = 0; i < WHATIF_FLAGS; i++)
 		if (p->own[i].set && (uintptr_t)p->own[i].text.p - (uintptr_t)j->text.p >= at)
 			return BYTES("");
-	return (struct bytes){j->text.p + at, j->text.n - at};
+	return bytes_from(j->text, at);
 }
 
 static void put_client(struct buf *out, const struct job *j)
@@ -137,7 +131,7 @@ static bool read_two_commands(struct command_texts *t, const struct job *j, cons
 	}
 	put_client(&t->first, j);
 	buf_add(&t->first, j->text.p + at, (size_t)(separator - j->text.p) - at);
-	bool ok = command_line_read(&l, (struct bytes){second, (size_t)(end - second)}, err);
+	bool ok = command_line_read(&l, bytes_between(second, end), err);
 	if (ok)
 		whatif_put_plain_command(&t->second, &l);
 	command_line_free(&l);
@@ -251,7 +245,7 @@ static void whatif_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	static const struct whatif_host none;
 	struct bytes format = flag_text(p, WHATIF_WRITE_OUT);
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	command_end(j);
 	if (bytes_is(format, "json") || bytes_is(format, "simple"))
@@ -261,7 +255,6 @@ static void whatif_run(struct shell *s, struct job *j, const struct parsed *p)
 			   (int)format.n, format.p);
 	if (err.n)
 		command_fail_own(s, j, STATUS_BAD_ARGS, "%s", buf_str(&err));
-	buf_free(&err);
 }
 
 /* Flags after the command's name are the command's. */
@@ -273,7 +266,7 @@ static bool passes_flags(const struct parsed *p)
 static enum shell_block opens_block(const struct command_row *row, const struct bytes *words,
 				    size_t n)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	size_t at = 0, used = 0;
 
 	while (at < n) {
@@ -290,7 +283,6 @@ static enum shell_block opens_block(const struct command_row *row, const struct 
 	at += at + 2 < n && bytes_is(words[at], "as") ? 2 : 0;
 	const struct command_row *inner =
 	    at < n ? command_find(words + at, n - at, &used, &ignored) : NULL;
-	buf_free(&ignored);
 	return whatif_takes(inner) ? block_opens(inner, words + at + used, n - at - used)
 				   : BLOCK_NONE;
 }

@@ -152,17 +152,13 @@ static bool is_retry(const struct outcome *o)
 {
 	const struct request *first = o->of[WHATIF_FIRST].facts.write;
 	const struct request *second = o->of[WHATIF_SECOND].facts.write;
-	struct buf first_text = {0}, second_text = {0};
+	scoped(buf) first_text = {0}, second_text = {0};
 
 	if (!first || !second)
 		return false;
 	rpc_put_request(&first_text, first);
 	rpc_put_request(&second_text, second);
-	bool is_same = bytes_eq(buf_bytes(&first_text), buf_bytes(&second_text));
-
-	buf_free(&first_text);
-	buf_free(&second_text);
-	return is_same;
+	return bytes_eq(buf_bytes(&first_text), buf_bytes(&second_text));
 }
 
 static void conclude_retry(struct buf *out, const struct runs *r)
@@ -347,7 +343,7 @@ static void conclude_wait(struct buf *out, const struct runs *r)
 
 static void conclude_read(struct buf *out, const struct runs *r)
 {
-	struct buf expected = {0}, read = {0};
+	scoped(buf) expected = {0}, read = {0};
 	bool has_other_read = false;
 
 	cell_put_read(&expected, r->c->baseline, WHATIF_FIRST, r->c);
@@ -363,8 +359,6 @@ static void conclude_read(struct buf *out, const struct runs *r)
 		buf_printf(out, "every response that is not an error says %s", buf_str(&expected));
 	else
 		conclude_failure(out, r, WHATIF_FIRST);
-	buf_free(&expected);
-	buf_free(&read);
 }
 
 /* --- the sentences */
@@ -448,7 +442,7 @@ static void begin_subject(struct buf *out, const char *words)
 
 static void put_lease_subject(struct buf *out, const struct observation *shared)
 {
-	struct buf ids = {0};
+	scoped(buf) ids = {0};
 	size_t n = 0;
 
 	for (size_t i = 0; i < shared->nleases; i++)
@@ -462,7 +456,6 @@ static void put_lease_subject(struct buf *out, const struct observation *shared)
 		buf_printf(out, "%s %s, counted from the command's start", buf_str(&ids),
 			   n > 1 ? "end" : "ends");
 	}
-	buf_free(&ids);
 }
 
 static void put_subject(struct buf *out, const struct runs *r)

@@ -298,7 +298,7 @@ static bool are_client_faults_harmless(const struct whatif *w)
 static void put_unchanged(struct buf *out, const group_list *omitted, const struct whatif *w)
 {
 	unsigned harmless = harmless_members(w);
-	struct buf others = {0};
+	scoped(buf) others = {0};
 
 	for (size_t i = 0; i < omitted->n; i++) {
 		struct group g = omitted->v[i];
@@ -320,7 +320,6 @@ static void put_unchanged(struct buf *out, const group_list *omitted, const stru
 		put_members(out, harmless);
 	}
 	buf_printf(out, "%s.", others.n ? buf_str(&others) : " changes the result");
-	buf_free(&others);
 }
 
 /* If no fault changes anything, the table keeps its columns. */

@@ -229,7 +229,7 @@ void observer_run_command(struct observer *o, struct bytes lines, size_t index,
 		if (is_observed)
 			observe_next_command(o, &o->facts[index]);
 		run_line(o, (struct bytes){lines.p, n});
-		lines = (struct bytes){lines.p + n + 1, lines.n - n - 1};
+		lines = bytes_from(lines, n + 1);
 	}
 }
 
@@ -240,9 +240,8 @@ void observer_run(struct observer *o, struct bytes lines)
 
 void observer_wait(struct observer *o, int64_t ms)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	whatif_put_wait(&line, ms);
 	observer_run(o, buf_bytes(&line));
-	buf_free(&line);
 }

@@ -82,11 +82,10 @@ static struct observer begin_command(struct plan *p, size_t index)
 {
 	struct bytes command = buf_bytes(&p->w->commands[index].text);
 	struct observer o = observer_copy(&p->start);
-	struct buf lines = {0};
+	scoped(buf) lines = {0};
 
 	injected_put_steps(&lines, command, 1);
 	observer_run_command(&o, buf_bytes(&lines), index, command);
-	buf_free(&lines);
 	return o;
 }
 
@@ -519,13 +518,12 @@ static uint64_t run_baseline(struct plan *p)
 	observer_run(&o, BYTES("stepping off\n"));
 	if (whatif_has_second(w)) {
 		const struct buf *second = &w->commands[WHATIF_SECOND].background;
-		struct buf lines = {0};
+		scoped(buf) lines = {0};
 
 		whatif_put_wait(&lines, w->second_ms);
 		buf_printf(&lines, "%s\n", buf_str(second));
 		observer_run_command(&o, buf_bytes(&lines), WHATIF_SECOND, buf_bytes(second));
 		p->comparison.expired_lease = find_expired_lease(p, &o);
-		buf_free(&lines);
 	}
 	int64_t end_ms = p->window_ms + w->fault_ms + p->settle_ms;
 	observer_wait(&o, (has_keys ? p->key_repair_ms + p->settle_ms : end_ms) -

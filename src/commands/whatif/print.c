@@ -43,7 +43,7 @@ static void put_sentence(struct buf *out, const char *text)
 
 static void put_introduction(struct buf *out, const struct whatif *w)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, "A fault hits `");
 	whatif_put_title(&text, w, WHATIF_FIRST, TITLE_BYTES);
@@ -58,7 +58,6 @@ static void put_introduction(struct buf *out, const struct whatif *w)
 	}
 	buf_printf(&text, ". A cell says %s.", buf_str(&w->subject));
 	put_sentence(out, buf_str(&text));
-	buf_free(&text);
 }
 
 static void put_closing(struct buf *out, const struct whatif *w)
@@ -208,7 +207,7 @@ static void put_json_result(struct buf *out, const struct whatif_run *run, size_
 
 static void put_json_run(struct buf *out, const struct whatif *w, const struct whatif_run *run)
 {
-	struct buf script = {0};
+	scoped(buf) script = {0};
 
 	buf_printf(out, "{\"after\":%" PRIu64 ",\"fault\":\"", run->fault.after_events);
 	injected_put_command(out, run->fault);
@@ -225,7 +224,6 @@ static void put_json_run(struct buf *out, const struct whatif *w, const struct w
 	whatif_put_script(&script, w, run);
 	go_put_json_string(out, buf_bytes(&script));
 	buf_putc(out, '}');
-	buf_free(&script);
 }
 
 void whatif_put_json(struct buf *out, const struct whatif *w)

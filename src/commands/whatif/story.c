@@ -124,7 +124,7 @@ static void tell_success(const struct story *s, size_t index)
 {
 	const struct facts *f = &s->o->of[index].facts;
 	bool had_ended = index == WHATIF_FIRST && s->before->ended;
-	struct buf read = {0};
+	scoped(buf) read = {0};
 
 	cell_put_read(&read, s->o, index, s->c);
 	buf_printf(s->out, " The %s ", client_of(index));
@@ -133,7 +133,6 @@ static void tell_success(const struct story *s, size_t index)
 		buf_printf(s->out, "retries on S%u and ", f->reply.member);
 	buf_printf(s->out, "%s %s%s.", had_ended ? "already has" : "gets",
 		   read.n ? "the response " : "OK", buf_str(&read));
-	buf_free(&read);
 }
 
 static void tell_reply(const struct story *s, size_t index)

@@ -191,7 +191,7 @@ static bool check_command(const struct command_line *l, size_t index, struct buf
 static bool take_command(struct whatif *w, size_t index, struct bytes text, struct buf *err)
 {
 	struct whatif_command *c = &w->commands[index];
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool ok = command_line_read(&l, text, err) && check_command(&l, index, err);
 
 	if (ok) {
@@ -202,7 +202,6 @@ static bool take_command(struct whatif *w, size_t index, struct bytes text, stru
 		buf_puts(&c->background, " &");
 		buf_add(&c->background, text.p + text.n - block, block);
 	}
-	command_line_free(&l);
 	return ok;
 }
 

@@ -261,7 +261,7 @@ void why_put_retry_rule(struct buf *out, const struct question *q)
 static void put_get(struct buf *out, struct bytes key, const char *rest)
 {
 	enum { KEY_BYTES = 60 };
-	struct buf word = {0};
+	scoped(buf) word = {0};
 
 	text_word(&word, key);
 	bool is_plain = key.n && key.n <= KEY_BYTES && key.p[0] != '-' && word.n == key.n &&
@@ -269,7 +269,6 @@ static void put_get(struct buf *out, struct bytes key, const char *rest)
 
 	if (is_plain)
 		buf_printf(out, "`get %s%s", word.p, rest);
-	buf_free(&word);
 }
 
 static bool took_else_branch(const struct question *q)

@@ -225,7 +225,7 @@ bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_r
 
 static bool put_key_with_slash(struct buf *out, const struct mvcc *store, struct bytes key)
 {
-	struct buf other = {0};
+	scoped(buf) other = {0};
 
 	buf_putc(&other, '/');
 	buf_put_bytes(&other, key);
@@ -236,7 +236,6 @@ static bool put_key_with_slash(struct buf *out, const struct mvcc *store, struct
 		why_put_key(out, buf_bytes(&other));
 		buf_puts(out, ", with a leading slash.");
 	}
-	buf_free(&other);
 	return exists;
 }
 
@@ -246,7 +245,7 @@ bool why_put_meant_revision(struct buf *out, struct key_range r)
 	uint64_t revision;
 
 	if (!r.end.n || why_is_prefix(r) || (r.key.n && isdigit((unsigned char)r.key.p[0])) ||
-	    !go_parse_uint((struct bytes){r.end.p + skip, r.end.n - skip}, 10, &revision, NULL))
+	    !go_parse_uint(bytes_from(r.end, skip), 10, &revision, NULL))
 		return false;
 	buf_printf(out, "A second argument is the end of a range: did you mean --rev=%" PRIu64 "? ",
 		   revision);

@@ -14,7 +14,7 @@ static size_t put_key_character(struct buf *out, struct bytes s)
 {
 	uint32_t code;
 	size_t n = (size_t)utf8_decode(s.p, s.n, &code);
-	struct buf quoted = {0};
+	scoped(buf) quoted = {0};
 
 	if (n > 1 && !text_is_unsafe(code)) {
 		buf_add(out, s.p, n);
@@ -22,7 +22,6 @@ static size_t put_key_character(struct buf *out, struct bytes s)
 	}
 	text_quote(&quoted, (struct bytes){s.p, 1});
 	buf_add(out, quoted.p + 1, quoted.n - 2);
-	buf_free(&quoted);
 	return 1;
 }
 
@@ -32,7 +31,7 @@ void why_put_key(struct buf *out, struct bytes key)
 
 	buf_putc(out, '"');
 	while (i < key.n && i < KEY_SHOWN)
-		i += put_key_character(out, (struct bytes){key.p + i, key.n - i});
+		i += put_key_character(out, bytes_from(key, i));
 	buf_puts(out, i < key.n ? "\"..." : "\"");
 }
 

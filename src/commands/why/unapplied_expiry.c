@@ -43,7 +43,7 @@ struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t
 	const struct lessor *lessor = &most_applied_member(s->w)->lessor;
 	const struct lease_change *next_leader = NULL;
 	struct unapplied_expiries found = {0};
-	struct idmap seen = {0};
+	scoped(idmap) seen = {0};
 
 	for (const struct lease_change *c = s->account.leases.newest; c; c = c->previous) {
 		if (c->kind == LEASE_CHANGE_NEW_LEADER && c->event <= since)
@@ -64,7 +64,6 @@ struct unapplied_expiries unapplied_expiries_find(const struct shell *s, int64_t
 		else if (next_leader || c->event > since)
 			add_expiry(&found.outlived, c);
 	}
-	idmap_free(&seen);
 	return found;
 }
 

@@ -85,24 +85,20 @@ bool why_put_vacancy(struct buf *out, const struct world *w)
 bool why_put_awaited_leader(struct buf *out, const struct world *w, const struct error_cause *cause,
 			    const char *preface)
 {
-	struct buf vacancy = {0};
+	scoped(buf) vacancy = {0};
 	bool is_vacant = (cause->awaits_controller && put_vacancy(&vacancy, w, false)) ||
 			 (cause->awaits_scheduler && put_vacancy(&vacancy, w, true));
 
 	if (is_vacant)
 		buf_printf(out, "%s%s", preface, vacancy.p);
-	buf_free(&vacancy);
 	return is_vacant;
 }
 
 bool why_kubectl_waits(struct buf *out, const struct world *w, const struct job *j)
 {
-	struct buf preface = {0};
+	scoped(buf) preface = {0};
 
 	why_put_job_name(&preface, j);
 	buf_puts(&preface, " is still waiting. ");
-	bool waits = why_put_awaited_leader(out, w, &j->cause, preface.p);
-
-	buf_free(&preface);
-	return waits;
+	return why_put_awaited_leader(out, w, &j->cause, preface.p);
 }

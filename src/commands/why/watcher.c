@@ -180,7 +180,7 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 {
 	const struct job *waiter = waiter_of(s, k);
 	struct watcher_name name;
-	struct buf word = {0};
+	scoped(buf) word = {0};
 
 	if (waiter && !waiter->number)
 		why_put_job_name(&word, waiter);
@@ -188,7 +188,6 @@ static struct watcher_name name_of(const struct shell *s, const struct watch_cli
 		buf_printf(&word, "%c%" PRIu64, waiter ? 'r' : 'w',
 			   waiter ? waiter->number : k->number);
 	snprintf(name.argument, sizeof name.argument, "%s", buf_str(&word));
-	buf_free(&word);
 	snprintf(name.subject, sizeof name.subject, "%s%s%s",
 		 k->actor ? "The API server's watch " : "", name.argument,
 		 waiter ? "'s watcher" : "");
@@ -381,7 +380,7 @@ void why_watcher(struct buf *out, const struct shell *s, const struct watch_clie
 
 void why_put_mistaken_watcher(struct buf *out, const struct shell *s)
 {
-	struct buf mistake = {0};
+	scoped(buf) mistake = {0};
 
 	for (size_t i = s->w->watches.n; i > 0 && !mistake.n; i--) {
 		const struct watch_client *k = &s->w->watches.v[i - 1];
@@ -393,7 +392,6 @@ void why_put_mistaken_watcher(struct buf *out, const struct shell *s)
 		if (why_put_range_mistake(&mistake, k->range))
 			buf_printf(out, "w%" PRIu32 " has had no event. %s", k->number, mistake.p);
 	}
-	buf_free(&mistake);
 }
 
 void why_put_unsent_keys(struct buf *out, const struct world *w, const struct watch_client *k)

@@ -105,8 +105,7 @@ void bolt_walk_bucket(struct bolt_walk *w, const struct bolt *b, struct bolt_rea
 		return;
 	}
 	if (v.n >= BUCKET_HEAD + PAGE_HEAD)
-		wrong =
-		    enter(w, (struct bytes){v.p + BUCKET_HEAD, v.n - BUCKET_HEAD}, bucket->page);
+		wrong = enter(w, bytes_from(v, BUCKET_HEAD), bucket->page);
 	if (wrong)
 		bolt_fault(reach, bucket->page, wrong);
 }

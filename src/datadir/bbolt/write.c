@@ -159,7 +159,7 @@ static void end_bucket(struct bolt_writer *w)
 {
 	struct tree *t = &w->bucket;
 	bool is_inline = t->top == 0 && page_bytes(&t->levels[0]) <= INLINE_MAX;
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	if (!w->name.n)
 		return;
@@ -170,12 +170,11 @@ static void end_bucket(struct bolt_writer *w)
 	add_row(w, &w->root, buf_bytes(&w->name), buf_bytes(&value));
 	clear_tree(t);
 	buf_clear(&w->name);
-	buf_free(&value);
 }
 
 static void write_meta(struct bolt_writer *w, size_t id, uint64_t root)
 {
-	struct buf meta = {0};
+	scoped(buf) meta = {0};
 
 	put_head(&meta, id, FLAG_META, 0, 0);
 	put_number(&meta, MAGIC, 4);
@@ -189,7 +188,6 @@ static void write_meta(struct bolt_writer *w, size_t id, uint64_t root)
 	put_number(&meta, 2 - id, 8); /* transaction */
 	put_number(&meta, bolt_meta_checksum(meta.p), 8);
 	memcpy(w->out->p + w->start + id * PAGE, meta.p, meta.n);
-	buf_free(&meta);
 }
 
 struct bolt_writer *bolt_write_begin(struct buf *out)

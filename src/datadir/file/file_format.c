@@ -30,8 +30,7 @@ static const struct file_format formats[] = {
 
 static bool has_magic(struct bytes file, size_t offset, const char *magic)
 {
-	return file.n > offset &&
-	       bytes_starts((struct bytes){file.p + offset, file.n - offset}, bytes_of(magic));
+	return file.n > offset && bytes_starts(bytes_from(file, offset), bytes_of(magic));
 }
 
 const struct file_format *file_format_of(struct bytes file)

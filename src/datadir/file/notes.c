@@ -6,7 +6,7 @@ enum { PLACES_TOLD = 20 };
 
 __attribute__((format(printf, 2, 0))) static bool add(struct notes *n, const char *fmt, va_list ap)
 {
-	struct buf raw = {0}, line = {0};
+	scoped(buf) raw = {0}, line = {0};
 
 	buf_vprintf(&raw, fmt, ap);
 	text_safe(&line, buf_bytes(&raw), false);
@@ -14,8 +14,6 @@ __attribute__((format(printf, 2, 0))) static bool add(struct notes *n, const cha
 	bool is_new = !bytes_find(buf_bytes(&n->text), buf_bytes(&line));
 	if (is_new)
 		buf_put_bytes(&n->text, buf_bytes(&line));
-	buf_free(&raw);
-	buf_free(&line);
 	return is_new;
 }
 

@@ -12,7 +12,7 @@
 static void use_password_hash(struct request *r, struct bytes entry, struct heap *h)
 {
 	enum { HASH_IN_PASSWD = 3, HASH_IN_ADD = 4 };
-	struct buf hash = {0};
+	scoped(buf) hash = {0};
 
 	if ((r->kind != REQ_USER_ADD && r->kind != REQ_USER_PASSWD) || r->auth.no_password)
 		return;
@@ -21,7 +21,6 @@ static void use_password_hash(struct request *r, struct bytes entry, struct heap
 	    pb_find(body, r->kind == REQ_USER_ADD ? HASH_IN_ADD : HASH_IN_PASSWD).bytes;
 	if (go_read_base64(&hash, encoded, NULL) && hash.n)
 		r->auth.password = (struct bytes){heap_dup(h, hash.p, hash.n), hash.n};
-	buf_free(&hash);
 }
 
 static bool has_invalid_permission(struct request r)
@@ -166,7 +165,7 @@ void applier_apply(struct applier *a, const struct log_entry *e)
 	struct log_fields f = disk_log_fields(&a->source->log, e->record);
 	struct heap *h = a->member->heap;
 	struct entry_header header;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct request r;
 
 	f.payload.p = heap_dup(h, f.payload.p, f.payload.n); /* the member keeps names */
@@ -174,7 +173,6 @@ void applier_apply(struct applier *a, const struct log_entry *e)
 		use_password_hash(&r, f.payload, h);
 		apply_request(a, &r, &header);
 	}
-	buf_free(&ignored);
 }
 
 void applier_end(struct applier *a, struct store_image *image)

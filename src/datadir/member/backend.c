@@ -64,7 +64,7 @@ void backend_walk_keys(const struct backend *b, struct bolt_walk *w, struct bolt
 bool backend_moved(struct backend *b)
 {
 	struct bolt_reach reach = {0};
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	if (!b->file.is_file || (!mapping_follow(&b->file) && !bolt_has_moved(&b->bolt)))
 		return false;
@@ -76,7 +76,6 @@ bool backend_moved(struct backend *b)
 		    .file = b->file.bytes, .page_size = b->bolt.page_size, .txid = UINT64_MAX};
 	b->moves++;
 	bolt_reach_free(&reach);
-	buf_free(&why);
 	return true;
 }
 
@@ -85,7 +84,7 @@ bool backend_moved(struct backend *b)
 static void read_last_revision(struct backend *b)
 {
 	struct mvcc *store = &b->image.store;
-	struct bolt_reach reach = {0};
+	scoped(bolt_reach) reach = {0};
 	struct key_value kv;
 	struct bolt_walk w;
 	struct bolt_row row;
@@ -94,7 +93,6 @@ static void read_last_revision(struct backend *b)
 	     bolt_next(&w, &row);)
 		if (!key_value_read(&kv, row.key, row.value))
 			store->current_rev = kv.rev.main;
-	bolt_reach_free(&reach);
 }
 
 /* False: a page or a row is corrupt. */
@@ -121,7 +119,7 @@ static void read_small_buckets(struct backend *b, struct heap *h)
 	struct buckets *buckets = buckets_begin(&b->image, h);
 	bool has_leases = false, has_users = false, has_roles = false, has_auth = false;
 	bool has_only_meta = true;
-	struct bolt_reach reach = {0};
+	scoped(bolt_reach) reach = {0};
 	struct bolt_row bucket;
 	struct bolt_walk root;
 
@@ -143,7 +141,6 @@ static void read_small_buckets(struct backend *b, struct heap *h)
 	b->scheduled_compaction = buckets_end(buckets);
 	b->image.file_size = (int64_t)(b->bolt.pages * b->bolt.page_size);
 	backend_tell_faults(b, &reach);
-	bolt_reach_free(&reach);
 }
 
 /* What looks like damage while a member writes is none: its notes are taken back. */
@@ -166,8 +163,8 @@ static void read_state(struct backend *b, struct heap *h)
 bool backend_open(struct backend *b, struct mapping file, struct heap *h, struct notes *notes,
 		  struct buf *why)
 {
-	struct bolt_reach reach = {0};
-	struct buf what = {0};
+	scoped(bolt_reach) reach = {0};
+	scoped(buf) what = {0};
 
 	/* Pages are whole sectors: so what is left over is a digest. */
 	*b = (struct backend){.file = file, .notes = notes, .storage_version = ""};
@@ -196,8 +193,6 @@ bool backend_open(struct backend *b, struct mapping file, struct heap *h, struct
 		buf_put_bytes(why, buf_bytes(&what));
 		backend_close(b);
 	}
-	bolt_reach_free(&reach);
-	buf_free(&what);
 	return good;
 }
 
@@ -247,7 +242,7 @@ static struct database_status sum_up(struct backend *b, struct bolt_reach *reach
 
 static struct database_status read_status(struct backend *b, bool with_hash)
 {
-	struct bolt_reach reach = {0};
+	scoped(bolt_reach) reach = {0};
 	struct database_status s = {0};
 	bool sound = false;
 
@@ -262,7 +257,6 @@ static struct database_status read_status(struct backend *b, bool with_hash)
 		notes_add(b->notes, "the member writes faster than the whole file can be read, so "
 				    "the hash and the number of free pages are not exact: `etcdctl "
 				    "snapshot save` makes a consistent copy");
-	bolt_reach_free(&reach);
 	return s;
 }
 

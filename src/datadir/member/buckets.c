@@ -107,12 +107,10 @@ static void read_cluster(struct buckets *b, const struct bolt_row *row)
 
 static const char *safe_copy(struct heap *h, struct bytes text)
 {
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	text_safe(&safe, text, false);
-	const char *copy = heap_dup(h, buf_str(&safe), safe.n);
-	buf_free(&safe);
-	return copy;
+	return heap_dup(h, buf_str(&safe), safe.n);
 }
 
 static void read_meta(struct buckets *b, const struct bolt_row *row)

@@ -39,11 +39,10 @@ static bool read_attributes(struct bytes payload, struct member_info *m, struct 
 	    {0}};
 	static const struct schema attributes = SCHEMA("Attributes", fields, struct member_info);
 	struct bytes request = pb_find(payload, MEMBER_ATTRIBUTES_SET).bytes;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	*m = (struct member_info){.id = pb_find(request, 1).value, .peer_url = ""};
 	bool is_valid = schema_decode(&attributes, pb_find(request, 2).bytes, m, h, &ignored);
-	buf_free(&ignored);
 	return is_valid && m->name[0];
 }
 
@@ -89,11 +88,10 @@ static bool is_outside_store(struct bytes payload)
 bool entry_is_undecodable(uint64_t type, struct bytes payload, struct heap *h)
 {
 	struct entry_header header;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct request r;
 	bool rejected = !type && payload.n && !request_decode(payload, &r, &header, h, &ignored);
 
-	buf_free(&ignored);
 	return rejected && !is_outside_store(payload);
 }
 
@@ -311,7 +309,7 @@ static bool put_cluster_request(struct buf *out, struct bytes payload)
 static void put_v3(struct writer *w, struct bytes payload, struct heap *h)
 {
 	struct entry_header header;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	struct request r;
 
 	if (request_decode(payload, &r, &header, h, &why)) {
@@ -323,7 +321,6 @@ static void put_v3(struct writer *w, struct bytes payload, struct heap *h)
 	} else if (!put_cluster_request(w->out, payload)) {
 		buf_printf(w->out, "(cannot decode %zu bytes: %s)", payload.n, buf_str(&why));
 	}
-	buf_free(&why);
 }
 
 void entry_put_text(struct buf *out, uint64_t type, struct bytes payload, bool whole)

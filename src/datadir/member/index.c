@@ -147,8 +147,7 @@ bool index_fetch(struct index *x, const struct index_row *r, struct key_value *k
 	size_t n = (size_t)REVISION_BYTES + r->deleted;
 
 	if (copy_row(x, r) &&
-	    !key_value_read(kv, (struct bytes){row->p, n},
-			    (struct bytes){row->p + n, row->n - n}) &&
+	    !key_value_read(kv, (struct bytes){row->p, n}, bytes_from(buf_bytes(row), n)) &&
 	    kv->rev.main == r->main && bytes_eq(kv->key, index_key(x, r)))
 		return true;
 	notes_add(x->backend->notes, "the file was compacted or replaced after it was opened, and "

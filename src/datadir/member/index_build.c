@@ -331,7 +331,7 @@ static void tell_missing(struct index *x)
 
 static void tell_orphans(struct index *x)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	for (size_t i = 0; i < x->build->orphans.n; i++) {
 		const struct index_row *row = &x->build->orphans.v[i];
@@ -345,7 +345,6 @@ static void tell_orphans(struct index *x)
 		x->last_missing = row->main;
 		x->lost_rows = true;
 	}
-	buf_free(&name);
 }
 
 static void end_rows(struct index *x)

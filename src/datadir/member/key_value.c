@@ -48,7 +48,7 @@ static inline uint64_t take_number(struct bytes *in, char tag)
 			break;
 		v |= (uint64_t)(in->p[i] & 0x7f) << 7 * (i - 1);
 		if (!(in->p[i] & 0x80)) {
-			*in = (struct bytes){in->p + i + 1, in->n - i - 1};
+			*in = bytes_from(*in, i + 1);
 			return v;
 		}
 	}
@@ -62,7 +62,7 @@ static inline struct bytes take_bytes(struct bytes *in, char tag)
 
 	if (n > rest.n)
 		return BYTES("");
-	*in = (struct bytes){rest.p + n, rest.n - (size_t)n};
+	*in = bytes_from(rest, (size_t)n);
 	return (struct bytes){rest.p, (size_t)n};
 }
 

@@ -103,11 +103,9 @@ bool disk_log_request(struct disk_log *l, const struct log_entry *e, struct requ
 		      struct entry_header *header, struct heap *h)
 {
 	struct log_fields f = disk_log_fields(l, e->record);
-	struct buf ignored = {0};
-	bool decoded = !f.number[0] && request_decode(f.payload, r, header, h, &ignored);
+	scoped(buf) ignored = {0};
 
-	buf_free(&ignored);
-	return decoded;
+	return !f.number[0] && request_decode(f.payload, r, header, h, &ignored);
 }
 
 /* A state is written behind the entries of its batch, and only if it has changed. */

@@ -23,15 +23,13 @@ bool member_id_read(struct bytes text, uint64_t *id)
 /* A string, or the strings of an array with commas between them. */
 static const char *text_of(const cJSON *v, struct heap *h)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, cJSON_IsString(v) ? v->valuestring : "");
 	for (const cJSON *item = cJSON_IsArray(v) ? v->child : NULL; item; item = item->next)
 		if (cJSON_IsString(item))
 			buf_printf(&text, "%s%s", text.n ? "," : "", item->valuestring);
-	const char *copy = heap_dup(h, buf_str(&text), text.n);
-	buf_free(&text);
-	return copy;
+	return heap_dup(h, buf_str(&text), text.n);
 }
 
 /* Its id is taken from the key: cJSON's numbers are doubles, and have no room for 64 bits. */

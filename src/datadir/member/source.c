@@ -196,7 +196,7 @@ static void tell_unapplied(struct source *s)
 	uint64_t requests = source_count_requests(s, source_applied(s), UINT64_MAX);
 	uint64_t committed = source_count_requests(s, source_applied(s), s->log.state.commit);
 	bool has_gap = disk_log_continues_to(&s->log, source_applied(s)) < disk_log_last(&s->log);
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	if (!requests)
 		return;
@@ -208,7 +208,6 @@ static void tell_unapplied(struct source *s)
 		  " known to be committed); in `open`, `log %" PRIu64
 		  "` lists them and `%s` applies them",
 		  requests, requests == 1 ? "" : "s", committed, source_applied(s) + 1, command.p);
-	buf_free(&command);
 }
 
 static void compare_with_log(struct source *s)

@@ -81,7 +81,7 @@ static bool add_snap_file(struct source *s, const char *path, struct bytes file,
 static void add_received(struct source *s, const char *path, struct mapping file)
 {
 	struct source *received = source_new(base_name(path), NULL);
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	notes_add(&s->notes,
 		  "%s is a snapshot from a leader that has not yet replaced the member's "
@@ -91,7 +91,6 @@ static void add_received(struct source *s, const char *path, struct mapping file
 		vec_push(&s->received, received);
 	else
 		source_free(received);
-	buf_free(&ignored);
 }
 
 bool source_wants_file(const char *name)
@@ -157,15 +156,13 @@ void source_end_files(struct source *s)
 
 static void look_at_file(struct source *s, const char *folder, const char *name)
 {
-	struct buf path = {0}, why = {0};
+	scoped(buf) path = {0}, why = {0};
 	struct mapping file;
 
 	buf_printf(&path, "%s/%s", folder, name);
 	s->lacks_access |= access(path.p, R_OK) != 0;
 	if (!mapping_open(&file, path.p, &why) || !source_add_file(s, path.p, file, &why))
 		source_note_bad_file(s, name, buf_str(&why));
-	buf_free(&path);
-	buf_free(&why);
 }
 
 bool source_add_directory(struct source *s, const char *directory, const char *suffix)
@@ -189,17 +186,15 @@ bool source_add_directory(struct source *s, const char *directory, const char *s
 
 bool source_add_subdirectory(struct source *s, const char *below)
 {
-	struct buf directory = {0};
+	scoped(buf) directory = {0};
 
 	buf_printf(&directory, "%s%s", s->path, below);
-	bool exists = source_add_directory(s, buf_str(&directory), "");
-	buf_free(&directory);
-	return exists;
+	return source_add_directory(s, buf_str(&directory), "");
 }
 
 bool source_is_recognized(const char *path)
 {
-	struct buf member = {0}, ignored = {0};
+	scoped(buf) member = {0}, ignored = {0};
 	struct mapping file;
 	struct stat st;
 
@@ -210,8 +205,6 @@ bool source_is_recognized(const char *path)
 			     disk_log_is_segment(file.bytes);
 		mapping_close(&file);
 	}
-	buf_free(&member);
-	buf_free(&ignored);
 	return recognized;
 }
 
@@ -219,7 +212,7 @@ static void suggest_children(const char *directory, struct buf *why)
 {
 	enum { SUGGESTIONS = 5 };
 	struct dirent **files = NULL;
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	int n = scandir(directory, &files, NULL, alphasort), found = 0;
 
 	for (int i = n; i-- > 0; free(files[i])) {
@@ -230,7 +223,6 @@ static void suggest_children(const char *directory, struct buf *why)
 			buf_printf(why, "%s %s", found++ ? "," : "; for example", path.p);
 	}
 	free(files);
-	buf_free(&path);
 }
 
 /* The database comes first: then the log of a running member is not behind it. */

@@ -176,12 +176,11 @@ static const char *find_backup_mismatch(struct source *s)
 /* A data directory stands for its WAL, since the database in it is what the backup replaces. */
 static bool add_log_of_backup(struct source *s)
 {
-	struct buf inner = {0};
+	scoped(buf) inner = {0};
 
 	buf_printf(&inner, "%s/member/wal", s->wal_directory);
 	if (!source_add_directory(s, inner.p, ".wal"))
 		source_add_directory(s, s->wal_directory, ".wal");
-	buf_free(&inner);
 	source_end_files(s);
 	return source_has_log(s);
 }

@@ -56,7 +56,7 @@ static cJSON *read_config(const char *path, struct buf *err)
 	char *text = xmalloc(TOO_LARGE);
 	FILE *file = fopen(path, "r");
 	size_t n = file ? fread(text, 1, TOO_LARGE, file) : 0;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	cJSON *config = NULL;
 
 	if (!file || ferror(file))
@@ -68,7 +68,6 @@ static cJSON *read_config(const char *path, struct buf *err)
 	if (file)
 		fclose(file);
 	free(text);
-	buf_free(&why);
 	return config;
 }
 
@@ -142,8 +141,7 @@ static const char *decrypt(struct keyring *k, struct key_value *kv, struct objec
 		size_t prefix = (size_t)(head.key_name.p - kv->value.p) + head.key_name.n + 1;
 		if (!bytes_is(head.provider, key->provider) || !bytes_is(head.key_name, key->name))
 			continue;
-		if (try_key(k, key, kv->key,
-			    (struct bytes){kv->value.p + prefix, kv->value.n - prefix})) {
+		if (try_key(k, key, kv->key, bytes_from(kv->value, prefix))) {
 			kv->value = buf_bytes(&k->plain);
 			return NULL;
 		}

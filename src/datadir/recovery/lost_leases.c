@@ -79,7 +79,7 @@ static void set_leases(struct store_image *image, lease_list *leases, struct hea
 
 static void report_left_out(const struct leased_keys *keys, int64_t revision, struct buf *report)
 {
-	struct buf how = {0};
+	scoped(buf) how = {0};
 
 	buf_printf(&how,
 		   "their leases are lost, so the snapshot deletes them at revision %" PRId64
@@ -88,14 +88,13 @@ static void report_left_out(const struct leased_keys *keys, int64_t revision, st
 		   revision, revision);
 	buf_puts(report, "WARNING: ");
 	leased_keys_report(keys, how.p, report);
-	buf_free(&how);
 }
 
 /* Appends the leases that the orphans keep, and deletes the other orphans. */
 static void settle(struct mvcc *store, const struct row_list *orphans, const struct lessor *logged,
 		   lease_list *leases, struct buf *report)
 {
-	struct leased_keys keys = {0};
+	scoped(leased_keys) keys = {0};
 	struct mvcc_txn txn;
 
 	mvcc_txn_begin(&txn, store, NULL);
@@ -111,7 +110,6 @@ static void settle(struct mvcc *store, const struct row_list *orphans, const str
 	mvcc_txn_free(&txn);
 	if (leased_keys_left_out(&keys))
 		report_left_out(&keys, store->current_rev, report);
-	leased_keys_free(&keys);
 }
 
 void lost_leases_settle(struct store_image *image, struct source *s, uint64_t last, struct heap *h,
@@ -124,12 +122,11 @@ void lost_leases_settle(struct store_image *image, struct source *s, uint64_t la
 	sort_leases(&leases);
 	struct row_list orphans = find_orphans(&image->store, &leases);
 	if (orphans.rows.n) {
-		struct lessor logged;
+		scoped(lessor) logged = {0};
 		lessor_init(&logged, h, MIN_TTL_S);
 		read_grants(&logged, &s->log, last);
 		settle(&image->store, &orphans, &logged, &leases, report);
 		set_leases(image, &leases, h);
-		lessor_free(&logged);
 	}
 	vec_free(&orphans.rows);
 	vec_free(&leases);

@@ -98,7 +98,7 @@ static struct key_patch plan_key(const struct mvcc *store, const struct wal_hist
 
 static void write_change(struct store_image *image, const struct key_value *kv)
 {
-	struct mvcc_txn txn;
+	scoped(mvcc_txn) txn = {0};
 
 	mvcc_txn_begin(&txn, &image->store, NULL);
 	if (kv->deleted)
@@ -107,7 +107,6 @@ static void write_change(struct store_image *image, const struct key_value *kv)
 		mvcc_txn_put(&txn, kv->key, kv->value,
 			     lease_after(kv, mvcc_get(&image->store, kv->key, 0)));
 	mvcc_txn_end(&txn);
-	mvcc_txn_free(&txn);
 }
 
 /* Uses the entries after `after`, up to `last`. */
@@ -116,7 +115,7 @@ static void patch(struct store_image *image, struct source *s, uint64_t after, u
 {
 	struct wal_history *h = wal_history_new(s, last);
 	size_t patched = 0, doubtful = 0;
-	struct buf names = {0};
+	scoped(buf) names = {0};
 	struct key_value kv;
 
 	after = after > h->continuous_after ? after : h->continuous_after;
@@ -148,7 +147,6 @@ static void patch(struct store_image *image, struct source *s, uint64_t after, u
 			   doubtful == 1 ? "key is doubtful, because it depends"
 					 : "keys are doubtful, because each depends",
 			   names.p);
-	buf_free(&names);
 	wal_history_free(h);
 }
 

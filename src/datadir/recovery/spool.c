@@ -60,13 +60,12 @@ static bool fail_writing(const struct spool *s)
 
 static int create_unlinked(void)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 
 	buf_printf(&path, "%s/etcdscope-XXXXXX", directory());
 	int fd = mkstemp(path.p);
 	if (fd >= 0)
 		unlink(path.p);
-	buf_free(&path);
 	return fd;
 }
 

@@ -26,8 +26,7 @@ static bool may_be_database(const char *name, struct bytes content)
 
 	return (name[0] != '.' && extension && strcmp(extension, ".db") == 0) ||
 	       file_is_database(content) ||
-	       (content.n > USUAL_PAGE &&
-		file_is_database((struct bytes){content.p + USUAL_PAGE, content.n - USUAL_PAGE}));
+	       (content.n > USUAL_PAGE && file_is_database(bytes_from(content, USUAL_PAGE)));
 }
 
 static void keep_if_wanted(void *list, const char *name, struct mapping content)
@@ -108,14 +107,14 @@ static struct bytes source_name(const char *name, bool *is_data_directory)
 		return bytes_of(name);
 	*is_data_directory = bytes_starts(bytes_of(parent), BYTES("snap/")) ||
 			     bytes_starts(bytes_of(parent), BYTES("wal/"));
-	return *is_data_directory ? (struct bytes){name, (size_t)(parent - name)} : directory;
+	return *is_data_directory ? bytes_between(name, parent) : directory;
 }
 
 static struct source *source_for(source_list *sources, const char *path, const char *name)
 {
 	bool is_data_directory;
 	struct bytes inner = source_name(name, &is_data_directory);
-	struct buf full = {0};
+	scoped(buf) full = {0};
 	size_t i = 0;
 
 	buf_printf(&full, "%s:%.*s", path, (int)inner.n, inner.p);
@@ -125,7 +124,6 @@ static struct source *source_for(source_list *sources, const char *path, const c
 		vec_push(sources, source_new(full.p, NULL));
 	sources->v[i]->is_data_directory = is_data_directory;
 	sources->v[i]->is_unpacked = true;
-	buf_free(&full);
 	return sources->v[i];
 }
 
@@ -203,20 +201,19 @@ static bool read_files(const char *path, unpacked_files *files, bool *packed, st
 
 static bool is_packed(const char *path)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct mapping file;
 	bool packed = mapping_open(&file, path, &ignored) && file_is_packed(file.bytes) &&
 		      !file_is_database(file.bytes) && !disk_log_is_segment(file.bytes);
 
 	mapping_close(&file);
-	buf_free(&ignored);
 	return packed;
 }
 
 static bool unpack_all(source_list *sources, const char *path, struct buf *why)
 {
 	unpacked_files files = {0};
-	struct buf err = {0}, unreadable = {0};
+	scoped(buf) err = {0}, unreadable = {0};
 	bool packed;
 
 	if (!is_stream(path) && !is_packed(path)) {
@@ -243,8 +240,6 @@ static bool unpack_all(source_list *sources, const char *path, struct buf *why)
 		mapping_close(&files.v[i].content);
 	}
 	vec_free(&files);
-	buf_free(&unreadable);
-	buf_free(&err);
 	return sources->n > 0;
 }
 
@@ -290,14 +285,13 @@ static bool keep_named(source_list *sources, const char *path, struct buf *why)
 bool unpack_sources(source_list *sources, const char *path, struct buf *why)
 {
 	char *archive = archive_of(path);
-	struct buf report = {0};
+	scoped(buf) report = {0};
 	bool opened = unpack_all(sources, archive ? archive : path, archive ? &report : why);
 
 	if (archive && opened)
 		opened = keep_named(sources, path, why);
 	else
 		buf_put_bytes(why, buf_bytes(&report));
-	buf_free(&report);
 	free(archive);
 	return opened;
 }

@@ -143,7 +143,7 @@ static void check_bucket(struct backend *b, struct bolt_reach *reach, const stru
 static void check_tree(struct backend *b)
 {
 	bool found[REQUIRED_BUCKETS] = {0};
-	struct bolt_reach reach = {0};
+	scoped(bolt_reach) reach = {0};
 	struct bolt_row bucket = {0};
 	struct bolt_walk root;
 
@@ -160,7 +160,6 @@ static void check_tree(struct backend *b)
 		bolt_check_freelist(&b->bolt, &reach);
 	bolt_check_meta(&b->bolt, &reach);
 	backend_tell_faults(b, &reach);
-	bolt_reach_free(&reach);
 }
 
 void verify_database(struct backend *b)

@@ -88,7 +88,7 @@ static int64_t first_logged_revision(const struct wal_history *h, uint64_t after
 
 static void report_unlogged(struct source *s, struct bytes key, struct revision revision)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	text_word(&name, key);
 	notes_damage(&s->notes,
@@ -97,14 +97,13 @@ static void report_unlogged(struct source *s, struct bytes key, struct revision 
 		     name.p, revision.main);
 	vec_push(&s->corrupt_rows, revision);
 	s->lost_rows = true;
-	buf_free(&name);
 }
 
 /* Returns how many puts from that revision on are not in the WAL. */
 static size_t check_rows(struct source *s, int64_t first, bool reports)
 {
 	struct index *x = &s->index;
-	struct names puts = {0};
+	scoped(names) puts = {0};
 	struct key_value kv;
 	size_t n = 0;
 
@@ -117,7 +116,6 @@ static size_t check_rows(struct source *s, int64_t first, bool reports)
 		if (reports)
 			report_unlogged(s, kv.key, (struct revision){row->main, row->sub});
 	}
-	names_free(&puts);
 	return n;
 }
 

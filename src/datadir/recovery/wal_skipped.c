@@ -51,7 +51,7 @@ static const struct wal_change *find_skipped(const struct wal_history *h, uint32
 /* Permissions that have changed may have denied a request whose result is only inferred. */
 static void report_change(const struct wal_history *h, const struct wal_change *c, bool is_certain)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, "key ");
 	text_word(&text, wal_change_key(h, c));
@@ -62,7 +62,6 @@ static void report_change(const struct wal_history *h, const struct wal_change *
 	else
 		notes_add(&h->source->notes,
 			  "WARNING: %s: either etcd denied it, or the database is corrupt", text.p);
-	buf_free(&text);
 }
 
 static bool has_other_revision(const struct wal_history *h)

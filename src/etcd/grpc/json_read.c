@@ -50,8 +50,7 @@ static bool has_nul(struct bytes text)
 {
 	for (struct json_scanner s = {0}; s.at < text.n; scan_char(&s, text.p[s.at]))
 		if (!text.p[s.at] ||
-		    (s.escaped &&
-		     bytes_starts((struct bytes){text.p + s.at, text.n - s.at}, BYTES("u0000"))))
+		    (s.escaped && bytes_starts(bytes_from(text, s.at), BYTES("u0000"))))
 			return true;
 	return false;
 }
@@ -112,14 +111,11 @@ static bool put_plain_integer(struct buf *out, const char *literal)
 static bool read_integer(const struct reader *r, const struct field *f, const char *literal,
 			 uint64_t *value)
 {
-	struct buf plain = {0};
+	scoped(buf) plain = {0};
 	bool lenient = r->lenient && put_plain_integer(&plain, literal);
 	struct bytes digits = lenient ? buf_bytes(&plain) : bytes_of(literal);
-	bool ok = f->type == FIELD_U64 ? go_parse_uint(digits, 10, value, NULL)
-				       : go_parse_int(digits, 10, (int64_t *)value, NULL);
-
-	buf_free(&plain);
-	return ok;
+	return f->type == FIELD_U64 ? go_parse_uint(digits, 10, value, NULL)
+				    : go_parse_int(digits, 10, (int64_t *)value, NULL);
 }
 
 /* An unknown name is dropped by the newer gateway, like an unknown field. */
@@ -139,7 +135,7 @@ static bool put_enum(struct buf *out, const struct reader *r, const struct field
 static bool put_base64(struct buf *out, const struct reader *r, const struct field *f,
 		       const char *text)
 {
-	struct buf standard = {0}, bytes = {0};
+	scoped(buf) standard = {0}, bytes = {0};
 
 	buf_puts(&standard, text);
 	if (r->lenient) {
@@ -151,8 +147,6 @@ static bool put_base64(struct buf *out, const struct reader *r, const struct fie
 	}
 	bool ok = go_read_base64(&bytes, buf_bytes(&standard), NULL);
 	pb_put_bytes(out, f->number, buf_bytes(&bytes));
-	buf_free(&standard);
-	buf_free(&bytes);
 	return ok;
 }
 
@@ -204,14 +198,13 @@ static bool put_message(struct buf *out, struct reader *r, const struct schema *
 
 static bool put_value(struct buf *out, struct reader *r, const struct field *f, const cJSON *v)
 {
-	struct buf inner = {0};
+	scoped(buf) inner = {0};
 
 	if (f->type != FIELD_MESSAGE)
 		return put_scalar(out, r, f, v) ||
 		       invalid(r, json_field_name(f), expected_scalar(f));
 	bool ok = put_message(&inner, r, f->message, v);
 	pb_put_bytes(out, f->number, buf_bytes(&inner));
-	buf_free(&inner);
 	return ok;
 }
 

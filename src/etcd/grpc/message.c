@@ -76,7 +76,7 @@ enum { ADD_URLS = 1, UPDATE_URLS = 2, MEMBER_URLS = 3 };
 
 static const char *joined_urls(struct bytes in, unsigned field, struct heap *h)
 {
-	struct buf all = {0};
+	scoped(buf) all = {0};
 	struct pb_field f;
 
 	while (pb_next(&in, &f) == PB_FIELD) {
@@ -86,9 +86,7 @@ static const char *joined_urls(struct bytes in, unsigned field, struct heap *h)
 			buf_putc(&all, ',');
 		buf_put_bytes(&all, f.bytes);
 	}
-	const char *urls = heap_dup(h, buf_str(&all), all.n);
-	buf_free(&all);
-	return urls;
+	return heap_dup(h, buf_str(&all), all.n);
 }
 
 bool rpc_decode_request(enum request_kind kind, struct bytes in, struct request *r, struct heap *h,
@@ -107,7 +105,7 @@ bool rpc_decode_request(enum request_kind kind, struct bytes in, struct request 
 static void put_member(struct buf *out, unsigned field, struct member_info m)
 {
 	const char *urls = m.peer_url;
-	struct buf one = {0};
+	scoped(buf) one = {0};
 
 	m.peer_url = "";
 	schema_encode(&one, &schema_member, &m);
@@ -117,7 +115,6 @@ static void put_member(struct buf *out, unsigned field, struct member_info m)
 		urls += n + (urls[n] == ',');
 	}
 	pb_put_bytes(out, field, buf_bytes(&one));
-	buf_free(&one);
 }
 
 void rpc_encode_response(struct buf *out, const struct response *r)

@@ -112,7 +112,7 @@ static bool take_end(struct reader *r, struct key_range *range)
 	else if (bytes_is(word, "--from-key"))
 		range->end = BYTES("\0");
 	else if (word.p && bytes_starts(word, flag))
-		range->end = keep(r, (struct bytes){word.p + flag.n, word.n - flag.n});
+		range->end = keep(r, bytes_from(word, flag.n));
 	else
 		return false;
 	take(r);
@@ -168,7 +168,7 @@ static bool take_name(struct reader *r, const char *name)
 	if (!blank)
 		return take_if(r, name);
 	if (r->end - r->next < 2 || !bytes_is(r->next[1], blank + 1) ||
-	    !bytes_eq(r->next[0], (struct bytes){name, (size_t)(blank - name)}))
+	    !bytes_eq(r->next[0], bytes_between(name, blank)))
 		return false;
 	r->next += 2;
 	return true;

@@ -13,25 +13,22 @@ const char *codec_key(const struct process *p, const struct resource *r, const c
 
 struct bytes codec_encode(struct process *p, const struct resource *r, const cJSON *tree)
 {
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	object_encode(&value, tree);
 	transform_to_storage(p, r, &value);
 	struct bytes kept = {heap_dup_bytes(heap_of(p), value.p, value.n), value.n};
 
-	buf_free(&value);
 	return kept;
 }
 
 bool codec_is_stored(const struct process *p, const struct operation *op)
 {
-	struct buf a = {0}, b = {0};
+	scoped(buf) a = {0}, b = {0};
 	const struct resource *r = op->request->resource;
 	struct plaintext stored = transform_from_storage(p, r, op->current->value, &a);
 	bool equal = bytes_eq(stored.value, transform_from_storage(p, r, op->value, &b).value);
 
-	buf_free(&a);
-	buf_free(&b);
 	return equal && !stored.stale;
 }
 
@@ -39,15 +36,12 @@ const struct object *codec_cached(const struct process *p, const struct resource
 				  struct bytes key)
 {
 	enum kind kind = kind_of(r);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (kind >= CACHED_KINDS)
 		return NULL;
 	buf_put_bytes(&text, key);
-	const struct object *o = map_get(server_of(p)->cachers[kind].objects, meta_key(r, text.p));
-
-	buf_free(&text);
-	return o;
+	return map_get(server_of(p)->cachers[kind].objects, meta_key(r, text.p));
 }
 
 static bool is_version(const struct object *o, struct stored stored)
@@ -92,12 +86,11 @@ void codec_respond_unreadable(struct process *p, const struct operation *op, str
 			      const char *context)
 {
 	const struct resource *r = op->request->resource;
-	struct buf room = {0};
+	scoped(buf) room = {0};
 	enum kube_storage_error error = transform_from_storage(p, r, value, &room).error;
 	const char *why = error ? transform_error_text(error)
 				: plane_text(p, "the stored value is no %s", r->kind);
 
-	buf_free(&room);
 	respond_storage_error(p, op, error, 500, "InternalError",
 			      plane_text(p, "Internal error occurred: %s%s", context, why));
 }

@@ -16,12 +16,11 @@ static const struct resource *definitions(void)
 
 static const cJSON *definition_of(struct process *p, const struct resource *r)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	resource_put_plural(&name, r);
 	const struct object *o = peek_object(p, definitions(), name.p);
 
-	buf_free(&name);
 	return o ? o->tree : NULL;
 }
 
@@ -107,7 +106,7 @@ const struct resource *const *apiserver_custom_resources(struct plane *plane)
 	struct key_range range = etcd_prefix(p, codec_key(p, definitions(), "", ""));
 	struct row_list found = {0};
 	resource_list list = {0};
-	struct buf key = {0};
+	scoped(buf) key = {0};
 
 	mvcc_range(peek_store(p), range, 0, 0, &found);
 	for (size_t i = 0; i < found.rows.n; i++) {
@@ -123,7 +122,6 @@ const struct resource *const *apiserver_custom_resources(struct plane *plane)
 
 	vec_free(&found.rows);
 	vec_free(&list);
-	buf_free(&key);
 	return kept;
 }
 

@@ -24,7 +24,7 @@ static void translate(struct buf *text, const char from[2], const char to[2])
 const char *page_token(const struct process *p, int64_t revision, const char *after)
 {
 	cJSON *start = cJSON_CreateString(after);
-	struct buf json = {0}, text = {0};
+	scoped(buf) json = {0}, text = {0};
 
 	buf_printf(&json, "{\"v\":\"" VERSION "\",\"rv\":%" PRId64 ",\"start\":", revision);
 	object_put_compact_json(&json, start);
@@ -35,8 +35,6 @@ const char *page_token(const struct process *p, int64_t revision, const char *af
 	const char *token = heap_dup(heap_of(p), text.p, strcspn(text.p, "="));
 
 	cJSON_Delete(start);
-	buf_free(&json);
-	buf_free(&text);
 	return token;
 }
 
@@ -58,7 +56,7 @@ static const char *take_fields(const struct process *p, struct page *page, const
 
 static const char *read_token(const struct process *p, struct page *page, const char *token)
 {
-	struct buf text = {0}, json = {0};
+	scoped(buf) text = {0}, json = {0};
 	size_t wrong;
 
 	buf_printf(&text, "%s%.*s", token, (int)(-strlen(token) % 4), "===");
@@ -67,8 +65,6 @@ static const char *read_token(const struct process *p, struct page *page, const 
 				? take_fields(p, page, buf_str(&json))
 				: plane_text(p, "illegal base64 data at input byte %zu", wrong);
 
-	buf_free(&text);
-	buf_free(&json);
 	return fault ? plane_text(p, "invalid continue token: continue key is not valid: %s", fault)
 		     : NULL;
 }

@@ -38,15 +38,11 @@ void respond_status(struct process *p, const struct operation *op, int code, con
 
 const char *respond_subject(const struct process *p, const struct operation *op)
 {
-	struct buf plural = {0};
+	scoped(buf) plural = {0};
 
 	resource_put_plural(&plural, op->request->resource);
-	const char *text =
-	    plane_text(p, "%s%s \"%s\"", buf_str(&plural),
-		       op->request->subresource == KUBE_BINDING ? "/binding" : "", op->name);
-
-	buf_free(&plural);
-	return text;
+	return plane_text(p, "%s%s \"%s\"", buf_str(&plural),
+			  op->request->subresource == KUBE_BINDING ? "/binding" : "", op->name);
 }
 
 void respond_not_found(struct process *p, const struct operation *op)

@@ -27,7 +27,7 @@ void rules_track_fields(const struct process *p, const struct operation *op, cJS
 bool rules_accept(struct process *p, struct operation *op, const cJSON *object)
 {
 	enum kube_subresource part = op->request->subresource;
-	struct buf message = {0};
+	scoped(buf) message = {0};
 	bool valid = op->kind == MASTER_LEASES || (part != KUBE_WHOLE && part != KUBE_SCALE) ||
 		     strategy_validate(object, op->current ? op->current->tree : NULL, &message);
 
@@ -35,7 +35,6 @@ bool rules_accept(struct process *p, struct operation *op, const cJSON *object)
 		op->value = encode_in_storage_version(p, op->request->resource, object);
 	else
 		respond_status(p, op, 422, "Invalid", plane_text(p, "%s", buf_str(&message)));
-	buf_free(&message);
 	return valid;
 }
 

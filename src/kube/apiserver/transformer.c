@@ -9,14 +9,13 @@ void transform_to_storage(struct process *p, const struct resource *r, struct bu
 	encryption_keys keys = encryption_keys_for(server_of(p)->flags.encryption, r);
 
 	if (keys.n && same(keys.v[0].provider, "aescbc")) {
-		struct buf clear = *value;
+		scoped(buf) clear = *value;
 		uint8_t iv[AES_BLOCK];
 
 		for (size_t i = 0; i < sizeof iv; i++)
 			iv[i] = (uint8_t)prng_next(&p->plane->prng);
 		*value = (struct buf){0};
 		aescbc_encrypt(value, &keys.v[0], buf_bytes(&clear), iv);
-		buf_free(&clear);
 	}
 	vec_free(&keys);
 }

@@ -115,7 +115,7 @@ struct kube_target kube_target_named(const struct world *w, struct bytes name)
 	struct bytes plain = name;
 
 	if (bytes_starts(name, BYTES("kube-")))
-		plain = (struct bytes){name.p + 5, name.n - 5};
+		plain = bytes_from(name, 5);
 	for (uint32_t i = 1; plane && i < plane->processes.n; i++) {
 		const struct process *p = &plane->processes.v[i];
 		if (is_called(plain, p->name) || bytes_is(name, p->writer))

@@ -62,15 +62,11 @@ static cJSON *container_status(const struct process *p, const struct kube_sandbo
 
 static const char *unready_containers(const struct process *p, const cJSON *pod)
 {
-	struct buf names = {0};
+	scoped(buf) names = {0};
 
 	tree_each (container, pod, "spec.containers")
 		buf_printf(&names, "%s%s", names.n ? " " : "", tree_text(container, "name"));
-	const char *message =
-	    plane_text(p, "containers with unready status: [%s]", buf_str(&names));
-
-	buf_free(&names);
-	return message;
+	return plane_text(p, "containers with unready status: [%s]", buf_str(&names));
 }
 
 static void set_conditions(const struct process *p, const struct kube_sandbox *box, cJSON *pod)

@@ -87,7 +87,7 @@ static bool are_alike(const struct audit_write *a, const struct audit_write *b)
 static const struct audit_write *summary_of(struct plane *plane, const struct audit_write *write)
 {
 	struct heap *heap = plane->w->heap;
-	struct buf key = {0};
+	scoped(buf) key = {0};
 
 	buf_put_bytes(&key, row_key(write->rows[0]));
 	const struct audit_write *summary = map_get(plane->summaries, buf_str(&key));
@@ -97,7 +97,6 @@ static const struct audit_write *summary_of(struct plane *plane, const struct au
 		plane->summaries =
 		    map_put(heap, plane->summaries, heap_dup_bytes(heap, key.p, key.n), summary);
 	}
-	buf_free(&key);
 	return summary;
 }
 

@@ -99,16 +99,13 @@ void *plane_keep(const struct process *p, const void *data, size_t size)
 
 const char *plane_text(const struct process *p, const char *format, ...)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	va_list ap;
 
 	va_start(ap, format);
 	buf_vprintf(&text, format, ap);
 	va_end(ap);
-	const char *kept = heap_dup(heap_of(p), text.p, text.n);
-
-	buf_free(&text);
-	return kept;
+	return heap_dup(heap_of(p), text.p, text.n);
 }
 
 static char draw(struct process *p, const char *alphabet)

@@ -28,11 +28,6 @@ struct decoder {
 	uint64_t unknown_number;
 };
 
-static struct bytes behind(struct bytes s, size_t n)
-{
-	return (struct bytes){s.p + n, s.n - n};
-}
-
 /* Where the first field begins that is not whole; NULL: all are. */
 static const char *first_broken(struct bytes message)
 {
@@ -52,7 +47,7 @@ static struct bytes take_word(struct bytes *s)
 	const char *colon = memchr(s->p, ':', s->n < LONGEST ? s->n : LONGEST);
 	struct bytes word = {s->p, colon ? (size_t)(colon - s->p) : 0};
 
-	*s = behind(*s, word.n + (colon != NULL));
+	*s = bytes_from(*s, word.n + (colon != NULL));
 	return word;
 }
 
@@ -69,12 +64,12 @@ struct object_head object_head(struct bytes value)
 	struct object_head head = {0};
 
 	if (bytes_starts(value, OBJECT_MAGIC)) {
-		struct bytes type = pb_find(behind(value, OBJECT_MAGIC.n), 1).bytes;
+		struct bytes type = pb_find(bytes_from(value, OBJECT_MAGIC.n), 1).bytes;
 		head.form = OBJECT_PROTOBUF;
 		head.api_version = pb_find(type, 1).bytes;
 		head.kind = pb_find(type, 2).bytes;
 	} else if (bytes_starts(value, BYTES("k8s:enc:"))) {
-		value = behind(value, strlen("k8s:enc:"));
+		value = bytes_from(value, strlen("k8s:enc:"));
 		head.form = OBJECT_ENCRYPTED;
 		head.provider = take_word(&value);
 		take_word(&value); /* the provider's version */
@@ -133,18 +128,16 @@ bool object_renew_time(struct bytes value, int64_t *us)
 
 	if (!bytes_starts(value, OBJECT_MAGIC) || !bytes_is(object_head(value).kind, "Lease"))
 		return false;
-	struct bytes lease = pb_find(behind(value, OBJECT_MAGIC.n), OBJECT).bytes;
+	struct bytes lease = pb_find(bytes_from(value, OBJECT_MAGIC.n), OBJECT).bytes;
 	return read_time(pb_find(pb_find(lease, SPEC).bytes, RENEW_TIME).bytes, us);
 }
 
 static cJSON *base64_node(struct bytes raw)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	go_put_base64(&text, raw);
-	cJSON *node = cJSON_CreateString(buf_str(&text));
-	buf_free(&text);
-	return node;
+	return cJSON_CreateString(buf_str(&text));
 }
 
 static cJSON *read_strings(struct bytes in)
@@ -337,7 +330,7 @@ static cJSON *read_kind(struct decoder *d, const struct shape *kind, struct byte
 static cJSON *read_envelope(struct bytes value, struct object_head head, bool keeps_unknown,
 			    struct buf *note)
 {
-	struct bytes envelope = behind(value, OBJECT_MAGIC.n);
+	struct bytes envelope = bytes_from(value, OBJECT_MAGIC.n);
 	const struct shape *kind = shape_of_kind(head.api_version, head.kind);
 	struct decoder d = {.skipped = SHAPE_OTHER_RELEASE, .keeps_unknown = keeps_unknown};
 	cJSON *object = read_kind(&d, kind ? kind : shape_of_any_kind(), envelope, head);
@@ -388,19 +381,18 @@ static cJSON *read_object(struct bytes value, bool keeps_unknown, struct buf *no
 
 cJSON *object_decode(struct bytes value, int64_t mod_revision, struct buf *note)
 {
-	struct buf unread = {0};
+	scoped(buf) unread = {0};
 	cJSON *object = read_object(value, note != NULL, note ? note : &unread);
 
 	if (object && mod_revision > 0)
 		tree_set_textf(tree_map(object, "metadata"), "resourceVersion", "%" PRId64,
 			       mod_revision);
-	buf_free(&unread);
 	return object;
 }
 
 bool object_put_value(struct buf *out, struct bytes value, int64_t mod_revision)
 {
-	struct buf note = {0};
+	scoped(buf) note = {0};
 
 	if (object_head(value).form == OBJECT_NONE)
 		return false;
@@ -410,6 +402,5 @@ bool object_put_value(struct buf *out, struct bytes value, int64_t mod_revision)
 	if (object)
 		object_put_yaml(out, object);
 	cJSON_Delete(object);
-	buf_free(&note);
 	return true;
 }

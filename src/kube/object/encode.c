@@ -170,10 +170,8 @@ void object_encode(struct buf *out, const cJSON *object)
 
 cJSON *object_normalized(const cJSON *object)
 {
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	object_encode(&value, object);
-	cJSON *again = object_decode(buf_bytes(&value), 0, NULL);
-	buf_free(&value);
-	return again;
+	return object_decode(buf_bytes(&value), 0, NULL);
 }

@@ -21,7 +21,7 @@ static struct encryption_key read_key(const cJSON *provider, const cJSON *entry)
 {
 	struct encryption_key key = {.provider = provider->string,
 				     .name = tree_text(entry, "name")};
-	struct buf secret = {0};
+	scoped(buf) secret = {0};
 
 	if (go_read_base64(&secret, bytes_of(tree_text(entry, "secret")), NULL) &&
 	    (secret.n == 32 ||
@@ -29,7 +29,6 @@ static struct encryption_key read_key(const cJSON *provider, const cJSON *entry)
 		memcpy(key.secret, secret.p, secret.n);
 		key.secret_size = secret.n;
 	}
-	buf_free(&secret);
 	return key;
 }
 

@@ -52,7 +52,7 @@ static struct bytes next_number(struct bytes *text)
 	for (end = begin; end < text->n && strchr("0123456789+-.eE", text->p[end]);)
 		end++;
 	struct bytes number = {text->p + begin, end - begin};
-	*text = (struct bytes){text->p + end, text->n - end};
+	*text = bytes_from(*text, end);
 	return number;
 }
 

@@ -31,7 +31,7 @@ struct key_path key_path_of(struct bytes key)
 static bool is_inflected(struct bytes word, struct bytes stem, const char *ending)
 {
 	return stem.n && word.n >= stem.n && strncasecmp(word.p, stem.p, stem.n) == 0 &&
-	       bytes_is((struct bytes){word.p + stem.n, word.n - stem.n}, ending);
+	       bytes_is(bytes_from(word, stem.n), ending);
 }
 
 bool key_path_is_custom_kind(const struct key_path *path, struct bytes kind)

@@ -48,7 +48,7 @@ static void add_numbered(cJSON *map, uint64_t number, cJSON *value)
 
 static cJSON *guess_value(struct pb_field f, int depth)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (f.wire == WIRE_VARINT)
 		return tree_new_int((int64_t)f.value);
@@ -61,9 +61,7 @@ static cJSON *guess_value(struct pb_field f, int depth)
 		return map;
 	}
 	go_put_base64(&text, f.bytes);
-	cJSON *node = cJSON_CreateString(buf_str(&text));
-	buf_free(&text);
-	return node;
+	return cJSON_CreateString(buf_str(&text));
 }
 
 void raw_field_add(cJSON *map, struct pb_field f)

@@ -139,7 +139,7 @@ static bool in_group(const struct resource *r, struct bytes said)
 		     version = bytes_of(r->api_version + group.n + (group.n > 0));
 
 	if (said.n > version.n && bytes_starts(said, version) && said.p[version.n] == '.')
-		said = (struct bytes){said.p + version.n + 1, said.n - version.n - 1};
+		said = bytes_from(said, version.n + 1);
 	return bytes_starts(group, said);
 }
 

@@ -19,7 +19,7 @@ static struct bytes next_key(const char **path)
 		end++;
 	*path = end + (*end == ']');
 	*path += **path == '.';
-	return (struct bytes){begin, (size_t)(end - begin)};
+	return bytes_between(begin, end);
 }
 
 static cJSON *child(const cJSON *node, struct bytes key)
@@ -180,14 +180,13 @@ void tree_set_text(cJSON *tree, const char *path, const char *text)
 
 void tree_set_textf(cJSON *tree, const char *path, const char *format, ...)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	va_list ap;
 
 	va_start(ap, format);
 	buf_vprintf(&text, format, ap);
 	va_end(ap);
 	tree_set_text(tree, path, buf_str(&text));
-	buf_free(&text);
 }
 
 void tree_set_int(cJSON *tree, const char *path, int64_t value)
@@ -311,14 +310,12 @@ cJSON *tree_new_text(struct bytes text)
 
 cJSON *tree_new_int(int64_t value)
 {
-	struct buf digits = {0};
+	scoped(buf) digits = {0};
 
 	if (value >= -EXACT_IN_DOUBLE && value <= EXACT_IN_DOUBLE)
 		return cJSON_CreateNumber((double)value);
 	buf_put_i64(&digits, value);
-	cJSON *node = cJSON_CreateRaw(digits.p);
-	buf_free(&digits);
-	return node;
+	return cJSON_CreateRaw(digits.p);
 }
 
 void tree_put_bytes(struct buf *out, const char *text)

@@ -25,7 +25,7 @@ static bool among(const char *word, const char *words)
 
 static cJSON *resolve_number(const char *word)
 {
-	struct buf digits = {0};
+	scoped(buf) digits = {0};
 	cJSON *node = NULL;
 	int64_t whole;
 	uint64_t large;
@@ -42,7 +42,6 @@ static cJSON *resolve_number(const char *word)
 		double real = strtod(buf_str(&digits), &end);
 		node = !*end && isfinite(real) ? cJSON_CreateNumber(real) : NULL;
 	}
-	buf_free(&digits);
 	return node;
 }
 
@@ -137,13 +136,11 @@ static cJSON *copy(struct reader *r, const cJSON *node, int depth)
 
 static cJSON *read_binary(struct reader *r, struct bytes text)
 {
-	struct buf bytes = {0};
+	scoped(buf) bytes = {0};
 
 	if (!go_read_base64(&bytes, text, NULL))
 		fail(r, "yaml: !!binary value contains invalid base64 data");
-	cJSON *node = tree_new_text(buf_bytes(&bytes));
-	buf_free(&bytes);
-	return node;
+	return tree_new_text(buf_bytes(&bytes));
 }
 
 /* Returns the type of a word, as in "int".  `node` is its result of yaml_resolve. */
@@ -237,7 +234,7 @@ static void read_entry(struct reader *r, cJSON *map, int depth)
 	bool plain = r->event.type == YAML_SCALAR_EVENT && r->event.data.scalar.plain_implicit;
 	size_t line = r->event.start_mark.line + 1;
 	cJSON *key = read_node(r, depth), *value = next_event(r) ? read_node(r, depth) : NULL;
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	if (cJSON_IsString(key))
 		buf_puts(&name, key->valuestring);
@@ -250,7 +247,6 @@ static void read_entry(struct reader *r, cJSON *map, int depth)
 	else
 		cJSON_AddItemToObject(map, buf_str(&name), value);
 	cJSON_Delete(key);
-	buf_free(&name);
 }
 
 static cJSON *read_collection(struct reader *r, int depth)

@@ -65,7 +65,7 @@ static yaml_scalar_style_t style_of(const char *text)
 
 static void emit_scalar(yaml_emitter_t *e, const char *text, yaml_scalar_style_t style)
 {
-	struct buf raw = {0};
+	scoped(buf) raw = {0};
 	yaml_event_t event;
 
 	tree_put_bytes(&raw, text);
@@ -78,7 +78,6 @@ static void emit_scalar(yaml_emitter_t *e, const char *text, yaml_scalar_style_t
 		emit_scalar(e, mended->valuestring, style);
 		cJSON_Delete(mended);
 	}
-	buf_free(&raw);
 }
 
 /* An event that carries nothing. */

@@ -167,18 +167,16 @@ static bool is_set(const cJSON *node, const char *except)
 static bool has_field(const cJSON *tree, struct bytes path, const char *except)
 {
 	const char *star = bytes_find(path, BYTES(".*"));
-	struct buf head = {0};
+	scoped(buf) head = {0};
 
 	buf_add(&head, path.p, star ? (size_t)(star - path.p) : path.n);
 	const cJSON *node = tree_get(tree, buf_str(&head));
 	const cJSON *init =
 	    bytes_is(buf_bytes(&head), "containers") ? tree_get(tree, "initContainers") : NULL;
 	size_t used = head.n + strlen(".*.");
-	struct bytes rest =
-	    used < path.n ? (struct bytes){path.p + used, path.n - used} : BYTES("");
+	struct bytes rest = used < path.n ? bytes_from(path, used) : BYTES("");
 	bool found = false;
 
-	buf_free(&head);
 	if (!star)
 		return is_set(node, except);
 	tree_each (element, node, "")

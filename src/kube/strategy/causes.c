@@ -31,7 +31,7 @@ void spot_put(struct buf *out, const struct spot *s, bool brackets)
 void cause(const struct spot *s, const char *format, ...)
 {
 	enum { MOST = 200 };
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	va_list ap;
 
 	spot_put(&text, s, true);
@@ -41,20 +41,18 @@ void cause(const struct spot *s, const char *format, ...)
 	va_end(ap);
 	if (tree_count(s->causes, "") < MOST && !tree_find(s->causes, "", "", text.p))
 		cJSON_AddItemToArray(s->causes, cJSON_CreateString(text.p));
-	buf_free(&text);
 }
 
 static void cause_with(const struct spot *s, const char *kind, const cJSON *value,
 		       const char *detail)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (cJSON_IsString(value))
 		go_quote(&text, bytes_of(value->valuestring));
 	else
 		json_put_unsorted(&text, value);
 	cause(s, "%s: %s%s%s", kind, text.p, *detail ? ": " : "", detail);
-	buf_free(&text);
 }
 
 void cause_with_value(const struct spot *s, const char *kind, const char *detail)

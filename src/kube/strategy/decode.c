@@ -89,7 +89,7 @@ static bool decode_quantity(const struct decoder *d, cJSON *node)
 
 static bool decode_text(const struct decoder *d, enum shape_type type, const char *text)
 {
-	struct buf raw = {0};
+	scoped(buf) raw = {0};
 	size_t wrong;
 	int64_t us;
 
@@ -100,7 +100,6 @@ static bool decode_text(const struct decoder *d, enum shape_type type, const cha
 			   "parsing time \"%s\" as \"2006-01-02T15:04:05%sZ07:00\": cannot parse "
 			   "\"%s\" as \"2006\"",
 			   text, type == SHAPE_TIME ? "" : ".000000", text);
-	buf_free(&raw);
 	return !d->err->n;
 }
 
@@ -166,10 +165,9 @@ static bool decode_message(const struct decoder *d, const struct shape *message,
 		if (field || of_type ||
 		    (d->is_patch && (patch_is_directive(name) || cJSON_IsNull(value))))
 			continue;
-		struct buf path = {0};
+		scoped(buf) path = {0};
 		spot_put(&path, &here, true);
 		cJSON_AddItemToArray(d->unknown, cJSON_CreateString(buf_str(&path)));
-		buf_free(&path);
 		cJSON_Delete(cJSON_DetachItemViaPointer(node, value));
 	}
 	return true;

@@ -96,14 +96,12 @@ static void default_controller(cJSON *controller)
 static void default_secret(cJSON *secret)
 {
 	tree_each (entry, secret, "stringData") {
-		struct buf raw = {0}, text = {0};
+		scoped(buf) raw = {0}, text = {0};
 
 		tree_put_bytes(&raw, tree_text(entry, ""));
 		go_put_base64(&text, buf_bytes(&raw));
 		tree_set_entry(tree_map(secret, "data"), entry->string,
 			       cJSON_CreateString(buf_str(&text)));
-		buf_free(&raw);
-		buf_free(&text);
 	}
 	tree_remove(secret, "stringData");
 }

@@ -17,7 +17,7 @@ static cJSON *diff_map(struct three maps, const struct shape *message, bool reta
 /* Adds a part of the patch unless it is empty. */
 static bool add_part(cJSON *patch, const char *prefix, const char *name, cJSON *part)
 {
-	struct buf key = {0};
+	scoped(buf) key = {0};
 	bool any = part->child;
 
 	buf_printf(&key, "%s%s", prefix, name);
@@ -25,7 +25,6 @@ static bool add_part(cJSON *patch, const char *prefix, const char *name, cJSON *
 		cJSON_AddItemToObject(patch, key.p, part);
 	else
 		cJSON_Delete(part);
-	buf_free(&key);
 	return any;
 }
 

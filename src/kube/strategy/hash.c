@@ -95,7 +95,7 @@ static void dump_struct(struct buf *out, const struct shape *message, const cJSO
 void strategy_template_hash(struct buf *out, const cJSON *template, const cJSON *collision_count)
 {
 	static const char digits[] = "456789bcdf"; /* no vowels, so that no word comes out */
-	struct buf dump = {0};
+	scoped(buf) dump = {0};
 	uint32_t hash = 2166136261U;
 	size_t begin = out->n;
 
@@ -108,5 +108,4 @@ void strategy_template_hash(struct buf *out, const cJSON *template, const cJSON 
 	buf_put_u64(out, hash);
 	for (size_t i = begin; i < out->n; i++)
 		out->p[i] = digits[out->p[i] - '0'];
-	buf_free(&dump);
 }

@@ -48,7 +48,7 @@ static bool has_owned_elements(const struct shape *field)
 /* Puts a node into a set (which is made if it is NULL). */
 static void insert(cJSON **set, const char *prefix, const char *name, cJSON *node)
 {
-	struct buf key = {0};
+	scoped(buf) key = {0};
 
 	if (!node)
 		return;
@@ -57,7 +57,6 @@ static void insert(cJSON **set, const char *prefix, const char *name, cJSON *nod
 	buf_puts(&key, prefix);
 	buf_puts(&key, name);
 	cJSON_AddItemToObject(*set, key.p, node);
-	buf_free(&key);
 }
 
 /* The set of a node that is new itself. */
@@ -83,7 +82,7 @@ static cJSON *written_value(const struct shape *field, const cJSON *new, const c
 static cJSON *written_elements(const struct shape *field, const cJSON *new, const cJSON *old)
 {
 	const char *key = patch_merge_key(field);
-	struct buf name = {0};
+	scoped(buf) name = {0};
 	cJSON *set = NULL;
 
 	tree_each (element, new, "") {
@@ -102,7 +101,6 @@ static cJSON *written_elements(const struct shape *field, const cJSON *new, cons
 		insert(&set, *key ? "k:" : "v:", name.p,
 		       written_value(field, element, patch_partner(old, key, element)));
 	}
-	buf_free(&name);
 	return old ? set : with_self(set);
 }
 

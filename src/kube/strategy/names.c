@@ -96,7 +96,7 @@ static void check_qualified(struct faults *f, struct bytes s)
 	f->part = "prefix part ";
 	fault_if(f, slash == s.p, "must be non-empty");
 	if (slash && slash != s.p)
-		check_subdomain(f, (struct bytes){s.p, (size_t)(slash - s.p)});
+		check_subdomain(f, bytes_between(s.p, slash));
 	s = slash ? bytes_of(slash + 1) : s;
 	f->part = "name part ";
 	fault_if(f, !s.n, "must be non-empty");

@@ -25,14 +25,13 @@ static void validate_annotations(const struct spot *annotations)
 
 	tree_each (annotation, annotations->node, "") {
 		char *key = xstrdup(annotation->string);
-		struct buf faults = {0};
+		scoped(buf) faults = {0};
 
 		for (char *c = key; *c; c++)
 			*c = (char)tolower((unsigned char)*c);
 		if (name_put_faults(&faults, NAME_QUALIFIED, key, ""))
 			must_be_name(annotations, NAME_QUALIFIED, annotation->string);
 		bytes += strlen(key) + strlen(tree_text(annotation, ""));
-		buf_free(&faults);
 		free(key);
 	}
 	must_fit(annotations, bytes, MOST_ANNOTATION_BYTES);
@@ -180,7 +179,7 @@ static void must_stay_if_immutable(const struct spot *field, const cJSON *old)
 /* Returns the bytes of the values. */
 static size_t validate_data(const struct spot *data, const cJSON *old, bool base64)
 {
-	struct buf values = {0};
+	scoped(buf) values = {0};
 
 	must_stay_if_immutable(data, old);
 	spot_each (entry, data) {
@@ -190,9 +189,7 @@ static size_t validate_data(const struct spot *data, const cJSON *old, bool base
 		else
 			tree_put_bytes(&values, spot_text(entry));
 	}
-	size_t bytes = values.n;
-	buf_free(&values);
-	return bytes;
+	return values.n;
 }
 
 static void validate_config_map(const struct spot *map, const cJSON *old)

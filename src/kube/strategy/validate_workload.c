@@ -212,7 +212,7 @@ static void validate_schedule(const struct spot *schedule)
 	enum { FIELDS = 5 };
 	static const int ranges[FIELDS][2] = {{0, 59}, {0, 23}, {1, 31}, {1, 12}, {0, 6}};
 	const char *text = spot_text(schedule);
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	int n = 0;
 
 	if (!must_be_set(schedule) || *text == '@')
@@ -226,7 +226,6 @@ static void validate_schedule(const struct spot *schedule)
 	}
 	if (why.n)
 		cause_invalid(schedule, why.p);
-	buf_free(&why);
 }
 
 void validate_cron_job(const struct spot *cron, const cJSON *)

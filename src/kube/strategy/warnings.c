@@ -45,7 +45,7 @@ void strategy_put_warnings(struct buf *out, const cJSON *object, bool is_new)
 	const struct spot root = {.node = object, .causes = cJSON_CreateArray()};
 	const struct spot *spec = AT(&root, strategy_pod_spec_path(object)),
 			  *name = AT(&root, "metadata.name");
-	struct buf faults = {0};
+	scoped(buf) faults = {0};
 
 	if (is_new && spec->node && !tree_is(object, "kind", "DaemonSet") &&
 	    name_put_faults(&faults, NAME_LABEL, spot_text(name), " "))
@@ -60,5 +60,4 @@ void strategy_put_warnings(struct buf *out, const cJSON *object, bool is_new)
 	tree_each (text, root.causes, "")
 		buf_printf(out, "Warning: %s\n", text->valuestring);
 	cJSON_Delete(root.causes);
-	buf_free(&faults);
 }

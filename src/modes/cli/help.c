@@ -61,7 +61,7 @@ static void put_entry(struct buf *out, const struct buf *label, const char *text
 
 static void put_option(struct buf *out, const struct option_row *row)
 {
-	struct buf label = {0}, text = {0};
+	scoped(buf) label = {0}, text = {0};
 
 	buf_puts(&label, "  ");
 	if (row->letter)
@@ -71,8 +71,6 @@ static void put_option(struct buf *out, const struct option_row *row)
 		buf_printf(&label, row->is_optional ? "[=%s]" : "=%s", row->value);
 	option_put_help(&text, row);
 	put_entry(out, &label, buf_str(&text), OPTION_COLUMNS);
-	buf_free(&label);
-	buf_free(&text);
 }
 
 static void put_options(struct buf *out, const char *heading, enum mode mode)
@@ -88,7 +86,7 @@ static void put_options(struct buf *out, const char *heading, enum mode mode)
 
 static void put_common_names(struct buf *out, enum mode mode)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (const struct option_row *row = option_table; row->name; row++) {
 		bool is_everywhere = row->modes == MODE_BIT(MODE_COUNT) - 1;
@@ -99,7 +97,6 @@ static void put_common_names(struct buf *out, enum mode mode)
 		buf_puts(&text, ", see `etcdscope --help`.");
 		say_wrapped(out, buf_str(&text), 0);
 	}
-	buf_free(&text);
 }
 
 static void put_usage(struct buf *out, enum mode mode, bool is_first, bool with_options)
@@ -126,7 +123,7 @@ static void put_etcd_versions(struct buf *out)
 
 static void put_program_help(struct buf *out)
 {
-	struct buf label = {0};
+	scoped(buf) label = {0};
 
 	for (enum mode m = 0; m < MODE_COUNT; m++) {
 		if (m == MODE_REAL_RUN)
@@ -139,7 +136,6 @@ static void put_program_help(struct buf *out)
 	put_options(out, "\noptions of run:\n", MODE_RUN);
 	put_etcd_versions(out);
 	buf_printf(out, "\n%s", program_footer);
-	buf_free(&label);
 }
 
 void mode_put_help(struct buf *out, enum mode mode)

@@ -40,11 +40,9 @@ enum { SIM_COUNT_MAX = 1000000000 }; /* of seconds and of events */
 
 static bool set_config(struct arguments *a, const char *name, const char *value)
 {
-	struct buf ignored = {0};
-	bool ok = config_set(&a->common.run.cfg, name, value, &ignored);
+	scoped(buf) ignored = {0};
 
-	buf_free(&ignored);
-	return ok;
+	return config_set(&a->common.run.cfg, name, value, &ignored);
 }
 
 static bool set_members(struct arguments *a, const char *value, struct buf *)

@@ -90,7 +90,7 @@ static int fail_to_load(struct session *s, struct buf *err)
 int start_screen(struct arguments *a, struct buf *err)
 {
 	const struct options *o = &a->common;
-	struct buf said = {0}, notices = {0};
+	scoped(buf) said = {0}, notices = {0};
 	struct session *s = new_session(a, &said);
 	struct ui_options uo = {
 	    .theme = o->theme, .color = o->color, .motion = o->motion, .ascii = o->ascii};
@@ -100,10 +100,8 @@ int start_screen(struct arguments *a, struct buf *err)
 	bool draws = !o->plain && ui_can_draw();
 	if (draws && a->mode == MODE_SCREEN && o->nwords && !o->restore)
 		uo.opening = opening_begin(s, o->words[0]);
-	if (!uo.opening && !load(s, a, err)) {
-		buf_free(&said);
+	if (!uo.opening && !load(s, a, err))
 		return fail_to_load(s, err);
-	}
 	/* Only the first line of `said` fits the start page.  All of it was printed on standard error. */
 	buf_add(&notices, buf_str(&said), strcspn(buf_str(&said), "\n"));
 	buf_put_on_new_line(&notices, buf_bytes(err));
@@ -118,8 +116,6 @@ int start_screen(struct arguments *a, struct buf *err)
 	if (err->n)
 		status = message(err, PROGRAM_USAGE);
 	buf_free(err);
-	buf_free(&said);
-	buf_free(&notices);
 	/* 128 + n: a signal ended it, so there is something to restore. */
 	if (status > 128) {
 		session_abandon(s);
@@ -131,7 +127,7 @@ int start_screen(struct arguments *a, struct buf *err)
 /* Returns true if the operand asks for the list.  Its session has no journal, and restores none. */
 static bool print_lesson_list(const struct options *o)
 {
-	struct buf ignored = {0}, text = {0};
+	scoped(buf) ignored = {0}, text = {0};
 	struct session *s = session_new(&(struct session_options){.cfg = o->run.cfg}, &ignored);
 	bool is_list = session_means_lesson_list(s, o->words[0]);
 
@@ -139,8 +135,6 @@ static bool print_lesson_list(const struct options *o)
 		session_put_lessons(s, &text);
 	fputs(buf_str(&text), stdout);
 	session_free(s);
-	buf_free(&ignored);
-	buf_free(&text);
 	return is_list;
 }
 
@@ -152,10 +146,9 @@ int start_demo(struct arguments *a, struct buf *err)
 
 int start_repl(struct arguments *a, struct buf *err)
 {
-	struct buf said = {0};
+	scoped(buf) said = {0};
 	struct session *s = new_session(a, &said);
 
-	buf_free(&said);
 	if (a->common.nwords && !load(s, a, err))
 		return fail_to_load(s, err);
 	if (err->n)
@@ -207,7 +200,7 @@ static void add_entry(owned_paths *paths, const char *path)
 static void add_scripts(owned_paths *paths, const char *path)
 {
 	struct dirent **entries = NULL;
-	struct buf child = {0};
+	scoped(buf) child = {0};
 	int n = strcmp(path, "-") == 0 ? -1 : scandir(path, &entries, NULL, alphasort);
 
 	if (n < 0)
@@ -222,7 +215,6 @@ static void add_scripts(owned_paths *paths, const char *path)
 		free(entries[i]);
 	}
 	free(entries);
-	buf_free(&child);
 }
 
 /* --verify and --update also take directories. */
@@ -250,8 +242,8 @@ static int run_operands(const struct options *o, struct buf *err)
 int start_run(struct arguments *a, struct buf *err)
 {
 	struct options *o = &a->common;
-	struct catalog exercises = {.fill = o->grade ? exercises_add_builtin : exercises_add_all,
-				    .draw = shell_picture};
+	scoped(catalog) exercises = {.fill = o->grade ? exercises_add_builtin : exercises_add_all,
+				     .draw = shell_picture};
 	struct grade_options grading = {o->grade, o->assigned, o->nassigned, o->bom,
 					o->student_ids};
 	int status = PROGRAM_USAGE;
@@ -261,7 +253,6 @@ int start_run(struct arguments *a, struct buf *err)
 	if (!o->exercises || add_exercises(&exercises, o->exercises, err))
 		status = o->grade ? grade_paths(&exercises, grading, o->words, o->nwords)
 				  : run_operands(o, err);
-	catalog_free(&exercises);
 	return status;
 }
 
@@ -271,7 +262,7 @@ int start_open(struct arguments *a, struct buf *err)
 	const struct options *o = &a->common;
 	struct ui_options uo = {.theme = o->theme, .color = o->color, .ascii = o->ascii};
 	struct inspector *in = inspector_new(o->run.format);
-	struct buf command = {0};
+	scoped(buf) command = {0};
 	size_t npaths = open_split_words(o->words, o->nwords, &command);
 	int status = -1;
 
@@ -285,7 +276,6 @@ int start_open(struct arguments *a, struct buf *err)
 	if (status < 0)
 		status = open_run(in);
 	inspector_free(in);
-	buf_free(&command);
 	return status;
 }
 

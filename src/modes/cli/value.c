@@ -54,7 +54,7 @@ static bool store(const struct option_row *row, const char *value, struct argume
 
 static void put_expected(struct buf *out, const struct option_row *row)
 {
-	struct buf values = {0};
+	scoped(buf) values = {0};
 
 	option_put_values(&values, row);
 	if (row->expected)
@@ -65,7 +65,6 @@ static void put_expected(struct buf *out, const struct option_row *row)
 		buf_puts(out, "a duration such as 5s");
 	else
 		choices_put(out, row->kind == OPTION_SWITCH ? "true|false" : buf_str(&values));
-	buf_free(&values);
 }
 
 bool option_store(const struct option_row *row, const char *value, struct arguments *a,

@@ -10,7 +10,7 @@ enum { COMMAND_TURN_MS = 20, FETCH_WAIT_MS = 3000, PANE_OUTPUT_MAX = 4096 };
 bool live_set_output(struct live *lv, struct bytes output)
 {
 	bool hidden = lv->bridge.saw_secret && !lv->remote.options->show_secrets;
-	struct buf kept = {0};
+	scoped(buf) kept = {0};
 
 	if (hidden)
 		output = BYTES("(hidden: the response names a Secret)");
@@ -19,7 +19,6 @@ bool live_set_output(struct live *lv, struct bytes output)
 		buf_printf(&kept, "\n(%zu more bytes are not kept in this pane)",
 			   output.n - kept.n);
 	lv->observer.story.now.output = heap_dup_bytes(lv->remote.heap, buf_str(&kept), kept.n);
-	buf_free(&kept);
 	lv->bridge.saw_secret = false;
 	return !hidden;
 }

@@ -163,8 +163,8 @@ static bool is_diff_of_start(const struct parsed *p)
 
 struct past past_for_command(struct live *lv, const struct command_line *l)
 {
-	struct parsed p = {.etcd_version = lv->remote.version};
-	struct buf ignored = {0}; /* the command reports invalid flags when it runs */
+	scoped(parsed) p = {.etcd_version = lv->remote.version};
+	scoped(buf) ignored = {0}; /* the command reports invalid flags when it runs */
 	struct past past = {.store = live_show(lv)->store};
 
 	if (parse_flags(&p, l->row, l->args, l->nargs, &ignored)) {
@@ -176,7 +176,5 @@ struct past past_for_command(struct live *lv, const struct command_line *l)
 			   : past_with_values(lv, &in);
 		past.names_start = is_diff_of_start(&p);
 	}
-	parsed_free(&p);
-	buf_free(&ignored);
 	return past;
 }

@@ -98,7 +98,7 @@ static struct bytes without_label(struct bytes line)
 
 	if (!space || space == line.p || space[-1] != ':')
 		return line;
-	return (struct bytes){space + 1, (size_t)(line.p + line.n - space) - 1};
+	return bytes_between(space + 1, line.p + line.n);
 }
 
 /* A recording has no kinds, so only the form of a line can tell: "| Error: " or "| A: Error: ". */
@@ -169,10 +169,10 @@ static bool check_line(struct script *s, struct line_reader *reader, struct byte
 static bool check_script(struct script *s, const struct scope *scope, struct buf *err)
 {
 	/* As if typed: the check must not skip a line that could run. */
-	struct line_reader reader = {.is_typed = true,
-				     .commands.script =
-					 strcmp(scope->name, "-") == 0 ? NULL : scope->name};
-	struct buf why = {0};
+	scoped(line_reader) reader = {.is_typed = true,
+				      .commands.script =
+					  strcmp(scope->name, "-") == 0 ? NULL : scope->name};
+	scoped(buf) why = {0};
 
 	s->name = scope->name;
 	s->has_commands = false;
@@ -187,8 +187,6 @@ static bool check_script(struct script *s, const struct scope *scope, struct buf
 			scope_error(err, scope->name, item->line,
 				    "a real cluster has no trace: remove the ~ lines");
 	}
-	line_reader_free(&reader);
-	buf_free(&why);
 	return !err->n;
 }
 
@@ -360,11 +358,10 @@ static bool accepts_errors(const struct script *s, struct bytes recorded)
 static bool may_write(const struct script *s, const struct command_line *l)
 {
 	struct dry_run d = {.heap = s->heap};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	dry_run_check(&d, l, s->options->allow, &ignored);
 	vec_free(&d.deletes);
-	buf_free(&ignored);
 	return s->options->allow != ACCESS_READ && (d.needed != ACCESS_READ || !d.sends);
 }
 

@@ -76,7 +76,7 @@ static bool must_stop_pipe(const struct live *lv)
 static bool run_line(struct live *lv, struct bytes line)
 {
 	struct session *s = lv->session;
-	struct buf out = {0}, err = {0};
+	scoped(buf) out = {0}, err = {0};
 
 	if (must_stop_pipe(lv)) {
 		message_put(BYTES("a command failed; the remaining lines were not run"));
@@ -105,8 +105,6 @@ static bool run_line(struct live *lv, struct bytes line)
 	sink_flush(lv->console);
 	if (err.n)
 		message_put(buf_bytes(&err));
-	buf_free(&out);
-	buf_free(&err);
 	return result != SESSION_QUIT && !abandons && !live_is_interrupted(lv);
 }
 

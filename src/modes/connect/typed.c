@@ -293,11 +293,10 @@ static bool read_history(struct live *lv, const struct command_line *l, struct b
 static enum session_result export(struct live *lv, const struct command_line *l, struct buf *out,
 				  struct buf *err)
 {
-	struct command_line screen = {0};
+	scoped(command_line) screen = {0};
 
 	if (lv->console && command_line_peek(&screen, BYTES("show screen")))
 		fetch_for_picture(lv, &screen);
-	command_line_free(&screen);
 	return session_run_here(lv->session, l, out, err);
 }
 
@@ -320,7 +319,7 @@ static bool exports_picture(const struct command_line *l)
 static bool ask_to_confirm(struct live *lv, const struct command_line *l, bool confirmed,
 			   struct buf *err)
 {
-	struct buf effect = {0};
+	scoped(buf) effect = {0};
 	int64_t keys = confirm_describe(&effect, &lv->remote, l, live_wait, lv);
 	bool asks = !confirmed || confirm_is_outdated(lv->announced_keys, keys);
 
@@ -332,7 +331,6 @@ static bool ask_to_confirm(struct live *lv, const struct command_line *l, bool c
 		lv->confirm_by_ms = lv->remote.now_ms + CONFIRM_MS;
 		lv->question_unread = true;
 	}
-	buf_free(&effect);
 	return asks || live_is_interrupted(lv);
 }
 
@@ -434,7 +432,7 @@ static void print_while_waiting(struct live *lv, struct buf *earlier)
 /* A command waits longest when the cluster is failing, so the verdict must stay current. */
 static void draw_while_waiting(struct live *lv, const struct command_line *l)
 {
-	struct buf notice = {0};
+	scoped(buf) notice = {0};
 
 	if (lv->console || lv->remote.now_ms - lv->drawn_ms < WAITING_FRAME_MS)
 		return;
@@ -442,23 +440,21 @@ static void draw_while_waiting(struct live *lv, const struct command_line *l)
 	live_show(lv);
 	buf_printf(&notice, "`%s` is running. Ctrl-C ends it.", l->row->name);
 	ui_draw_during_command(lv->screen, notice.p);
-	buf_free(&notice);
 }
 
 /* In a line of several commands or a paste, the next one replaces this one in the pane. */
 static void report_failure(struct live *lv, const struct command_line *l, const char *output)
 {
-	struct buf message = {0};
+	scoped(buf) message = {0};
 
 	buf_printf(&message, "`%s`: %s", l->row->name, *output ? output : "failed");
 	session_add_to_report(lv->session, REPORT_LISTED_ERROR, message.p);
-	buf_free(&message);
 }
 
 static void run_on_cluster(struct live *lv, const struct command_line *l, struct buf *out)
 {
 	struct shell *shell = lv->bridge.shell;
-	struct buf output = {0};
+	scoped(buf) output = {0};
 	struct output_parts parts = {0};
 
 	bridge_begin(&lv->bridge, l);
@@ -481,7 +477,6 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 	player_mutable_shell(session_player(lv->session))->exit_status = shell->exit_status;
 	player_set_line_status(session_player(lv->session), shell->exit_status);
 	lv->failed_command = shell->exit_status ? l->row->name : NULL;
-	buf_free(&output);
 	vec_free(&parts);
 }
 

@@ -82,19 +82,18 @@ static const struct known_error *error_of(const struct observation *o, enum heal
 
 static void put_paragraph(struct buf *out, struct bytes text)
 {
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	text_safe(&safe, text, false);
 	buf_puts(out, "  ");
 	say_wrapped(out, safe.p, 2);
-	buf_free(&safe);
 }
 
 /* The verdict names the groups, unless an alarm or a lost quorum takes precedence. */
 static void put_divergence(struct buf *out, const struct observation *o, enum health health)
 {
 	struct divergence d = health_divergence(o);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!d.n)
 		return;
@@ -105,7 +104,6 @@ static void put_divergence(struct buf *out, const struct observation *o, enum he
 	}
 	divergence_put_risk(&text, &d);
 	put_paragraph(out, buf_bytes(&text));
-	buf_free(&text);
 }
 
 static void put_silent_endpoints(struct buf *out, const struct observation *o)
@@ -119,7 +117,7 @@ static void put_silent_endpoints(struct buf *out, const struct observation *o)
 
 bool verdict_explain(const struct observation *o, struct buf *out)
 {
-	struct buf verdict = {0};
+	scoped(buf) verdict = {0};
 	enum health health = health_put_verdict(&verdict, o);
 	bool needs_explanation = health != HEALTH_GOOD || o->nsilent_endpoints;
 
@@ -132,6 +130,5 @@ bool verdict_explain(const struct observation *o, struct buf *out)
 			put_paragraph(out, bytes_of(o->conflict_facts));
 		say_advice(out, error_of(o, health), "etcdscope ");
 	}
-	buf_free(&verdict);
 	return needs_explanation;
 }

@@ -41,7 +41,7 @@ static void get_fields(struct field fields[static JSON_FIELDS], const char *path
 
 void grade_put_csv_text(struct buf *out, struct bytes text)
 {
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	if (!text.n)
 		return;
@@ -50,7 +50,6 @@ void grade_put_csv_text(struct buf *out, struct bytes text)
 	for (size_t i = 0; i < safe.n; i++)
 		buf_add(out, safe.p[i] == '"' ? "\"\"" : safe.p + i, safe.p[i] == '"' ? 2 : 1);
 	buf_putc(out, '"');
-	buf_free(&safe);
 }
 
 static void put_csv(struct buf *out, const struct field *fields)
@@ -67,7 +66,7 @@ static void put_csv(struct buf *out, const struct field *fields)
 /* JSON allows DEL and the C1 controls in a string, but a terminal may act on them. */
 static void put_json_text(struct buf *out, struct bytes text)
 {
-	struct buf json = {0};
+	scoped(buf) json = {0};
 	uint32_t code = 0;
 
 	go_put_json_string(&json, text);
@@ -80,7 +79,6 @@ static void put_json_text(struct buf *out, struct bytes text)
 			buf_add(out, json.p + i, n);
 		i += n + !n;
 	}
-	buf_free(&json);
 }
 
 static void put_json(struct buf *out, const struct field *fields)

@@ -161,7 +161,7 @@ static bool receive_grade(struct bytes *rest, struct grade *grade)
 	buf_add(&grade->message, rest->p + sizeof sent, sent.message_length);
 	buf_add(&grade->counterexample, rest->p + sizeof sent + sent.message_length,
 		sent.counterexample_length);
-	*rest = (struct bytes){rest->p + length, rest->n - length};
+	*rest = bytes_from(*rest, length);
 	return true;
 }
 
@@ -203,7 +203,7 @@ static int run_child_with_progress(struct grading *g, struct buf *received)
 /* False: the report cannot be continued, and a message has said why. */
 static bool grade_in_child(struct grading *g)
 {
-	struct buf received = {0};
+	scoped(buf) received = {0};
 	struct grade grade;
 	int status = run_child_with_progress(g, &received);
 	bool ok = status != -1;
@@ -213,7 +213,6 @@ static bool grade_in_child(struct grading *g)
 			       strerror(errno));
 	for (struct bytes rest = buf_bytes(&received); ok && receive_grade(&rest, &grade);)
 		ok = record(g, grade);
-	buf_free(&received);
 	return ok && (status == 0 ||
 		      record(g, grade_unread("etcdscope crashed while it graded this file")));
 }

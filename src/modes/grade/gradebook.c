@@ -289,7 +289,7 @@ void gradebook_warn_of_ambiguity(const struct gradebook *b)
 
 static void put_notes(struct buf *out, struct student_row r)
 {
-	struct buf notes = {0};
+	scoped(buf) notes = {0};
 	size_t left_out = 0;
 
 	buf_puts(&notes, is_empty(r) ? "no solution" : "");
@@ -301,7 +301,6 @@ static void put_notes(struct buf *out, struct student_row r)
 	if (left_out)
 		buf_printf(&notes, "; and %zu more", left_out);
 	grade_put_csv_text(out, buf_bytes(&notes));
-	buf_free(&notes);
 }
 
 /* The ID is added only where two students have one name. */
@@ -312,13 +311,12 @@ static void put_student(struct buf *out, const struct gradebook *b, struct stude
 	bool is_shared =
 	    (r.entries > b->entries.v && bytes_eq(r.entries[-1].student.name, student.name)) ||
 	    (next < b->entries.v + b->entries.n && bytes_eq(next->student.name, student.name));
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_put_bytes(&text, student.name);
 	if (is_shared && student.id.n)
 		buf_printf(&text, " (%.*s)", (int)student.id.n, student.id.p);
 	grade_put_csv_text(out, buf_bytes(&text));
-	buf_free(&text);
 }
 
 static void put_results(struct buf *out, struct student_row r, const exercise_list *columns)

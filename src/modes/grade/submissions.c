@@ -189,7 +189,7 @@ static void extract(struct open_archive a, const struct mapping *packed)
 static void visit_archive(struct walk *w, struct place at)
 {
 	struct mapping packed = {0};
-	struct buf err = {0};
+	scoped(buf) err = {0};
 	struct spool spool;
 
 	if (spool_begin(&spool, &err) && mapping_open(&packed, at.path, &err))
@@ -199,7 +199,6 @@ static void visit_archive(struct walk *w, struct place at)
 		visit_unread(w, at, buf_str(&err));
 	spool_end(&spool);
 	mapping_close(&packed);
-	buf_free(&err);
 }
 
 /* --- files */
@@ -223,7 +222,7 @@ static bool read_start(int fd, size_t limit, struct buf *text)
 /* Closes the descriptor.  If it is negative, errno says why. */
 static void visit_descriptor(struct walk *w, enum submission_kind kind, struct place at, int fd)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (fd >= 0 && read_start(fd, w->visitor.bytes_max, &text))
 		visit(w, kind, at, buf_bytes(&text));
@@ -231,7 +230,6 @@ static void visit_descriptor(struct walk *w, enum submission_kind kind, struct p
 		visit_unread(w, at, strerror(errno));
 	if (fd >= 0)
 		close(fd);
-	buf_free(&text);
 }
 
 /* --- directories */
@@ -248,7 +246,7 @@ typedef VEC(struct found) found_list;
 static int list_directory(found_list *list, const char *path)
 {
 	DIR *dir = opendir(path);
-	struct buf child = {0};
+	scoped(buf) child = {0};
 
 	if (!dir)
 		return errno;
@@ -265,7 +263,6 @@ static int list_directory(found_list *list, const char *path)
 		vec_push(list, ((struct found){xstrdup(child.p), st.st_mode, error}));
 	}
 	closedir(dir);
-	buf_free(&child);
 	return 0;
 }
 

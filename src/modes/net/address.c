@@ -8,8 +8,7 @@
 
 static struct bytes without(struct bytes text, struct bytes front)
 {
-	return bytes_starts(text, front) ? (struct bytes){text.p + front.n, text.n - front.n}
-					 : text;
+	return bytes_starts(text, front) ? bytes_from(text, front.n) : text;
 }
 
 bool address_read(union address *a, struct bytes text)

@@ -4,7 +4,7 @@ enum { FIFO_KEPT = 16384 }; /* bytes of memory that an empty queue keeps */
 
 struct bytes fifo_bytes(const struct fifo *f)
 {
-	return (struct bytes){buf_str(&f->buf) + f->taken, f->buf.n - f->taken};
+	return bytes_from(buf_bytes(&f->buf), f->taken);
 }
 
 void fifo_take(struct fifo *f, size_t n)

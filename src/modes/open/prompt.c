@@ -37,7 +37,7 @@ static void tell(const struct buf *lines)
 /* False: leave. */
 static bool run_line(struct prompt *p, struct bytes line)
 {
-	struct buf message = {0}, news = {0};
+	scoped(buf) message = {0}, news = {0};
 
 	signals_working(true);
 	enum inspect_result result =
@@ -52,8 +52,6 @@ static bool run_line(struct prompt *p, struct bytes line)
 	tell(&message);
 	p->loop.refused = p->loop.refused || result == INSPECT_REFUSED;
 	p->in->script_failed = p->loop.refused && !p->loop.interactive;
-	buf_free(&message);
-	buf_free(&news);
 	return result != INSPECT_QUIT;
 }
 

@@ -48,13 +48,12 @@ static void put_exercise_command(struct buf *out, const struct exercise *e)
 
 static void put_next_demo(struct buf *out, const struct demo *next)
 {
-	struct buf argument = {0};
+	scoped(buf) argument = {0};
 
 	demos_put_argument(&argument, next);
 	buf_printf(out, "Next %s: %s. Type: demo ", next->exercise ? "exercise" : "demo",
 		   next->title);
 	spelling_put_word(out, buf_bytes(&argument));
-	buf_free(&argument);
 }
 
 static void put_next_lesson(struct buf *out, struct session *s)
@@ -133,7 +132,7 @@ void advice_tell(struct advice *a, struct plain *t, bool repeats)
 	if (!t->prompts)
 		return;
 	struct advice told = *a;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	a->place = place_of(t->p);
 	a->loads = session_loads(t->session);
@@ -145,17 +144,15 @@ void advice_tell(struct advice *a, struct plain *t, bool repeats)
 	if (repeats || (is_new && !question_has_advised))
 		put_advice(&text, t, a->place);
 	plain_prose(t, "", buf_str(&text));
-	buf_free(&text);
 }
 
 static void tell_par(struct plain *t, const struct exercise *e)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	exercise_put_count(&text, e, (size_t)e->par);
 	buf_putc(&text, '.');
 	plain_prose(t, "The target for this exercise is ", buf_str(&text));
-	buf_free(&text);
 }
 
 void advice_introduce_lesson(struct advice *a, struct plain *t)

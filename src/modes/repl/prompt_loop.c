@@ -36,7 +36,7 @@ static struct bytes check_encoding(struct prompt_loop *r, struct bytes line)
 			       r->lines_read + 1);
 		r->refused = r->is_misencoded = true;
 	}
-	return (struct bytes){line.p + mark, line.n - mark};
+	return bytes_from(line, mark);
 }
 
 static void complain_of_input(struct prompt_loop *r)
@@ -100,7 +100,7 @@ static enum line_result read_line(struct prompt_loop *r, const char *prompt, boo
 
 void prompt_loop_run(struct prompt_loop *r, const struct prompt_ops *ops, void *arg)
 {
-	struct buf prompt = {0}, line = {0};
+	scoped(buf) prompt = {0}, line = {0};
 
 	for (bool on = true; on && !signals_ending() && !r->out.error; buf_clear(&prompt)) {
 		bool secret = ops->prompt(arg, &prompt);
@@ -120,8 +120,6 @@ void prompt_loop_run(struct prompt_loop *r, const struct prompt_ops *ops, void *
 								: BYTES("`quit` or Ctrl-D exits."));
 		}
 	}
-	buf_free(&prompt);
-	buf_free(&line);
 }
 
 bool prompt_loop_abandons(struct prompt_loop *r, const struct session *s)

@@ -28,7 +28,7 @@ static void run_line(struct console *c, struct bytes line)
 {
 	struct session *s = c->sv->session;
 	struct player *p = session_player(s);
-	struct buf out = {0}, err = {0};
+	scoped(buf) out = {0}, err = {0};
 	struct progress_report progress = {0};
 	bool ran = serving_runs(c->sv);
 
@@ -53,8 +53,6 @@ static void run_line(struct console *c, struct bytes line)
 		message_put(buf_bytes(&err));
 	echo_hide(session_asks_secret(s));
 	c->quit = result == SESSION_QUIT;
-	buf_free(&out);
-	buf_free(&err);
 }
 
 static void read_lines(struct console *c)
@@ -72,7 +70,7 @@ static void read_lines(struct console *c)
 		const char *end = memchr(in.p, '\n', in.n);
 		if (!end)
 			break;
-		run_line(c, (struct bytes){in.p, (size_t)(end - in.p)});
+		run_line(c, bytes_between(in.p, end));
 		fifo_take(&c->in, (size_t)(end + 1 - in.p));
 	}
 	c->quit |= n == 0 && isatty(STDIN_FILENO);

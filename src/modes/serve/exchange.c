@@ -10,7 +10,7 @@
 /* A comment in the recording says who stands behind a name. */
 static void introduce(struct serving *sv, struct connection *c)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	c->introduced = true;
 	buf_printf(&line, "%s connects to S%u from %s, user agent ", c->name, c->member, c->peer);
@@ -18,7 +18,6 @@ static void introduce(struct serving *sv, struct connection *c)
 	recording_comment(&sv->feed.recording, line.p);
 	activity_add(&sv->activity, ACTIVITY_ROUTINE, (struct activity_subject){.client = c->name},
 		     "%s", line.p);
-	buf_free(&line);
 }
 
 struct exchange *exchange_new(struct serving *sv, struct stream *s, const struct service *service)
@@ -84,12 +83,11 @@ void exchange_identify(struct exchange *x)
 
 bool exchange_decode(struct exchange *x, const struct schema *s, struct bytes message, void *to)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool ok = rpc_decode(s, message, to, x->sv->scratch, &why);
 
 	if (!ok)
 		stream_end(x->stream, RPC_INTERNAL, buf_str(&why));
-	buf_free(&why);
 	return ok;
 }
 

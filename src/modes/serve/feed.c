@@ -62,12 +62,11 @@ void feed_free(struct feed *f)
 
 static void record(struct feed *f, struct bytes text)
 {
-	struct buf escaped = {0};
+	scoped(buf) escaped = {0};
 
 	escape_command(&escaped, text);
 	vec_push(&f->marks, f->recording.end);
 	recording_add(&f->recording, buf_bytes(&escaped));
-	buf_free(&escaped);
 }
 
 static bool run(struct feed *f, struct bytes text, bool begins_step, struct buf *err)

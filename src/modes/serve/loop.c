@@ -58,11 +58,10 @@ static int64_t idle_us(const struct serving *sv)
 
 static void follow_members(struct serving *sv)
 {
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	if (!ports_follow(sv, &err) && err.n)
 		buf_printf(&sv->told, "%s\n", err.p);
-	buf_free(&err);
 }
 
 /* Time passes in as few lines as may be: when something is due, and before a request. */

@@ -85,7 +85,7 @@ static size_t read_lines(struct passwords *p, struct bytes text)
 
 bool passwords_load(struct passwords *p, const char *recording, struct buf *err)
 {
-	struct buf path = {0}, text = {0};
+	scoped(buf) path = {0}, text = {0};
 
 	buf_printf(&path, "%s.passwords", recording);
 	bool read = buf_read_file(&text, path.p) == 0, ok = read || errno == ENOENT;
@@ -96,15 +96,13 @@ bool passwords_load(struct passwords *p, const char *recording, struct buf *err)
 		scope_error(err, path.p, wrong,
 			    "invalid line in the password file: move the file away, and set the "
 			    "passwords again with `user passwd`");
-	buf_free(&path);
-	buf_free(&text);
 	return ok && !wrong;
 }
 
 /* A new file has its mode from the umask, which serve_open has set. */
 bool passwords_save(const struct passwords *p, const char *recording, struct buf *err)
 {
-	struct buf path = {0}, text = {0};
+	scoped(buf) path = {0}, text = {0};
 	struct stat st;
 
 	if (p->known.n == 0)
@@ -115,8 +113,5 @@ bool passwords_save(const struct passwords *p, const char *recording, struct buf
 		buf_printf(&text, "%s %s\n", p->known.v[i].stand_in, p->known.v[i].hash);
 	if (stat(path.p, &st) == 0 && S_ISREG(st.st_mode))
 		chmod(path.p, S_IRUSR | S_IWUSR);
-	bool ok = replace_file(path.p, buf_bytes(&text), err);
-	buf_free(&path);
-	buf_free(&text);
-	return ok;
+	return replace_file(path.p, buf_bytes(&text), err);
 }

@@ -93,7 +93,7 @@ bool person_holds_quit(void *serving)
 /* In the past the screen steps by itself; at its end the clients go on waiting. */
 static bool step(struct serving *sv, bool whole_command)
 {
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	sv->pace.paused = true;
 	if (!player_is_at_end(sv->feed.player))
@@ -104,7 +104,6 @@ static bool step(struct serving *sv, bool whole_command)
 	else
 		stop_write_step(&command, sv->feed.player);
 	feed_printf(&sv->feed, "%s", buf_str(&command));
-	buf_free(&command);
 	return true;
 }
 
@@ -169,8 +168,8 @@ static enum session_result run_at_present(struct serving *sv, const struct comma
 					  struct buf *out, struct buf *err)
 {
 	uint32_t worlds = player_worlds(sv->feed.player);
-	struct command_line rewritten = {0};
-	struct buf text = {0};
+	scoped(command_line) rewritten = {0};
+	scoped(buf) text = {0};
 	enum session_result result = SESSION_ERROR;
 
 	if (l->row->stopped_as == STOPPED_STEPS)
@@ -188,8 +187,6 @@ static enum session_result run_at_present(struct serving *sv, const struct comma
 	notice_unwatched(sv);
 	if (l->row == &cmd_heal && !l->nargs)
 		cut_heal(sv);
-	command_line_free(&rewritten);
-	buf_free(&text);
 	return result;
 }
 
@@ -261,9 +258,7 @@ static bool exports(const struct command_line *l, const char *ending)
 {
 	for (size_t i = 0; l->row == &cmd_export && i < l->nargs; i++) {
 		const char *dot = bytes_last(l->args[i], '.');
-		if (dot &&
-		    bytes_is((struct bytes){dot, (size_t)(l->args[i].p + l->args[i].n - dot)},
-			     ending))
+		if (dot && bytes_is(bytes_between(dot, l->args[i].p + l->args[i].n), ending))
 			return true;
 	}
 	return false;

@@ -24,7 +24,7 @@ static int make_file(struct buf *name)
 bool recording_open(struct recording *r, const char *near, struct buf *err)
 {
 	const char *set = getenv("TMPDIR"), *folder = set && *set ? set : "/tmp";
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	buf_printf(&name, "%s%s", near ? near : folder, near ? "" : "/etcdscope");
 	*r = (struct recording){.fd = make_file(&name)};
@@ -35,7 +35,6 @@ bool recording_open(struct recording *r, const char *near, struct buf *err)
 				: "set TMPDIR to a writable directory");
 	else
 		unlink(name.p);
-	buf_free(&name);
 	return r->fd >= 0;
 }
 
@@ -73,11 +72,10 @@ void recording_add(struct recording *r, struct bytes lines)
 
 void recording_comment(struct recording *r, const char *text)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	buf_printf(&line, "# %s", text);
 	recording_add(r, buf_bytes(&line));
-	buf_free(&line);
 }
 
 void recording_wait(struct recording *r, int64_t ms)
@@ -235,7 +233,7 @@ static bool copy_to(const struct recording *r, int fd)
 static int replace(const struct recording *r, const char *path)
 {
 	char *real = realpath(path, NULL);
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	buf_puts(&name, real ? real : path);
 	int fd = make_file(&name);
@@ -245,7 +243,6 @@ static int replace(const struct recording *r, const char *path)
 		close(fd);
 		unlink(name.p);
 	}
-	buf_free(&name);
 	free(real);
 	errno = why;
 	return ok ? fd : -1;

@@ -27,7 +27,7 @@ static bool save_to(struct serving *sv, const char *path, bool follow, struct bu
 /* Commands of the screen, comments at the ends of lines and what follows `quit` are not recorded. */
 static bool keep_edits(struct serving *sv, const char *path, struct buf *err)
 {
-	struct buf file = {0}, recorded = {0}, copy = {0};
+	scoped(buf) file = {0}, recorded = {0}, copy = {0};
 	bool ok = backup_read(&file, path) && recording_read(&sv->feed.recording, &recorded);
 
 	if (!ok)
@@ -36,9 +36,6 @@ static bool keep_edits(struct serving *sv, const char *path, struct buf *err)
 		ok = backup_write_new(&copy, BACKUP_SCRIPT, path, buf_bytes(&file), err);
 	if (ok && copy.n)
 		buf_printf(&sv->told, "The previous %s is kept in %s.\n", path, copy.p);
-	buf_free(&file);
-	buf_free(&recorded);
-	buf_free(&copy);
 	return ok;
 }
 
@@ -72,7 +69,7 @@ static void find_free_name(struct buf *name, const char *path)
 static bool leave_replaced_file(struct serving *sv, struct buf *err)
 {
 	struct recording *r = &sv->feed.recording;
-	struct buf other = {0};
+	scoped(buf) other = {0};
 	char *path = xstrdup(r->path);
 
 	find_free_name(&other, path);
@@ -83,7 +80,6 @@ static bool leave_replaced_file(struct serving *sv, struct buf *err)
 			   path, other.p);
 	sv->passwords.unsaved |= ok;
 	free(path);
-	buf_free(&other);
 	return ok;
 }
 
@@ -131,7 +127,7 @@ void save_flush(struct serving *sv)
 {
 	bool answered = sv->flushed_answers != sv->answers;
 	bool is_due = sv->feed.recording.unwritten.n || answered || sv->unrecorded;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	sv->flushed_answers = sv->answers;
 	bool failed = (is_due && !flush_recording(sv, &why)) || !flush_passwords(sv, &why);
@@ -144,13 +140,12 @@ void save_flush(struct serving *sv)
 	for (struct list_link *k = sv->net.traffic.connections.first; failed && answered && k;
 	     k = k->next)
 		connection_break(k->owner);
-	buf_free(&why);
 }
 
 bool save_finish(struct serving *sv)
 {
 	const struct recording *r = &sv->feed.recording;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	if (!r->path)
 		return true;
@@ -161,7 +156,6 @@ bool save_finish(struct serving *sv)
 	bool whole = !why.n;
 	if (!whole)
 		message_printf("the end of the session is not saved: %s", why.p);
-	buf_free(&why);
 	return whole;
 }
 
@@ -180,7 +174,7 @@ bool save_can_cut(struct serving *sv, struct buf *err)
 bool save_before_cut(struct serving *sv, struct buf *err)
 {
 	const char *path = sv->feed.recording.path;
-	struct buf other = {0};
+	scoped(buf) other = {0};
 
 	if (!path)
 		return true;
@@ -188,7 +182,6 @@ bool save_before_cut(struct serving *sv, struct buf *err)
 	bool ok = save_to(sv, other.p, false, err);
 	if (ok)
 		buf_printf(&sv->told, "The previous recording is kept in %s.\n", other.p);
-	buf_free(&other);
 	return ok;
 }
 
@@ -212,7 +205,7 @@ static bool write_named(struct serving *sv, const struct command_row *row, const
 
 bool save_command(struct serving *sv, const struct command_line *l, struct buf *err)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	size_t names = 0;
 
 	for (size_t i = 0; i < l->nargs; i++)
@@ -227,6 +220,5 @@ bool save_command(struct serving *sv, const struct command_line *l, struct buf *
 	char *expanded = path_expand_home(buf_str(&path));
 	ok = ok && write_named(sv, l->row, expanded, l->nargs > names, err);
 	free(expanded);
-	buf_free(&path);
 	return ok;
 }

@@ -35,7 +35,7 @@ static struct bytes version_in(const struct command_line *l, size_t i)
 	if (l->row != &cmd_new)
 		return BYTES("");
 	if (bytes_starts(word, flag))
-		return (struct bytes){word.p + flag.n, word.n - flag.n};
+		return bytes_from(word, flag.n);
 	return i && bytes_is(l->args[i - 1], "--etcd") ? word : BYTES("");
 }
 
@@ -99,7 +99,7 @@ bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf
 /* Commands of the screen do nothing here, as in `etcdscope run`. */
 static bool feed_parsed(struct serving *sv, const struct command_line *l, struct buf *why)
 {
-	struct buf other = {0}, recorded = {0};
+	scoped(buf) other = {0}, recorded = {0};
 
 	if (!passwords_can_hide(l, why))
 		return false;
@@ -110,8 +110,6 @@ static bool feed_parsed(struct serving *sv, const struct command_line *l, struct
 	bool ok = stage_runs(l) && feed_command(&sv->feed, buf_bytes(&recorded), why);
 	if (!ok && !why->n)
 		buf_printf(why, "%s is not allowed in a script for serve: remove it", l->row->name);
-	buf_free(&other);
-	buf_free(&recorded);
 	return ok;
 }
 
@@ -164,7 +162,7 @@ static bool feed_line(struct serving *sv, struct line_reader *r, const struct sc
 {
 	struct bytes line = it->text;
 	const struct player *p = sv->feed.player;
-	struct buf output = {0};
+	scoped(buf) output = {0};
 	bool ok = line_reader_read(r, line, following, false, why);
 
 	while (ok && line_reader_next(r, player_shell(p)->exit_status == 0)) {
@@ -175,7 +173,6 @@ static bool feed_line(struct serving *sv, struct line_reader *r, const struct sc
 	}
 	ok = ok || (!script_status_of(&r->status) && line_reader_excuse(r, line, following, why));
 	line_reader_printed(r, buf_bytes(&output));
-	buf_free(&output);
 	return ok;
 }
 
@@ -224,10 +221,10 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 
 static bool feed_items(struct serving *sv, const struct scope *s, struct buf *err)
 {
-	struct line_reader r = {.path = s->name,
-				.ignores_hosts = release_is_lenient(s->release),
-				.commands.of_lesson = true};
-	struct buf why = {0};
+	scoped(line_reader) r = {.path = s->name,
+				 .ignores_hosts = release_is_lenient(s->release),
+				 .commands.of_lesson = true};
+	scoped(buf) why = {0};
 	bool ok = true;
 
 	if (s->has_questions)
@@ -238,8 +235,6 @@ static bool feed_items(struct serving *sv, const struct scope *s, struct buf *er
 			scope_error(err, s->name, s->items.v[i].line, buf_str(&why));
 	}
 	transcript_note_tell(&r.note, s->name);
-	line_reader_free(&r);
-	buf_free(&why);
 	return ok;
 }
 
@@ -249,12 +244,12 @@ static struct bytes whole_lines(struct serving *sv, const char *path, struct byt
 	if (!bytes_starts(text, BYTES(RECORDING_TITLE)) || text.p[text.n - 1] == '\n')
 		return text;
 	buf_printf(&sv->told, "%s ends with an incomplete line, which is ignored.\n", path);
-	return (struct bytes){text.p, (size_t)(bytes_last(text, '\n') + 1 - text.p)};
+	return bytes_between(text.p, bytes_last(text, '\n') + 1);
 }
 
 bool script_feed(struct serving *sv, const char *path, struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct scope s;
 
 	int error = script_read_file(&text, path) == 0 ? 0 : errno;
@@ -262,12 +257,10 @@ bool script_feed(struct serving *sv, const char *path, struct buf *err)
 
 	if (error && (error != EILSEQ || text_invalid_line(lines))) {
 		script_put_read_error(err, path, error, lines);
-		buf_free(&text);
 		return false;
 	}
 	bool ok = scope_parse(&s, path, lines, err) && passwords_load(&sv->passwords, path, err) &&
 		  feed_items(sv, &s, err);
 	scope_free(&s);
-	buf_free(&text);
 	return ok;
 }

@@ -27,7 +27,7 @@ static bool serve_screen(void *serving, int ms)
 /* Is the script a recording, and the very file that --record names? */
 static bool goes_on(const struct serve_options *o)
 {
-	struct buf start = {0};
+	scoped(buf) start = {0};
 	struct stat script, record;
 
 	if (!o->script || stat(o->script, &script) != 0 || stat(o->record, &record) != 0 ||
@@ -41,10 +41,7 @@ static bool goes_on(const struct serve_options *o)
 	buf_add(&start, raw, fread(raw, 1, sizeof raw, file));
 	fclose(file);
 	text_decode(&start);
-	bool recorded = bytes_starts(buf_bytes(&start), BYTES(RECORDING_TITLE));
-
-	buf_free(&start);
-	return recorded;
+	return bytes_starts(buf_bytes(&start), BYTES(RECORDING_TITLE));
 }
 
 static bool begin_recording(struct serving *sv, struct buf *err)

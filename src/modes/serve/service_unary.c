@@ -34,7 +34,7 @@ static bool decode_in_key_order(struct bytes message, struct request *r, struct 
 				struct buf *why)
 {
 	enum { SORT_ORDER_FIELD = 5, SORT_TARGET_FIELD = 6 };
-	struct buf kept = {0};
+	scoped(buf) kept = {0};
 	struct bytes rest = message;
 
 	for (struct pb_field f; pb_next(&rest, &f) == PB_FIELD; message = rest)
@@ -42,7 +42,6 @@ static bool decode_in_key_order(struct bytes message, struct request *r, struct 
 			buf_add(&kept, message.p, message.n - rest.n);
 	buf_put_bytes(&kept, message); /* a malformed end */
 	message = (struct bytes){heap_dup_bytes(h, buf_str(&kept), kept.n), kept.n};
-	buf_free(&kept);
 	buf_clear(why);
 	return rpc_decode_request(REQ_RANGE, message, r, h, why);
 }

@@ -82,7 +82,7 @@ static void put_wait(struct buf *out, struct backlog w)
 
 static void put_waiting(const struct serving *sv, struct buf *out)
 {
-	struct buf names = {0};
+	scoped(buf) names = {0};
 	size_t clients = 0;
 
 	for (const struct list_link *k = sv->net.traffic.connections.first; k; k = k->next) {
@@ -99,7 +99,6 @@ static void put_waiting(const struct serving *sv, struct buf *out)
 			   names.p, clients > NAMED_MAX ? " ..." : ".");
 	else
 		buf_puts(out, "No client waits.");
-	buf_free(&names);
 }
 
 void status_put_manual_clock(const struct serving *sv, struct buf *out)

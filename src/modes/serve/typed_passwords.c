@@ -13,8 +13,8 @@
 /* The argument of `user add` that is NAME:PASSWORD, unless a flag decides the password. */
 static bool is_new_user(const struct command_line *l, struct bytes word)
 {
-	struct parsed p = {0};
-	struct buf ignored = {0};
+	scoped(parsed) p = {0};
+	scoped(buf) ignored = {0};
 	bool is = l->row == &cmd_user_add && parse_flags(&p, l->row, l->args, l->nargs, &ignored) &&
 		  p.args.n && p.args.v[0].p == word.p;
 
@@ -22,8 +22,6 @@ static bool is_new_user(const struct command_line *l, struct bytes word)
 		if (strstr(l->row->flags[i].name, "password"))
 			is = l->row->flags[i].type == FLAG_BOOL ? !flag_bool(&p, i)
 								: flag_text(&p, i).n == 0;
-	parsed_free(&p);
-	buf_free(&ignored);
 	return is;
 }
 
@@ -65,7 +63,7 @@ static void put_argument(struct passwords *p, struct bytes word, ptrdiff_t at, s
 	buf_putc(out, ' ');
 	if (open || word.n == 0)
 		spelling_put_word(out, (struct bytes){word.p, open});
-	put_stand_in(p, (struct bytes){word.p + open, word.n - open}, out);
+	put_stand_in(p, bytes_from(word, open), out);
 }
 
 /* Filters and & stay as they were typed. */

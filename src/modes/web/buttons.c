@@ -224,12 +224,11 @@ static void close_all(struct app *a)
 /* Runs the text in place of the prompt's, as ENTER would. */
 static void enter_line(struct app *a, const char *prefix, const char *typed)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "%s%s", prefix, typed);
 	line_set(a->loop.line, "");
 	a->loop.ops->line(a->loop.arg, LINE_READ, buf_str(&text));
-	buf_free(&text);
 }
 
 static bool begins_with_submit(const char *typed)
@@ -274,12 +273,11 @@ static void submit(struct app *a)
 
 static void run_cluster_command(struct app *a, const char *name)
 {
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	put_cluster_command(&command, name, player_world(a->p));
 	a->v.overlay = OVERLAY_NONE;
 	app_execute(a, buf_str(&command));
-	buf_free(&command);
 }
 
 /* In a table, Next continues as SPACE does if a step or a lesson of the course follows.  Back leaves

@@ -59,7 +59,7 @@ static void continue_command(struct app *a)
 {
 	uint64_t interrupts = player_interrupts(a->p);
 	bool is_search = player_submission(a->p).is_running;
-	struct buf progress = {0};
+	scoped(buf) progress = {0};
 
 	page_begin_moment();
 	if (!player_go_on(a->p)) {
@@ -74,7 +74,6 @@ static void continue_command(struct app *a)
 			   (long long)(player_world(a->p)->now_ms / 1000));
 	}
 	app_notice(a, buf_str(&progress));
-	buf_free(&progress);
 	a->panes = PANES_CHANGED;
 }
 

@@ -32,11 +32,10 @@ static const char *state_of_lesson(const struct session *s)
 /* Replaces journal/keep.c. */
 bool session_keep_typed(struct session *s, struct buf *, struct buf *)
 {
-	struct buf lesson = {0};
+	scoped(buf) lesson = {0};
 
 	lesson_write(s->player, LESSON_ALL_BRANCHES, &lesson);
 	outbox_add(OUTBOX_LEFT, state_of_lesson(s), buf_bytes(&lesson));
-	buf_free(&lesson);
 	return true;
 }
 
@@ -129,7 +128,7 @@ static void put_restored(struct buf *out, const struct restored *r)
 int web_open_file(void)
 {
 	struct app *a = &page.app;
-	struct buf text = {0}, said = {0}, err = {0};
+	scoped(buf) text = {0}, said = {0}, err = {0};
 	struct restored restored = {0};
 
 	bool is_text = text_read_file(&text, buf_str(&page.room)) == 0;
@@ -146,9 +145,6 @@ int web_open_file(void)
 		app_notice(a, said.p);
 		a->panes = PANES_CHANGED;
 	}
-	buf_free(&text);
-	buf_free(&said);
-	buf_free(&err);
 	buf_free(&restored.failing);
 	buf_free(&restored.unknown);
 	return ok;
@@ -157,7 +153,7 @@ int web_open_file(void)
 int web_go_to_step(int step)
 {
 	struct app *a = &page.app;
-	struct buf command = {0}, ignored = {0};
+	scoped(buf) command = {0}, ignored = {0};
 
 	prepare(a);
 	if (player_branches(a->p) > 1)
@@ -165,8 +161,6 @@ int web_go_to_step(int step)
 	buf_printf(&command, "goto %d", step);
 	bool ok =
 	    session_exec_binding(a->session, command.p, &ignored, &page.error) != SESSION_ERROR;
-	buf_free(&command);
-	buf_free(&ignored);
 	return ok;
 }
 
@@ -183,12 +177,11 @@ void web_return_to_exercise(void)
 
 void web_keep_solution(int replaces_failing)
 {
-	struct buf result = {0};
+	scoped(buf) result = {0};
 
 	session_keep_opened_solution(page.app.session, replaces_failing);
 	session_sync(page.app.session, &result);
 	app_add_notice(&page.app, buf_str(&result));
-	buf_free(&result);
 }
 
 const char *web_error(void)

@@ -87,24 +87,22 @@ struct line_view line_look(struct line *l)
 /* Replaces the bytes from `start` to the cursor. */
 static void replace(struct line *l, size_t start, struct bytes text)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	buf_add(&line, buf_str(&l->text), start);
 	buf_put_bytes(&line, text);
 	buf_puts(&line, buf_str(&l->text) + l->cursor);
 	line_page_edit(l, buf_str(&line), start + text.n);
-	buf_free(&line);
 }
 
 static void insert(struct line *l, const wchar_t *text)
 {
-	struct buf bytes = {0};
+	scoped(buf) bytes = {0};
 	char utf8[4];
 
 	for (; text && *text; text++)
 		buf_add(&bytes, utf8, (size_t)utf8_encode(utf8, (uint32_t)*text));
 	replace(l, l->cursor, buf_bytes(&bytes));
-	buf_free(&bytes);
 }
 
 static void delete_backward(struct line *l)

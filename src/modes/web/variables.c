@@ -53,25 +53,23 @@ static void take_variables(struct variables *all, struct bytes text, const char 
 const char *web_variables(void)
 {
 	const struct session *s = page.app.session;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	put_variables(&text, &s->reader.pasted.variables, of_prompt);
 	put_variables(&text, &s->script_variables, of_script);
 	buf_clear(&page.answer);
 	go_put_base64(&page.answer, buf_bytes(&text));
-	buf_free(&text);
 	return buf_str(&page.answer);
 }
 
 void web_restore_variables(void)
 {
 	struct session *s = page.app.session;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (go_read_base64(&text, buf_bytes(&page.room), NULL)) {
 		take_variables(&s->reader.pasted.variables, buf_bytes(&text), of_prompt);
 		take_variables(&s->script_variables, buf_bytes(&text), of_script);
 		session_journal_variables(s); /* or the next line would count as an assignment */
 	}
-	buf_free(&text);
 }

@@ -20,7 +20,7 @@ void web_begin(void)
 {
 	struct session_options o = ui_session_options(false);
 	struct app *a = &page.app;
-	struct buf said = {0};
+	scoped(buf) said = {0};
 
 	setlocale(LC_CTYPE, "C.UTF-8"); /* for grep */
 	collector_add_root(&page, sizeof page);
@@ -32,7 +32,6 @@ void web_begin(void)
 	a->v.page = true;
 	app_open(a, &(struct ui_options){.said = buf_str(&said), .motion = "off"});
 	plain_begin(&page.listener, a->session);
-	buf_free(&said);
 }
 
 const void *web_draw(int columns, int rows)
@@ -141,7 +140,7 @@ const char *web_run(int all)
 {
 	struct run_options o = {
 	    .format = "simple", .mode = RUN_VERIFY, .verify_all = all, .picture = screen_picture};
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	setlocale(LC_CTYPE, "C.UTF-8");
 	commands_register();
@@ -150,6 +149,5 @@ const char *web_run(int all)
 	buf_clear(&page.answer);
 	rerun(&o, "script", buf_bytes(&page.room), &page.answer, NULL, &(int){0}, &err);
 	buf_put_bytes(&page.answer, buf_bytes(&err));
-	buf_free(&err);
 	return buf_str(&page.answer);
 }

@@ -26,13 +26,11 @@ static bool moves_time(const struct command_row *row)
 
 static bool names_host_file(const struct command_line *l)
 {
-	struct buf paths = {0};
+	scoped(buf) paths = {0};
 
 	if (l->row->files)
 		l->row->files(l->args, l->nargs, &paths);
-	bool names = paths.n || command_line_has_argument(l, "--to-host");
-	buf_free(&paths);
-	return names;
+	return paths.n || command_line_has_argument(l, "--to-host");
 }
 
 /* The lines of `watch -i` could start commands that nobody has checked. */
@@ -100,8 +98,8 @@ static bool matches_pattern(const struct exercise *e, const struct shell *sh,
 /* Appends the command that `lock` or `watch` would run; nothing if there is none. */
 static void put_nested(struct buf *out, const struct world *w, const struct command_line *l)
 {
-	struct parsed p = {.etcd_version = w->cfg.etcd_version};
-	struct buf ignored = {0};
+	scoped(parsed) p = {.etcd_version = w->cfg.etcd_version};
+	scoped(buf) ignored = {0};
 
 	if ((l->row == &cmd_lock || l->row == &cmd_watch) &&
 	    parse_flags(&p, l->row, l->args, l->nargs, &ignored))
@@ -109,24 +107,17 @@ static void put_nested(struct buf *out, const struct world *w, const struct comm
 			buf_puts(out, out->n ? " " : "");
 			spelling_put_word(out, p.args.v[i]);
 		}
-	parsed_free(&p);
-	buf_free(&ignored);
 }
 
 static bool allows_nested(const struct exercise *e, const struct shell *sh,
 			  const struct command_line *l)
 {
-	struct buf text = {0}, ignored = {0};
-	struct command_line nested = {0};
+	scoped(buf) text = {0}, ignored = {0};
+	scoped(command_line) nested = {0};
 
 	put_nested(&text, sh->w, l);
-	bool ok =
-	    !text.n || (command_line_read(&nested, buf_bytes(&text), &ignored) && nested.row &&
-			!is_never_allowed(&nested) && matches_pattern(e, sh, &nested));
-	command_line_free(&nested);
-	buf_free(&text);
-	buf_free(&ignored);
-	return ok;
+	return !text.n || (command_line_read(&nested, buf_bytes(&text), &ignored) && nested.row &&
+			   !is_never_allowed(&nested) && matches_pattern(e, sh, &nested));
 }
 
 static bool allows_etcdutl(const struct exercise *e)

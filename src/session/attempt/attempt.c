@@ -75,8 +75,8 @@ static bool accepts_program_line(const struct attempt *a, const struct shell *sh
 				 const struct command_line *l, struct buf *err)
 {
 	struct program_memory memory = a->memory;
-	struct command_line expanded = {0};
-	struct buf text = {0};
+	scoped(command_line) expanded = {0};
+	scoped(buf) text = {0};
 	bool ok = program_check(l, err);
 
 	if (ok && program_execute(&memory, sh->w->heap, l, &text) == PROGRAM_SENDS)
@@ -91,8 +91,6 @@ static bool accepts_program_line(const struct attempt *a, const struct shell *sh
 			   PROGRAM_LINES_MAX);
 		ok = false;
 	}
-	command_line_free(&expanded);
-	buf_free(&text);
 	return ok;
 }
 
@@ -210,7 +208,7 @@ static void end_command(struct attempt *a, struct shell *sh)
 /* Adds the shell's output, or else a command, to what a prediction will print. */
 static void append_echo(struct attempt *a, struct shell *sh, struct bytes command)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct output_parts parts = {0};
 
 	output_append(&text, &parts, a->echo);
@@ -229,24 +227,20 @@ static void append_echo(struct attempt *a, struct shell *sh, struct bytes comman
 		kept[i] = parts.v[i];
 	a->echo = (struct output){
 	    .text = command_keep(sh, buf_bytes(&text)), .parts = kept, .nparts = parts.n};
-	buf_free(&text);
 	vec_free(&parts);
 }
 
 /* Begins a valid command in place of the typed one. */
 static bool begin_inner(struct attempt *a, struct shell *sh, struct bytes text, bool may_reject)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 
 	text = command_keep(sh, text);
 	command_line_read(&l, text, &ignored);
 	a->row = l.row;
 	a->command = l.command.p;
-	bool begun = judge_begin(&a->judge, sh, &l, may_reject);
-	command_line_free(&l);
-	buf_free(&ignored);
-	return begun;
+	return judge_begin(&a->judge, sh, &l, may_reject);
 }
 
 /* The commands of a prediction's task run as one, so the shell is busy until the last has ended. */
@@ -277,16 +271,14 @@ static void begin_answer(struct attempt *a, struct shell *sh, struct bytes word)
 static bool begin_program_line(struct attempt *a, struct shell *sh, const struct command_line *l,
 			       bool may_reject)
 {
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	a->lines[a->nlines++] = command_keep(sh, l->text);
 	a->changed_line = a->nlines;
 	a->commands += l->row != NULL;
 	a->effect = program_execute(&a->memory, sh->w->heap, l, &command);
 	a->is_running = a->effect == PROGRAM_SENDS;
-	bool begun = !a->is_running || begin_inner(a, sh, buf_bytes(&command), may_reject);
-	buf_free(&command);
-	return begun;
+	return !a->is_running || begin_inner(a, sh, buf_bytes(&command), may_reject);
 }
 
 static bool continues_command(const struct command_line *l)
@@ -298,7 +290,7 @@ static bool continues_command(const struct command_line *l)
 static bool begin_typed(struct attempt *a, struct shell *sh, const struct command_line *l,
 			bool may_reject)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	if (attempt_lets_time_pass(a))
 		a->is_running = !allow_only_looks(l) || attempt_observes(a, l->row);
@@ -308,7 +300,6 @@ static bool begin_typed(struct attempt *a, struct shell *sh, const struct comman
 	}
 	a->commands +=
 	    a->state == ATTEMPT_OPEN && allow_check(a->exercise, sh, l, &ignored) == RUN_COUNTED;
-	buf_free(&ignored);
 	return judge_begin(&a->judge, sh, l, may_reject);
 }
 

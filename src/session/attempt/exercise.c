@@ -13,7 +13,7 @@ static bool has_keyword(struct bytes line, const char *keyword)
 {
 	if (!bytes_starts(line, BYTES("#!")))
 		return false;
-	line = (struct bytes){line.p + 2, line.n - 2};
+	line = bytes_from(line, 2);
 	return bytes_is(pattern_next_word(&line), keyword);
 }
 
@@ -37,7 +37,7 @@ bool exercise_is_text(struct bytes text)
 
 bool exercise_fail(struct exercise *e, size_t line, const char *fmt, ...)
 {
-	struct buf text = {0}, safe = {0};
+	scoped(buf) text = {0}, safe = {0};
 	va_list ap;
 
 	if (e->error)
@@ -48,8 +48,6 @@ bool exercise_fail(struct exercise *e, size_t line, const char *fmt, ...)
 	va_end(ap);
 	text_safe(&safe, buf_bytes(&text), false);
 	e->error = heap_dup_bytes(e->arena, safe.p, safe.n);
-	buf_free(&text);
-	buf_free(&safe);
 	return false;
 }
 

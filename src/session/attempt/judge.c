@@ -49,16 +49,14 @@ void judge_set_variables(const struct judge *j, struct program_memory *m, struct
 static bool matches_either(const struct judge *j, struct bytes pattern, struct bytes text,
 			   const struct spelling *command)
 {
-	struct buf expanded = {0};
+	scoped(buf) expanded = {0};
 
 	if (j->variables && memchr(pattern.p, '$', pattern.n)) {
 		judge_put_expanded(&expanded, j, pattern);
 		pattern = buf_bytes(&expanded);
 	}
-	bool matched = command ? pattern_matches_command(pattern, command, j->answer)
-			       : pattern_matches(pattern, text, j->answer);
-	buf_free(&expanded);
-	return matched;
+	return command ? pattern_matches_command(pattern, command, j->answer)
+		       : pattern_matches(pattern, text, j->answer);
 }
 
 static bool matches(const struct judge *j, struct bytes pattern, struct bytes text)
@@ -96,7 +94,7 @@ static void observe(struct judge *j, const struct spelling *command, struct byte
 
 static void observe_trace(struct judge *j, const struct trace *t)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (j->next_record < t->first || j->next_record > t->end)
 		j->next_record = t->first;
@@ -111,7 +109,6 @@ static void observe_trace(struct judge *j, const struct trace *t)
 		pattern_next_word(&line); /* the time */
 		observe(j, NULL, line);
 	}
-	buf_free(&text);
 }
 
 static int64_t watched_after(const struct world *w, uint32_t watcher)
@@ -171,15 +168,13 @@ void judge_step(struct judge *j, struct shell *sh)
 
 void judge_run(struct judge *j, struct shell *sh, struct bytes command)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 
 	if (command_line_read(&l, command, &ignored) && l.row)
 		judge_begin(j, sh, &l, false);
 	while (shell_busy(sh))
 		judge_step(j, sh);
-	command_line_free(&l);
-	buf_free(&ignored);
 }
 
 /* --- checks */
@@ -206,7 +201,7 @@ static struct shell *copy_for_probe(struct shell *sh)
 static void run_probe(struct judge *j, struct shell *copy, const struct exercise_condition *c,
 		      int64_t revision)
 {
-	struct buf command = {0}, ignored = {0};
+	scoped(buf) command = {0}, ignored = {0};
 	uint64_t events = 0;
 
 	copy->hooks = (struct shell_hooks){.picture = j->exercise->draw, .arg = copy};
@@ -222,8 +217,6 @@ static void run_probe(struct judge *j, struct shell *copy, const struct exercise
 	}
 	j->probe_events += events;
 	j->probe_too_long |= events > RUN_EVENTS_MAX;
-	buf_free(&command);
-	buf_free(&ignored);
 }
 
 static struct bytes own_output(const struct shell *sh)

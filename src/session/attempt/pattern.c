@@ -25,7 +25,7 @@ struct bytes pattern_next_word(struct bytes *text)
 	for (end = from; end < text->n && !is_space(text->p[end]);)
 		end++;
 	struct bytes word = {text->p + from, end - from};
-	*text = (struct bytes){text->p + end, text->n - end};
+	*text = bytes_from(*text, end);
 	return word;
 }
 
@@ -68,14 +68,12 @@ static bool has_wildcard(struct bytes pattern)
 
 static bool glob_matches(struct bytes pattern, struct bytes word)
 {
-	struct buf both = {0};
+	scoped(buf) both = {0};
 
 	buf_put_bytes(&both, pattern);
 	buf_putc(&both, 0);
 	buf_put_bytes(&both, word);
-	bool matches = fnmatch(both.p, both.p + pattern.n + 1, 0) == 0;
-	buf_free(&both);
-	return matches;
+	return fnmatch(both.p, both.p + pattern.n + 1, 0) == 0;
 }
 
 static bool equal_in_any_case(struct bytes a, struct bytes b)
@@ -139,8 +137,7 @@ static bool word_matches(struct bytes pattern, struct bytes word, struct bytes a
 
 	if (bytes_is(pattern, "$ANSWER"))
 		return is_answer(word, answer);
-	if (bytes_starts(pattern, BYTES(">=")) &&
-	    decimal_read((struct bytes){pattern.p + 2, pattern.n - 2}, &least))
+	if (bytes_starts(pattern, BYTES(">=")) && decimal_read(bytes_from(pattern, 2), &least))
 		return decimal_read(word, &number) && number.value >= least.value;
 	return has_wildcard(pattern) ? glob_matches(pattern, word) : bytes_eq(pattern, word);
 }
@@ -182,7 +179,7 @@ static bool matches_a_form(struct bytes pattern, const struct spelling *s, struc
 
 bool pattern_matches_command(struct bytes pattern, const struct spelling *s, struct bytes answer)
 {
-	struct buf normal = {0};
+	scoped(buf) normal = {0};
 	bool is_client = false;
 
 	if (matches_a_form(pattern, s, answer))
@@ -196,8 +193,5 @@ bool pattern_matches_command(struct bytes pattern, const struct spelling *s, str
 		}
 		is_client = bytes_is(word, "as");
 	}
-	bool matches = matches_a_form(buf_bytes(&normal), s, answer);
-
-	buf_free(&normal);
-	return matches;
+	return matches_a_form(buf_bytes(&normal), s, answer);
 }

@@ -14,11 +14,6 @@
 static const char of_responses[] = "REV TXN KEY VALUE MOD CREATE VERSION LEASE";
 static const char invalid_expansion[] = "invalid expansion: expected $NAME or $((NAME+N))";
 
-static struct bytes skip(struct bytes text, size_t n)
-{
-	return (struct bytes){text.p + n, text.n - n};
-}
-
 /* --- variables */
 
 struct bytes program_variable(const struct program_memory *m, struct bytes name)
@@ -44,11 +39,10 @@ static void set_variable(struct program_memory *m, struct heap *heap, struct byt
 
 void program_set_number(struct program_memory *m, struct heap *heap, const char *name, int64_t n)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_put_i64(&text, n);
 	set_variable(m, heap, bytes_of(name), buf_bytes(&text));
-	buf_free(&text);
 }
 
 static void take_range(struct program_memory *m, struct heap *heap, const struct range_response *r)
@@ -65,11 +59,10 @@ static void take_range(struct program_memory *m, struct heap *heap, const struct
 /* In hexadecimal, as --lease takes it. */
 static void take_lease(struct program_memory *m, struct heap *heap, int64_t id)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "%" PRIx64, (uint64_t)id);
 	set_variable(m, heap, BYTES("LEASE"), buf_bytes(&text));
-	buf_free(&text);
 }
 
 void program_take_response(struct program_memory *m, struct heap *heap, const struct response *r)
@@ -95,7 +88,7 @@ void program_take_response(struct program_memory *m, struct heap *heap, const st
 static bool take_operand(const struct program_memory *m, struct bytes *text, uint64_t *value)
 {
 	struct bytes word = without_outer_whitespace(*text);
-	size_t dollar = bytes_starts(word, BYTES("$")), n = pasted_name(skip(word, dollar));
+	size_t dollar = bytes_starts(word, BYTES("$")), n = pasted_name(bytes_from(word, dollar));
 	int64_t number = 0;
 
 	if (n) {
@@ -110,7 +103,7 @@ static bool take_operand(const struct program_memory *m, struct bytes *text, uin
 			return false;
 	}
 	*value = (uint64_t)number;
-	*text = without_outer_whitespace(skip(word, n));
+	*text = without_outer_whitespace(bytes_from(word, n));
 	return true;
 }
 
@@ -119,7 +112,7 @@ static bool put_sum(struct buf *out, const struct program_memory *m, struct byte
 {
 	uint64_t sum = 0, term;
 
-	for (char sign = '+'; take_operand(m, &text, &term); text = skip(text, 1)) {
+	for (char sign = '+'; take_operand(m, &text, &term); text = bytes_from(text, 1)) {
 		sum = sign == '+' ? sum + term : sum - term;
 		if (!text.n) {
 			buf_put_i64(out, (int64_t)sum);
@@ -143,8 +136,9 @@ static size_t put_reference(struct buf *out, const struct program_memory *m, str
 		    put_sum(out, m, (struct bytes){text.p + 3, (size_t)(end - text.p) - 3});
 		return valid ? (size_t)(end - text.p) + 2 : 0;
 	}
-	size_t braces = bytes_starts(text, BYTES("${")), n = pasted_name(skip(text, 1 + braces));
-	if (!n || (braces && !bytes_starts(skip(text, 2 + n), BYTES("}")))) {
+	size_t braces = bytes_starts(text, BYTES("${")),
+	       n = pasted_name(bytes_from(text, 1 + braces));
+	if (!n || (braces && !bytes_starts(bytes_from(text, 2 + n), BYTES("}")))) {
 		buf_putc(out, '$');
 		return 1;
 	}
@@ -165,7 +159,7 @@ static bool expand(struct buf *out, struct program_memory *m, struct bytes word)
 			n = put_reference(out, m, word);
 		if (!n)
 			return false;
-		word = skip(word, n);
+		word = bytes_from(word, n);
 	}
 	m->expanded += out->n;
 	return true;
@@ -174,15 +168,14 @@ static bool expand(struct buf *out, struct program_memory *m, struct bytes word)
 void program_expand(struct buf *out, const struct variable *variables, struct bytes text)
 {
 	struct program_memory memory = {.variables = variables};
-	struct buf expanded = {0};
+	scoped(buf) expanded = {0};
 
 	buf_put_bytes(out, expand(&expanded, &memory, text) ? buf_bytes(&expanded) : text);
-	buf_free(&expanded);
 }
 
 void program_expand_known(struct buf *out, const struct variable *variables, struct bytes text)
 {
-	struct buf unset = {0}, value = {0};
+	scoped(buf) unset = {0}, value = {0};
 	struct program_memory memory = {.variables = variables, .unset = &unset};
 
 	while (text.n) {
@@ -192,10 +185,8 @@ void program_expand_known(struct buf *out, const struct variable *variables, str
 		struct bytes source = {text.p, n ? n : 1};
 
 		buf_put_bytes(out, n && !unset.n ? buf_bytes(&value) : source);
-		text = skip(text, source.n);
+		text = bytes_from(text, source.n);
 	}
-	buf_free(&unset);
-	buf_free(&value);
 }
 
 /* --- lines */
@@ -203,20 +194,19 @@ void program_expand_known(struct buf *out, const struct variable *variables, str
 /* Splits a line of assignments into words.  words_cut drops them unless another word comes first. */
 static void cut_assignments(struct words *words, struct buf *storage, struct bytes line)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	buf_puts(storage, ": ");
 	buf_put_bytes(storage, line);
 	if (!words_cut(words, buf_bytes(storage), &ignored))
 		words->words.n = 0;
-	buf_free(&ignored);
 }
 
 /* Performs the assignments of a line; without a heap, only checks them. */
 static bool assign(struct program_memory *m, struct heap *heap, struct bytes line)
 {
-	struct buf storage = {0}, value = {0};
-	struct words words = {0};
+	scoped(buf) storage = {0}, value = {0};
+	scoped(words) words = {0};
 	bool ok = true;
 
 	cut_assignments(&words, &storage, line);
@@ -224,19 +214,16 @@ static bool assign(struct program_memory *m, struct heap *heap, struct bytes lin
 		struct bytes word = words.words.v[i];
 		size_t n = pasted_name(word);
 
-		ok = n < word.n && word.p[n] == '=' && expand(&value, m, skip(word, n + 1));
+		ok = n < word.n && word.p[n] == '=' && expand(&value, m, bytes_from(word, n + 1));
 		if (ok && heap)
 			set_variable(m, heap, (struct bytes){word.p, n}, buf_bytes(&value));
 	}
-	words_free(&words);
-	buf_free(&storage);
-	buf_free(&value);
 	return ok;
 }
 
 static bool put_command(struct buf *out, struct program_memory *m, const struct command_line *l)
 {
-	struct buf word = {0};
+	scoped(buf) word = {0};
 	bool ok = true;
 
 	spelling_put_as(out, l->client);
@@ -252,7 +239,6 @@ static bool put_command(struct buf *out, struct program_memory *m, const struct 
 		buf_put_bytes(out, buf_bytes(&word));
 		buf_puts(out, "end");
 	}
-	buf_free(&word);
 	return ok;
 }
 
@@ -277,7 +263,7 @@ static bool sets_etcdctl_variable(struct bytes line)
 bool program_check(const struct command_line *l, struct buf *err)
 {
 	struct program_memory empty = {0};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	size_t before = err->n;
 
 	if (l->cut.background || l->cut.npipes)
@@ -291,7 +277,6 @@ bool program_check(const struct command_line *l, struct buf *err)
 			   l->row->example);
 	else if (l->row ? !put_command(&ignored, &empty, l) : !assign(&empty, NULL, l->text))
 		buf_puts(err, invalid_expansion);
-	buf_free(&ignored);
 	return err->n == before;
 }
 
@@ -313,14 +298,11 @@ static bool compare(struct bytes left, struct bytes sign, struct bytes right)
 
 static bool condition_holds(struct program_memory *m, const struct command_line *l)
 {
-	struct buf left = {0}, right = {0};
+	scoped(buf) left = {0}, right = {0};
 
 	expand(&left, m, l->args[1]);
 	expand(&right, m, l->args[3]);
-	bool holds = compare(buf_bytes(&left), l->args[2], buf_bytes(&right));
-	buf_free(&left);
-	buf_free(&right);
-	return holds;
+	return compare(buf_bytes(&left), l->args[2], buf_bytes(&right));
 }
 
 enum program_effect program_execute(struct program_memory *m, struct heap *heap,
@@ -345,7 +327,7 @@ enum program_effect program_execute(struct program_memory *m, struct heap *heap,
 
 bool program_check_text(const struct variable *variables, struct bytes text, struct buf *err)
 {
-	struct buf unset = {0}, ignored = {0};
+	scoped(buf) unset = {0}, ignored = {0};
 	struct program_memory m = {.variables = variables, .unset = &unset};
 	bool is_valid = expand(&ignored, &m, text), ok = is_valid && !unset.n;
 
@@ -354,8 +336,6 @@ bool program_check_text(const struct variable *variables, struct bytes text, str
 	else if (unset.n)
 		buf_printf(err, "$%.40s is not set: expected an assignment in each `setup` line",
 			   unset.p);
-	buf_free(&unset);
-	buf_free(&ignored);
 	return ok;
 }
 
@@ -364,8 +344,8 @@ size_t program_find_unset(const struct variable *variables, const struct bytes *
 {
 	struct heap *arena = heap_new();
 	struct program_memory m = {.variables = variables};
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 	size_t line = 0;
 
 	for (struct bytes rest = BYTES(of_responses), word; bytes_split(&rest, ' ', &word);)
@@ -378,15 +358,13 @@ size_t program_find_unset(const struct variable *variables, const struct bytes *
 	for (; !name->n && line < n; line++)
 		if (command_line_read(&l, lines[line], &ignored))
 			program_execute(&m, arena, &l, &ignored);
-	command_line_free(&l);
-	buf_free(&ignored);
 	heap_free(arena);
 	return name->n ? line : 0;
 }
 
 size_t program_find_unknown(const struct bytes *lines, size_t n, struct buf *message)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 	size_t line = program_find_unset(NULL, lines, n, &name);
 
 	if (line)
@@ -394,6 +372,5 @@ size_t program_find_unknown(const struct bytes *lines, size_t n, struct buf *mes
 			   "Line %zu uses $%.40s, which is never set: expected one of %s, or an "
 			   "assignment.",
 			   line, name.p, of_responses);
-	buf_free(&name);
 	return line;
 }

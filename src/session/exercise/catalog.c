@@ -33,8 +33,7 @@ const struct exercise *catalog_named(struct catalog *c, struct bytes which)
 	size_t prefix = bytes_starts(which, BYTES("e"));
 	uint64_t number;
 
-	if (named ||
-	    !go_parse_uint((struct bytes){which.p + prefix, which.n - prefix}, 10, &number, NULL))
+	if (named || !go_parse_uint(bytes_from(which, prefix), 10, &number, NULL))
 		return named;
 	for (size_t i = 0; number && i < c->all.n; i++)
 		if ((uint64_t)c->all.v[i]->number == number)

@@ -20,7 +20,7 @@ struct edited_program {
 /* Only the changed line may be rejected for its arguments: the others stay, with their errors. */
 static bool run_line(struct stage *d, struct bytes text, bool is_new, struct buf *err)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	size_t before = d->attempt.nlines;
 	enum stage_result result = STAGE_MALFORMED;
 
@@ -32,7 +32,6 @@ static bool run_line(struct stage *d, struct bytes text, bool is_new, struct buf
 		stage_step(d);
 	if (!err->n && d->attempt.nlines == before)
 		buf_puts(err, "expected a request, an assignment, retry or stop");
-	command_line_free(&l);
 	return !err->n;
 }
 
@@ -40,7 +39,7 @@ static bool run_line(struct stage *d, struct bytes text, bool is_new, struct buf
 static bool run_program(struct stage *d, struct attempt old, const struct edited_program *p,
 			struct buf *err)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	size_t line = 0;
 
 	exercise_open(d, old.exercise);
@@ -54,9 +53,7 @@ static bool run_program(struct stage *d, struct attempt old, const struct edited
 	d->attempt.changed_line = p->changed_line;
 	shell_clear_output(d->sh);
 	d->sh->exit_status = 0;
-	bool ok = !why.n;
-	buf_free(&why);
-	return ok;
+	return !why.n;
 }
 
 /* Reads the first argument, which must be from 1 to `last`. */

@@ -7,11 +7,10 @@ enum { SHORT_OUTPUT_MAX = 60 }; /* bytes */
 
 static void put_expanded(struct buf *out, const struct judge *j, struct bytes text)
 {
-	struct buf expanded = {0};
+	scoped(buf) expanded = {0};
 
 	judge_put_expanded(&expanded, j, text);
 	pattern_put_words(out, buf_bytes(&expanded));
-	buf_free(&expanded);
 }
 
 static void put_output(struct buf *out, struct bytes output)
@@ -24,7 +23,7 @@ void explain_check(struct buf *out, struct judge j, struct shell *sh,
 {
 	static const char *const kinds[] = {
 	    [CHECK_GOAL] = "goal", [CHECK_NEVER] = "never", [CHECK_TIP] = "tip"};
-	struct buf output = {0};
+	scoped(buf) output = {0};
 
 	buf_printf(out, "%3zu  %-8s  %s %s\n", check->line,
 		   judge_holds(&j, sh, check) ? "true" : "false", kinds[check->kind], check->text);
@@ -42,7 +41,6 @@ void explain_check(struct buf *out, struct judge j, struct shell *sh,
 		}
 		buf_putc(out, '\n');
 	}
-	buf_free(&output);
 }
 
 void explain_checks(struct buf *out, struct judge j, struct shell *sh)
@@ -74,7 +72,7 @@ static bool put_if_wrong(struct buf *out, struct judge *j, struct shell *sh, siz
 			 bool unwanted)
 {
 	const struct exercise_condition *c = &j->exercise->conditions.v[i];
-	struct buf output = {0};
+	scoped(buf) output = {0};
 	bool matched = judge_matches(j, sh, i, &output);
 	bool is_wrong = (matched != c->negated) == unwanted && output.n <= SHORT_OUTPUT_MAX;
 
@@ -90,7 +88,6 @@ static bool put_if_wrong(struct buf *out, struct judge *j, struct shell *sh, siz
 		put_expanded(out, j,
 			     without_outer_whitespace(c->output).n ? c->output : BYTES("nothing"));
 	}
-	buf_free(&output);
 	return is_wrong;
 }
 

@@ -231,7 +231,7 @@ static void end_solution(struct grader *g)
 static void begin_solution(struct grader *g)
 {
 	struct solution *s = &g->solution;
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	if (!g->has_solution) {
 		grade_free(&s->grade);
@@ -253,7 +253,6 @@ static void begin_solution(struct grader *g)
 		g->stage.sh->hooks =
 		    (struct shell_hooks){.picture = s->grade.exercise->draw, .arg = g->stage.sh};
 	}
-	buf_free(&err);
 }
 
 /* Scripts may contain narration and display commands such as `say`, and transcripts `hint`. */
@@ -352,7 +351,7 @@ static void quit(struct grader *g, bool is_transcript)
 /* The lines of a decided solution are still read, for the next `exercise` command. */
 static void run_line(struct grader *g, struct bytes text, struct bytes following)
 {
-	struct buf output = {0}, err = {0};
+	scoped(buf) output = {0}, err = {0};
 	bool succeeded = true;
 
 	if (g->awaits_prompt && !pasted_prompt(text))
@@ -375,8 +374,6 @@ static void run_line(struct grader *g, struct bytes text, struct bytes following
 	}
 	line_reader_printed(&g->reader, buf_bytes(&output));
 	g->awaits_prompt = pasted_prompt(text) && g->solution.is_searched;
-	buf_free(&output);
-	buf_free(&err);
 }
 
 /* Parsing expands @repeat, so the sizes are checked first. */
@@ -398,8 +395,8 @@ static bool check_expansion(struct grader *g, struct bytes text)
 
 static void run_text(struct grader *g, struct bytes text)
 {
-	struct buf err = {0};
-	struct scope scope;
+	scoped(buf) err = {0};
+	scoped(scope) scope = {0};
 
 	bool parsed = scope_parse(&scope, "", text, &err);
 
@@ -420,8 +417,6 @@ static void run_text(struct grader *g, struct bytes text)
 	g->line = -1;
 	if (!g->solution.grade.exercise)
 		reject(g, "the file has no command: expected `exercise NAME` first");
-	scope_free(&scope);
-	buf_free(&err);
 }
 
 /* --- a file */
@@ -470,7 +465,7 @@ static size_t count_verdicts(const grade_list *grades, enum verdict verdict)
 /* A typographic character may be part of a value, so the text is first graded as it is. */
 static void retry_as_ascii(grade_list *grades, struct grade_request request, struct bytes text)
 {
-	struct buf plain = {0};
+	scoped(buf) plain = {0};
 
 	typography_put_plain(&plain, text);
 	if (count_verdicts(grades, VERDICT_PASS) < grades->n &&
@@ -484,12 +479,11 @@ static void retry_as_ascii(grade_list *grades, struct grade_request request, str
 		free_grades(is_better ? grades : &other);
 		*grades = is_better ? other : *grades;
 	}
-	buf_free(&plain);
 }
 
 static grade_list grade_file(struct grade_request request, struct bytes file)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	grade_list grades = {0};
 
 	if (file.n > SUBMISSION_BYTES_MAX) {
@@ -508,7 +502,6 @@ static grade_list grade_file(struct grade_request request, struct bytes file)
 		grades = grade_text(request, buf_bytes(&text));
 		retry_as_ascii(&grades, request, buf_bytes(&text));
 	}
-	buf_free(&text);
 	return grades;
 }
 

@@ -230,7 +230,7 @@ static void put_state(struct buf *out, const struct attempt *a)
 
 void notes_put_changes(struct buf *out, const struct attempt *before, const struct attempt *now)
 {
-	struct buf effect = {0};
+	scoped(buf) effect = {0};
 
 	if (!now->exercise)
 		return;
@@ -249,7 +249,6 @@ void notes_put_changes(struct buf *out, const struct attempt *before, const stru
 		attempt_put_effect(&effect, now);
 		put_note(out, "", buf_str(&effect));
 	}
-	buf_free(&effect);
 }
 
 static void put_schedule(struct buf *out, const struct exercise *e, const struct search_result *r)

@@ -74,7 +74,7 @@ static const struct exercise_command *try_commands(struct shell *sh, const struc
 						   struct index_range commands, struct buf *err)
 {
 	const struct exercise_command *failed = NULL;
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 
 	for (size_t i = commands.first; !failed && i < commands.first + commands.n; i++) {
 		if (!command_line_peek(&l, e->commands.v[i].text) ||
@@ -87,14 +87,13 @@ static const struct exercise_command *try_commands(struct shell *sh, const struc
 		}
 		shell_free(copy);
 	}
-	command_line_free(&l);
 	return failed;
 }
 
 /* Invalidates the exercise if a command of a set-up, a rival or a probe is rejected.  Returns e. */
 static struct exercise *check_commands(struct exercise *e)
 {
-	struct buf err = {0};
+	scoped(buf) err = {0};
 	struct config cfg;
 	struct stage d;
 
@@ -112,7 +111,6 @@ static struct exercise *check_commands(struct exercise *e)
 	if (failed)
 		exercise_fail(e, failed->line, "%s", buf_str(&err));
 	stage_free(&d);
-	buf_free(&err);
 	return e;
 }
 
@@ -134,7 +132,7 @@ void exercise_open(struct stage *d, const struct exercise *e)
 void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_up)
 {
 	const struct command_result *of_set_up;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	run_set_up(d, e, e->set_ups.v[set_up].commands, &ignored);
 	results_take(d->sh, &of_set_up);
@@ -144,7 +142,6 @@ void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_
 	d->fresh = false;
 	stage_question(d);
 	d->attempt = attempt_new(e, set_up, d->sh);
-	buf_free(&ignored);
 }
 
 const struct exercise *exercise_named_by(struct catalog *c, const struct command_line *l,

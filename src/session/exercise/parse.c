@@ -21,13 +21,11 @@ struct parser {
 /* Returns `start`, a space if that is not empty, and the text made safe. */
 static const char *join_text(struct exercise *e, const char *start, struct bytes text)
 {
-	struct buf out = {0};
+	scoped(buf) out = {0};
 
 	buf_printf(&out, "%s%s", start, *start ? " " : "");
 	text_safe(&out, without_outer_whitespace(text), false);
-	const char *kept = heap_dup_bytes(e->arena, buf_str(&out), out.n);
-	buf_free(&out);
-	return kept;
+	return heap_dup_bytes(e->arena, buf_str(&out), out.n);
 }
 
 static bool is_name(struct bytes word)
@@ -57,7 +55,7 @@ static bool parse_heading(struct exercise *e, struct bytes text)
 		return exercise_fail(e, heading,
 				     "misplaced `#! exercise`: expected it at the start of line 2, "
 				     "directly below `# TITLE`");
-	line = (struct bytes){line.p + strlen("#!"), line.n - strlen("#!")};
+	line = bytes_from(line, strlen("#!"));
 	pattern_next_word(&line);
 	struct bytes name = pattern_next_word(&line), kind = without_outer_whitespace(line);
 	if (!is_name(name))
@@ -68,7 +66,7 @@ static bool parse_heading(struct exercise *e, struct bytes text)
 	e->title = e->name = join_text(e, "", name);
 	if (!bytes_starts(title, BYTES("# ")) || without_outer_whitespace(title).n < 2)
 		return exercise_fail(e, 1, "missing title: expected `# TITLE`");
-	e->title = join_text(e, "", (struct bytes){title.p + 1, title.n - 1});
+	e->title = join_text(e, "", bytes_from(title, 1));
 	for (e->kind = EXERCISE_SAFE; !bytes_is(kind, exercise_kind_names[e->kind]); e->kind--)
 		if (e->kind == EXERCISE_PREDICT)
 			return exercise_fail(
@@ -305,7 +303,7 @@ static void read_item(struct parser *p, const struct scope_item *it)
 	if (it->kind == ITEM_QUESTION && !it->text.n && !p->e->tasks.n)
 		return; /* `save` writes one before the first command */
 	if (is_directive && it->line > 2)
-		read_directive(p, (struct bytes){it->text.p + 1, it->text.n - 1});
+		read_directive(p, bytes_from(it->text, 1));
 	else if (it->kind == ITEM_QUESTION)
 		read_question(p, it->text);
 	else if (it->kind == ITEM_ANSWER)
@@ -320,7 +318,7 @@ static const struct stage *rehearse(void *stage, const struct scope_item *it, st
 				    struct buf *err)
 {
 	struct stage *d = stage;
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	struct config cfg;
 
 	config_init(&cfg);
@@ -335,7 +333,6 @@ static const struct stage *rehearse(void *stage, const struct scope_item *it, st
 	if (shell_busy(d->sh))
 		buf_printf(err, "a command is too long: expected at most %d events",
 			   RUN_EVENTS_MAX);
-	command_line_free(&l);
 	return err->n ? NULL : d;
 }
 
@@ -375,8 +372,8 @@ static void complete_set_ups(struct exercise *e)
 static void parse_body(struct exercise *e)
 {
 	struct parser p = {.e = e};
-	struct buf err = {0};
-	struct scope scope;
+	scoped(buf) err = {0};
+	scoped(scope) scope = {0};
 
 	if (scope_parse(&scope, e->path, e->source, &err))
 		read_items(&p, &scope, &err);
@@ -387,8 +384,6 @@ static void parse_body(struct exercise *e)
 		exercise_fail(e, p.line, "missing task: expected a line `#? TASK`");
 	check_last_task(e);
 	parse_check_variables(e);
-	scope_free(&scope);
-	buf_free(&err);
 }
 
 struct exercise *exercise_parse(const char *path, struct bytes text, bool is_stored)

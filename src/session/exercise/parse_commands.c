@@ -40,23 +40,21 @@ static bool check_command(const struct command_line *l, bool in_set_up, struct b
 
 bool parse_command(struct exercise *e, struct bytes text, size_t line)
 {
-	struct command_line l = {0};
-	struct buf err = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) err = {0};
 
 	if (command_line_read(&l, text, &err) && check_command(&l, e->tasks.n == 0, &err))
 		add_command(e, text, line);
 	else
 		exercise_fail(e, line, "%s", buf_str(&err));
-	command_line_free(&l);
-	buf_free(&err);
 	return !e->error;
 }
 
 /* If a rival's command has variables, only its name can be checked. */
 static bool parse_rival_command(struct exercise *e, struct bytes text, size_t line)
 {
-	struct command_line l = {0};
-	struct buf err = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) err = {0};
 
 	if (!command_line_read(&l, text, &err) || !program_check(&l, &err))
 		exercise_fail(e, line, "%s", buf_str(&err));
@@ -67,8 +65,6 @@ static bool parse_rival_command(struct exercise *e, struct bytes text, size_t li
 		parse_command(e, text, line);
 	else
 		add_command(e, text, line);
-	command_line_free(&l);
-	buf_free(&err);
 	return !e->error;
 }
 
@@ -77,9 +73,9 @@ static bool parse_list(struct exercise *e, struct bytes text, size_t line,
 		       bool (*parse)(struct exercise *, struct bytes, size_t),
 		       struct index_range *added)
 {
-	struct pasted syntax = {.is_program = true};
-	struct pasted_commands list = {0};
-	struct buf err = {0};
+	scoped(pasted) syntax = {.is_program = true};
+	scoped(pasted_commands) list = {0};
+	scoped(buf) err = {0};
 
 	*added = (struct index_range){.first = e->commands.n};
 	if (!pasted_read(&syntax, text, &list, &err))
@@ -88,9 +84,6 @@ static bool parse_list(struct exercise *e, struct bytes text, size_t line,
 		exercise_fail(e, line, "missing command: expected one such as `get /a`");
 	for (; !e->error && added->n < list.v.n; added->n++)
 		parse(e, pasted_command(&list, added->n), line);
-	pasted_free(&syntax);
-	pasted_commands_free(&list);
-	buf_free(&err);
 	return !e->error;
 }
 
@@ -108,7 +101,7 @@ bool parse_set_up(struct exercise *e, struct bytes text, size_t line)
 {
 	struct program_memory memory = {0};
 	struct command_line l = {0};
-	struct buf command = {0};
+	scoped(buf) command = {0};
 	struct index_range written;
 
 	if (e->set_ups.n == SET_UPS_MAX)
@@ -128,7 +121,6 @@ bool parse_set_up(struct exercise *e, struct bytes text, size_t line)
 	vec_push(&e->set_ups,
 		 ((struct exercise_set_up){{first, e->commands.n - first}, memory.variables}));
 	command_line_free(&l);
-	buf_free(&command);
 	return !e->error;
 }
 
@@ -136,7 +128,7 @@ static void check_rival_variables(struct exercise *e, const struct variable *var
 {
 	VEC(struct bytes) texts = {0};
 	VEC(size_t) lines = {0};
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	for (size_t i = 0; i < e->rivals.n; i++)
 		for (size_t k = 0; k < e->rivals.v[i].n; k++) {
@@ -151,14 +143,13 @@ static void check_rival_variables(struct exercise *e, const struct variable *var
 			      name.p);
 	vec_free(&texts);
 	vec_free(&lines);
-	buf_free(&name);
 }
 
 /* Defines $TURNS in a set-up, if a condition needs it. */
 static void add_turns(struct exercise *e, struct exercise_set_up *set_up)
 {
 	struct program_memory with_turns = {.variables = set_up->variables};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	program_set_number(&with_turns, e->arena, TURNS_VARIABLE, 0);
 	for (size_t i = 0; e->rivals.n && i < e->conditions.n; i++) {
@@ -170,12 +161,11 @@ static void add_turns(struct exercise *e, struct exercise_set_up *set_up)
 			e->counts_turns = true;
 		}
 	}
-	buf_free(&ignored);
 }
 
 void parse_check_variables(struct exercise *e)
 {
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	for (size_t i = 0; !e->error && i < e->set_ups.n; i++) {
 		check_rival_variables(e, e->set_ups.v[i].variables);
@@ -187,7 +177,6 @@ void parse_check_variables(struct exercise *e)
 				exercise_fail(e, source.line, "%s", buf_str(&err));
 		}
 	}
-	buf_free(&err);
 }
 
 /* --- patterns of commands */
@@ -233,7 +222,7 @@ static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t 
 				  bool name_suffices, struct bytes *pattern)
 {
 	struct bytes rest = text, word = pattern_next_word(&rest);
-	struct buf out = {0}, err = {0};
+	scoped(buf) out = {0}, err = {0};
 
 	if (bytes_is(word, "as")) {
 		struct bytes client = pattern_next_word(&rest);
@@ -246,11 +235,8 @@ static bool parse_command_pattern(struct exercise *e, struct bytes text, size_t 
 	put_sorted(&out, rest);
 	*pattern = keep(e, buf_bytes(&out));
 	if (pattern_check_comment(e, text, line) &&
-	    !pattern_check_command((struct bytes){pattern->p + name_at, pattern->n - name_at},
-				   name_suffices, &err))
+	    !pattern_check_command(bytes_from(*pattern, name_at), name_suffices, &err))
 		exercise_slip(e, line, "%s", err.p);
-	buf_free(&out);
-	buf_free(&err);
 	return !e->error;
 }
 
@@ -302,9 +288,7 @@ static bool is_in_quotes(struct bytes text, const char *at)
 	const char *c = text.p, *end = text.p + text.n;
 
 	while (c < at)
-		c += *c == '"' || *c == '\''
-			 ? words_quoted_length((struct bytes){c, (size_t)(end - c)})
-			 : 1;
+		c += *c == '"' || *c == '\'' ? words_quoted_length(bytes_between(c, end)) : 1;
 	return c > at;
 }
 
@@ -343,7 +327,7 @@ bool parse_split_at_arrow(struct bytes *text, bool has_quotes, struct bytes *out
 
 static bool only_reads(const struct exercise *e, struct index_range commands)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool reads = true;
 
 	for (size_t i = 0; reads && i < commands.n; i++) {
@@ -353,7 +337,6 @@ static bool only_reads(const struct exercise *e, struct index_range commands)
 			reads = !bytes_is(pattern_flag_name(l.args[k]), "--rev") &&
 				!bytes_is(l.args[k], "--");
 	}
-	command_line_free(&l);
 	return reads;
 }
 

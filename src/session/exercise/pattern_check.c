@@ -24,7 +24,7 @@ static bool is_flag(struct bytes word)
 /* Runs the line on a new cluster. */
 static bool version_rejects(unsigned version, struct bytes line)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct config cfg;
 
 	config_init(&cfg);
@@ -35,7 +35,6 @@ static bool version_rejects(unsigned version, struct bytes line)
 	bool rejects = sh->rejections > 0;
 
 	shell_free(sh);
-	buf_free(&ignored);
 	return rejects;
 }
 
@@ -60,7 +59,7 @@ static bool rejects_value(const struct command_row *row, const struct flag_row *
 			  struct bytes value)
 {
 	struct bytes valid = bytes_of(flag_default(f));
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (flag_has_keyword_values(f))
 		valid = (struct bytes){f->values, strcspn(f->values, "|")};
@@ -70,17 +69,14 @@ static bool rejects_value(const struct command_row *row, const struct flag_row *
 	size_t at = line.n;
 
 	spelling_put_word(&line, value);
-	bool rejects = has_invalid_end(&line, at, valid);
-
-	buf_free(&line);
-	return rejects;
+	return has_invalid_end(&line, at, valid);
 }
 
 /* Returns true if etcdctl rejects the arguments up to the first flag or wildcard, but takes a single
  * number.  Which members there are depends on the cluster. */
 static bool rejects_arguments(const struct command_row *row, struct bytes words)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (row->group != GROUP_ETCDCTL || row->is_program || row == &cmd_lock ||
 	    row_takes(row, "@member"))
@@ -94,16 +90,13 @@ static bool rejects_arguments(const struct command_row *row, struct bytes words)
 		spelling_put_word(&line, word);
 		buf_putc(&line, ' ');
 	}
-	bool rejects = line.n > at && has_invalid_end(&line, at, BYTES("1"));
-
-	buf_free(&line);
-	return rejects;
+	return line.n > at && has_invalid_end(&line, at, BYTES("1"));
 }
 
 /* Replaces `out` with the spelling of one flag as it is typed; empty if the command rejects it. */
 static void spell_flag(struct buf *out, const struct command_row *row, struct bytes word)
 {
-	struct parsed p = {.etcd_version = ETCD_NEWEST};
+	scoped(parsed) p = {.etcd_version = ETCD_NEWEST};
 	bool ok = parse_flags(&p, row, &word, 1, out);
 
 	if (p.other_version) {
@@ -115,20 +108,18 @@ static void spell_flag(struct buf *out, const struct command_row *row, struct by
 	buf_clear(out);
 	if (ok)
 		spelling_put_flags(out, &p);
-	parsed_free(&p);
 }
 
 /* Returns true if a flag's spelling can begin with these bytes. */
 static bool can_begin_flag(struct bytes start, const struct flag_row *f)
 {
 	bool is_bool = f->type == FLAG_BOOL;
-	struct buf flag = {0};
+	scoped(buf) flag = {0};
 
 	buf_printf(&flag, "--%s%s", f->name, !is_bool ? "=" : f->fallback ? "=false" : "");
 	bool can = bytes_starts(buf_bytes(&flag), start) ||
 		   (!is_bool && bytes_starts(start, buf_bytes(&flag)));
 
-	buf_free(&flag);
 	return can && !f->chooses_format;
 }
 
@@ -237,7 +228,7 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 	const struct bytes all = words;
 	struct bytes word = pattern_next_word(&words);
 	bool allows_any_arguments = name_suffices && !word.n;
-	struct buf spelled = {0};
+	scoped(buf) spelled = {0};
 
 	buf_clear(err);
 	for (struct bytes flag = BYTES(""); word.n && !err->n; word = pattern_next_word(&words)) {
@@ -260,7 +251,6 @@ static bool check_words(const struct command_row *row, struct bytes words, bool 
 	if (row->layer != LAYER_SHELL && !name_suffices && !err->n)
 		buf_printf(err, "%s can never match: expected a command that acts on the cluster",
 			   row->name);
-	buf_free(&spelled);
 	return !err->n;
 }
 
@@ -318,7 +308,7 @@ bool pattern_check_trace(struct exercise *e, struct bytes pattern, size_t line)
 {
 	struct bytes rest = pattern, place = pattern_next_word(&rest),
 		     kind = pattern_next_word(&rest);
-	struct buf places = {0}, kinds = {0}, shapes = {0};
+	scoped(buf) places = {0}, kinds = {0}, shapes = {0};
 
 	for (unsigned i = 0; i < ADDRESS_REAL; i++)
 		buf_printf(&places, " %s", link_end_name(i));
@@ -328,9 +318,6 @@ bool pattern_check_trace(struct exercise *e, struct bytes pattern, size_t line)
 		check_choice(e, kind, &kinds, line);
 	if (!trace_shape_fits(pattern, &shapes))
 		exercise_slip(e, line, "this trace line can never match: expected %s", shapes.p);
-	buf_free(&shapes);
-	buf_free(&places);
-	buf_free(&kinds);
 	return !e->error;
 }
 
@@ -370,7 +357,7 @@ static bool is_comparison(const struct exercise *e, struct bytes word, struct by
 
 	while (end < word.n && strchr("<>!=", word.p[end]))
 		end++;
-	struct bytes operand = end < word.n ? (struct bytes){word.p + end, word.n - end} : next;
+	struct bytes operand = end < word.n ? bytes_from(word, end) : next;
 	bool is_variable = bytes_starts(operand, BYTES("$"));
 
 	if (end == strlen(">=") && end < word.n && bytes_starts(word, BYTES(">=")) &&
@@ -421,7 +408,7 @@ bool pattern_check_operators(struct exercise *e, struct bytes pattern, size_t li
 
 bool pattern_check_typography(struct exercise *e, struct bytes text, size_t line)
 {
-	struct buf plain = {0};
+	scoped(buf) plain = {0};
 
 	for (struct bytes word; (word = pattern_next_word(&text)).n; buf_clear(&plain)) {
 		typography_put_plain(&plain, word);
@@ -432,6 +419,5 @@ bool pattern_check_typography(struct exercise *e, struct bytes text, size_t line
 				      "ASCII, or \\ before the word",
 				      (int)word.n, word.p);
 	}
-	buf_free(&plain);
 	return !e->error;
 }

@@ -100,7 +100,7 @@ static void put_move(struct buf *out, const struct move *m, struct injected_faul
 static void put_probes(struct buf *out, const struct judge *j, const struct exercise_check *check)
 {
 	const struct exercise *e = j->exercise;
-	struct buf probe = {0}, previous = {0};
+	scoped(buf) probe = {0}, previous = {0};
 
 	for (size_t i = 0; i < check->conditions.n; i++) {
 		struct index_range commands = e->conditions.v[check->conditions.first + i].commands;
@@ -114,8 +114,6 @@ static void put_probes(struct buf *out, const struct judge *j, const struct exer
 			buf_put_bytes(&previous, buf_bytes(&probe));
 	}
 	buf_put_bytes(out, buf_bytes(&previous));
-	buf_free(&probe);
-	buf_free(&previous);
 }
 
 /* Newest first. */
@@ -164,8 +162,7 @@ static void add_request(schedule_rows *rows, const struct move *m, size_t step)
 	struct bytes command = m->command;
 
 	if (m->kind != MOVE_REQUEST && bytes_starts(command, BYTES(RIVAL_PREFIX)))
-		command = (struct bytes){command.p + strlen(RIVAL_PREFIX),
-					 command.n - strlen(RIVAL_PREFIX)};
+		command = bytes_from(command, strlen(RIVAL_PREFIX));
 	row->line = m->line;
 	pattern_put_words(&row->text, command);
 	pattern_put_words(&row->reply, m->output);

@@ -119,7 +119,7 @@ void search_send_request(struct search *s, struct run r)
 /* schedule.c writes the same commands. */
 static void run_with_fault(struct search *s, struct run r, struct injected_fault fault)
 {
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	r.has_fault = r.judge.disturbed = true;
 	injected_put_command(&command, fault);
@@ -132,7 +132,6 @@ static void run_with_fault(struct search *s, struct run r, struct injected_fault
 	injected_put_repair(&command, fault);
 	search_run_command(s, &r, buf_bytes(&command));
 	search_run_command(s, &r, BYTES("wait leader"));
-	buf_free(&command);
 	search_push(s, CHOOSE_ORDER, r);
 }
 

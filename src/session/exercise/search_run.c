@@ -68,15 +68,13 @@ bool search_has_ended(const struct search *s, const struct run *r)
 /* A line with variables may expand to another command than when it was typed. */
 static void check_request(struct search *s, struct run *r)
 {
-	struct command_line l = {0};
-	struct buf err = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) err = {0};
 
 	if (memchr(s->lines[r->line].text.p, '$', s->lines[r->line].text.n) &&
 	    (!command_line_read(&l, r->request, &err) ||
 	     allow_check(s->exercise, r->sh, &l, &err) == RUN_DENIED))
 		search_reject(s, "line %zu of the program: %s", r->line + 1, buf_str(&err));
-	command_line_free(&l);
-	buf_free(&err);
 }
 
 void search_find_request(struct search *s, struct run *r)
@@ -125,13 +123,12 @@ bool search_writes_next(struct search *s, struct run *r)
 
 void search_route_request(struct search *s, struct run *r, unsigned member)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 
 	buf_clear(&s->text);
 	command_line_read(&l, r->request, &s->text);
 	injected_put_line(&s->text, &l, member);
 	r->request = command_keep(r->sh, buf_bytes(&s->text));
-	command_line_free(&l);
 }
 
 void search_end_request(struct search *s, struct run *r, struct injected_fault fault)
@@ -168,7 +165,7 @@ static void count_turn(const struct search *s, struct run *r)
 void search_run_rival_line(struct search *s, struct run *r)
 {
 	struct index_range commands = s->exercise->rivals.v[r->turns % s->exercise->rivals.n];
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	enum move_kind kind = MOVE_RIVAL;
 
 	count_turn(s, r);
@@ -193,5 +190,4 @@ void search_run_rival_line(struct search *s, struct run *r)
 			judge_set_variables(&r->judge, &r->rival, r->sh->w->heap);
 		kind = MOVE_RIVAL_MORE;
 	}
-	command_line_free(&l);
 }

@@ -98,7 +98,7 @@ static bool fits_any(struct bytes pattern, struct bytes shapes, struct buf *trie
 bool trace_shape_fits(struct bytes pattern, struct buf *shapes)
 {
 	bool follows_star = bytes_is(pattern_next_word(&pattern), "*");
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	for (struct bytes rest = pattern; bytes_is(pattern_next_word(&rest), "*"); pattern = rest)
 		follows_star = true;
@@ -107,6 +107,5 @@ bool trace_shape_fits(struct bytes pattern, struct buf *shapes)
 
 	if (!fits && follows_star)
 		buf_puts(shapes, "; put \\ before a word that is not the line's kind");
-	buf_free(&ignored);
 	return fits;
 }

@@ -9,9 +9,9 @@
 /* Returns a valid line of one or more commands up to the first `#` at which all are complete. */
 static struct bytes without_comment(struct bytes line)
 {
-	struct pasted syntax = {.is_program = true};
-	struct pasted_commands all = {0}, before = {0};
-	struct buf ignored = {0};
+	scoped(pasted) syntax = {.is_program = true};
+	scoped(pasted_commands) all = {0}, before = {0};
+	scoped(buf) ignored = {0};
 	struct bytes start = {line.p, 0};
 
 	pasted_read(&syntax, line, &all, &ignored);
@@ -20,10 +20,6 @@ static struct bytes without_comment(struct bytes line)
 		    before.v.n == all.v.n &&
 		    bytes_eq(pasted_command(&before, last), pasted_command(&all, last)))
 			break;
-	pasted_free(&syntax);
-	pasted_commands_free(&all);
-	pasted_commands_free(&before);
-	buf_free(&ignored);
 	return start;
 }
 
@@ -49,8 +45,8 @@ static void put_directive(struct buf *out, struct bytes line)
 void exercise_put_without_answers(struct buf *out, const struct exercise *e)
 {
 	struct bytes rest = e->source, line;
-	struct buf ignored = {0};
-	struct scope scope;
+	scoped(buf) ignored = {0};
+	scoped(scope) scope = {0};
 	size_t next = 0, parsed = e->set_up.first; /* the later commands are copies */
 
 	scope_parse(&scope, e->path, e->source, &ignored);
@@ -73,6 +69,4 @@ void exercise_put_without_answers(struct buf *out, const struct exercise *e)
 			}
 		buf_putc(out, '\n');
 	}
-	scope_free(&scope);
-	buf_free(&ignored);
 }

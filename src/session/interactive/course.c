@@ -35,13 +35,12 @@ static struct course_lesson lesson_at(size_t position)
 /* 0: it is not in the course. */
 static size_t position_of(const struct demo *d)
 {
-	struct buf id = {0};
+	scoped(buf) id = {0};
 	size_t position = 1;
 
 	demos_put_argument(&id, d);
 	while (lesson_at(position).unit && strcmp(lesson_at(position).id, buf_str(&id)) != 0)
 		position++;
-	buf_free(&id);
 	return lesson_at(position).unit && !d->own ? position : 0;
 }
 
@@ -68,12 +67,10 @@ static void put_setting_name(struct buf *out, struct course_lesson lesson)
 
 static bool was_played(const struct session *s, struct course_lesson lesson)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	put_setting_name(&name, lesson);
-	bool played = session_setting(s, name.p) != NULL;
-	buf_free(&name);
-	return played;
+	return session_setting(s, name.p) != NULL;
 }
 
 /* A work file has the title of its demo, but the steps of its typed commands have bare questions. */
@@ -91,7 +88,7 @@ static bool has_played_whole_demo(struct session *s)
 void session_keep_progress(struct session *s)
 {
 	struct course_lesson lesson = lesson_at(s->course.position);
-	struct buf name = {0}, ignored = {0};
+	scoped(buf) name = {0}, ignored = {0};
 
 	if (!lesson.unit || !(s->screen || s->course.is_followed) || player_exercise(s->player) ||
 	    player_left_script(s->player) || !has_played_whole_demo(s) || was_played(s, lesson))
@@ -99,8 +96,6 @@ void session_keep_progress(struct session *s)
 	put_setting_name(&name, lesson);
 	session_set_setting(s, name.p, "yes", &ignored);
 	s->menu.v.n = 0;
-	buf_free(&name);
-	buf_free(&ignored);
 }
 
 /* --- the menu's entries */

@@ -26,7 +26,7 @@ static struct app *screen_of(const struct session *s)
 
 void session_annotate_lines(struct session *s, const char *mark, struct bytes text)
 {
-	struct buf marked = {0};
+	scoped(buf) marked = {0};
 	struct bytes line;
 
 	while (scope_next_line(&text, &line)) {
@@ -35,13 +35,12 @@ void session_annotate_lines(struct session *s, const char *mark, struct bytes te
 		text_safe(&marked, line, false);
 		session_annotate(s, buf_bytes(&marked));
 	}
-	buf_free(&marked);
 }
 
 static enum session_result call_screen(struct session *s, const struct command_row *row,
 				       const struct bytes *args, size_t nargs)
 {
-	struct buf argument = {0};
+	scoped(buf) argument = {0};
 
 	for (size_t i = 0; i < nargs; i++) {
 		if (i)
@@ -52,7 +51,6 @@ static enum session_result call_screen(struct session *s, const struct command_r
 		session_annotate_lines(s, row->annotates, buf_bytes(&argument));
 	if (screen_of(s))
 		row->on_screen(s->screen, buf_str(&argument));
-	buf_free(&argument);
 	return SESSION_SCREEN;
 }
 
@@ -189,12 +187,11 @@ static bool write_to_host(struct session *s, const struct typed *t)
 	    !command_line_has_argument(t->l, "--to-host"))
 		return true;
 	struct shell *sh = player_rehearse(s->player, t->l);
-	struct buf note = {0};
+	scoped(buf) note = {0};
 	bool ok = !sh || to_host_write(sh, t->l, &note, t->err);
 
 	if (note.n && s->sourcing)
 		buf_put_bytes(session_warning(s), buf_bytes(&note));
-	buf_free(&note);
 	if (sh)
 		shell_free(sh);
 	return ok;
@@ -356,8 +353,8 @@ static enum session_result run_explicit(struct session *s, const struct command_
 static enum session_result run_parsed(struct session *s, const struct command_line *l,
 				      struct buf *out, struct buf *err)
 {
-	struct command_line explicit_line = {0};
-	struct buf text = {0}, message = {0};
+	scoped(command_line) explicit_line = {0};
+	scoped(buf) text = {0}, message = {0};
 	enum session_result result = SESSION_ERROR;
 	struct undo_start start = {player_at(s->player), player_inputs_begun(s->player)};
 	bool is_undone = undo_other_line(s, l, &message);
@@ -375,9 +372,6 @@ static enum session_result run_parsed(struct session *s, const struct command_li
 	if (result == SESSION_OK && !is_undone)
 		result = undo_finish(s, l, start, &message);
 	buf_put_on_new_line(err, buf_bytes(&message));
-	command_line_free(&explicit_line);
-	buf_free(&text);
-	buf_free(&message);
 	return result;
 }
 
@@ -409,7 +403,7 @@ void session_put_advice(struct session *s, struct output *following, struct buf 
 static void report_printed_error(struct session *s, enum report_kind kind,
 				 const struct command_line *l, struct output printed)
 {
-	struct buf message = {0}, advice = {0};
+	scoped(buf) message = {0}, advice = {0};
 	size_t from;
 	struct output error = output_find_error(printed, &from), line;
 	struct output following = output_slice(printed, from + error.text.n, SIZE_MAX);
@@ -421,8 +415,6 @@ static void report_printed_error(struct session *s, enum report_kind kind,
 	if (advice.n)
 		buf_printf(&message, "%s %s", message.p[message.n - 1] == '.' ? "" : ".", advice.p);
 	session_move_to_report(s, kind, l, &message);
-	buf_free(&message);
-	buf_free(&advice);
 }
 
 /* A step of the simulator shows its own error, unless the command should have written a file. */
@@ -464,12 +456,10 @@ enum session_result session_run_parsed(struct session *s, const struct command_l
 enum session_result session_run(struct session *s, struct bytes text, struct buf *out,
 				struct buf *err)
 {
-	struct command_line l = {0};
-	enum session_result result =
-	    command_line_read(&l, text, err) ? session_run_parsed(s, &l, out, err) : SESSION_ERROR;
+	scoped(command_line) l = {0};
 
-	command_line_free(&l);
-	return result;
+	return command_line_read(&l, text, err) ? session_run_parsed(s, &l, out, err)
+						: SESSION_ERROR;
 }
 
 bool session_succeeded(const struct session *s)

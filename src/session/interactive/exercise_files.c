@@ -37,7 +37,7 @@ static int is_script(const struct dirent *entry)
 /* An empty `err` gets the reason if the file cannot be read. */
 static void add_file(struct catalog *c, const char *directory, const char *name, struct buf *err)
 {
-	struct buf path = {0}, text = {0};
+	scoped(buf) path = {0}, text = {0};
 	struct stat st;
 
 	buf_printf(&path, "%s/%s", directory, name);
@@ -47,8 +47,6 @@ static void add_file(struct catalog *c, const char *directory, const char *name,
 	} else if (exercise_is_text(buf_bytes(&text))) {
 		catalog_add(c, exercise_load(path.p, buf_bytes(&text)));
 	}
-	buf_free(&path);
-	buf_free(&text);
 }
 
 void exercises_add_directory(struct catalog *c, const char *path, struct buf *err)
@@ -69,22 +67,19 @@ void exercises_add_directory(struct catalog *c, const char *path, struct buf *er
 
 void exercises_add_all(struct catalog *c)
 {
-	struct buf directory = {0}, ignored = {0};
+	scoped(buf) directory = {0}, ignored = {0};
 
 	exercises_add_builtin(c);
 	if (files_data(&directory)) {
 		buf_puts(&directory, "/demos");
 		exercises_add_directory(c, directory.p, &ignored);
 	}
-	buf_free(&ignored);
-	buf_free(&directory);
 }
 
 void exercises_put_names(struct buf *out)
 {
-	struct catalog c = {.fill = exercises_add_all};
+	scoped(catalog) c = {.fill = exercises_add_all};
 
 	for (size_t i = 0; i < catalog_count(&c); i++)
 		buf_printf(out, "%s\n", c.all.v[i]->name);
-	catalog_free(&c);
 }

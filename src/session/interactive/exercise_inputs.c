@@ -45,7 +45,7 @@ static bool offer_line(struct session *s, const struct command_line *l)
 {
 	enum { OFFERED_MAX = 240 }; /* bytes; the prompt would cut a longer line */
 	const struct attempt *a = player_attempt(s->player);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	uint64_t line;
 
 	if (!s->screen || s->sourcing || !l->nargs || !go_parse_uint(l->args[0], 10, &line, NULL) ||
@@ -55,7 +55,6 @@ static bool offer_line(struct session *s, const struct command_line *l)
 	buf_printf(&text, "edit %d ", (int)line);
 	buf_put_bytes(&text, a->lines[line - 1]);
 	command_row_of(BYTES("type"))->on_screen(s->screen, text.p);
-	buf_free(&text);
 	return true;
 }
 

@@ -52,12 +52,10 @@ static int64_t passes_with(const struct exercise *e, struct bytes text, enum gra
 
 bool exercise_is_solved(const struct exercise *e)
 {
-	struct buf text = {0};
-	bool solved = solutions_read(e->name, &text) &&
-		      passes_with(e, buf_bytes(&text), GRADE_WITHOUT_SEARCH) >= 0;
+	scoped(buf) text = {0};
 
-	buf_free(&text);
-	return solved;
+	return solutions_read(e->name, &text) &&
+	       passes_with(e, buf_bytes(&text), GRADE_WITHOUT_SEARCH) >= 0;
 }
 
 /* The built-in exercise whose name a user's exercise has; NULL if there is none. */
@@ -74,7 +72,7 @@ static const struct exercise *original_of(const struct session *s, const struct 
  * it must stay. */
 static bool back_up(struct session *s, const char *name, struct bytes text, struct buf *err)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	bool ok = replaced_keep(name, text, &path);
 
 	if (ok)
@@ -82,7 +80,6 @@ static bool back_up(struct session *s, const char *name, struct bytes text, stru
 			   "The earlier solution fails this exercise, and is now %s", path.p);
 	else
 		buf_printf(err, "cannot write %s", path.p);
-	buf_free(&path);
 	return ok;
 }
 
@@ -115,7 +112,7 @@ static void put_solution(struct buf *text, const struct player *p, bool has_outp
 
 static void store(struct session *s, const struct exercise *e, struct bytes text, int64_t commands)
 {
-	struct buf old = {0}, err = {0};
+	scoped(buf) old = {0}, err = {0};
 
 	solutions_read(e->name, &old);
 	if ((!old.n || may_replace(s, e, buf_bytes(&old), commands, &err)) &&
@@ -129,22 +126,20 @@ static void store(struct session *s, const struct exercise *e, struct bytes text
 	else if (err.n)
 		buf_printf(session_warning(s), "the solution was not kept (%s): type `save FILE`",
 			   err.p);
-	buf_free(&old);
-	buf_free(&err);
 }
 
 /* The script is graded first: the prompt does not enforce the limits on a submission's size. */
 static void write_solution(struct session *s)
 {
 	const struct exercise *e = player_exercise(s->player);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	put_solution(&text, s->player, true);
 	if (text.n > SUBMISSION_BYTES_MAX) {
 		buf_clear(&text);
 		put_solution(&text, s->player, false);
 	}
-	struct grade g = grade_for(e, buf_bytes(&text), GRADE_WITHOUT_SEARCH);
+	scoped(grade) g = grade_for(e, buf_bytes(&text), GRADE_WITHOUT_SEARCH);
 	if (g.verdict != VERDICT_PASS)
 		buf_printf(session_warning(s),
 			   "the solution was not kept, since it fails grading: %s",
@@ -152,8 +147,6 @@ static void write_solution(struct session *s)
 	else
 		store(s, e, buf_bytes(&text), g.commands);
 	s->menu.v.n = 0;
-	grade_free(&g);
-	buf_free(&text);
 }
 
 void session_note_solved(struct session *s)
@@ -180,20 +173,19 @@ void session_keep_solution(struct session *s)
 void session_keep_opened_solution(struct session *s, bool replaces_failing)
 {
 	const struct exercise *e = player_exercise(s->player);
-	struct buf old = {0};
+	scoped(buf) old = {0};
 
 	if (player_has_solved(s->player) && !player_steps(s->player) &&
 	    (!solutions_read(e->name, &old) ||
 	     (replaces_failing && passes_with(e, buf_bytes(&old), GRADE_FULLY) < 0)))
 		write_solution(s);
 	session_note_solved(s);
-	buf_free(&old);
 }
 
 enum restore_result session_restore_solution(struct session *s, const struct exercise *e,
 					     struct bytes text)
 {
-	struct buf old = {0}, stamped = {0}, err = {0};
+	scoped(buf) old = {0}, stamped = {0}, err = {0};
 	int64_t commands = passes_with(e, text, GRADE_FULLY);
 	enum restore_result result = RESTORE_FAILS;
 
@@ -206,8 +198,5 @@ enum restore_result session_restore_solution(struct session *s, const struct exe
 		result = RESTORE_KEPT;
 	s->lacks_solution &= result != RESTORE_KEPT || e != player_exercise(s->player);
 	s->menu.v.n = 0;
-	buf_free(&old);
-	buf_free(&stamped);
-	buf_free(&err);
 	return result;
 }

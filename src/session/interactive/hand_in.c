@@ -43,8 +43,8 @@ static void put_commands(struct buf *out, const struct scope *script, size_t fir
 
 static bool put_solution(struct buf *out, struct session *s, const char *name)
 {
-	struct buf text = {0}, ignored = {0};
-	struct scope script = {0};
+	scoped(buf) text = {0}, ignored = {0};
+	scoped(scope) script = {0};
 	bool ok = solutions_read(name, &text) &&
 		  scope_parse(&script, name, buf_bytes(&text), &ignored) &&
 		  find_solution(&script, 0) < script.items.n;
@@ -56,22 +56,18 @@ static bool put_solution(struct buf *out, struct session *s, const char *name)
 		text_safe(session_warning(s), bytes_of(name), false);
 		buf_puts(&s->warning, " is left out, since its file is unreadable or no solution");
 	}
-	scope_free(&script);
-	buf_free(&text);
-	buf_free(&ignored);
 	return ok;
 }
 
 /* Returns how many it has appended. */
 static size_t put_solutions(struct buf *out, struct session *s)
 {
-	struct buf names = {0};
+	scoped(buf) names = {0};
 	size_t count = 0;
 
 	solutions_put_names(&names);
 	for (struct bytes rest = buf_bytes(&names), name; bytes_split(&rest, '\0', &name);)
 		count += put_solution(out, s, name.p);
-	buf_free(&names);
 	return count;
 }
 
@@ -96,7 +92,7 @@ static void warn_of_failure(void *session, const struct grade *g)
 
 bool session_hand_in(struct session *s, const char *path, struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, SOLUTIONS_HEADING "\n" RELEASE_LINE "\n");
 	size_t count = put_solutions(&text, s);
@@ -110,7 +106,6 @@ bool session_hand_in(struct session *s, const char *path, struct buf *err)
 		buf_printf(&s->notice, "saved %zu solution%s to %s", count, count == 1 ? "" : "s",
 			   path);
 	}
-	buf_free(&text);
 	return ok;
 }
 
@@ -158,7 +153,7 @@ void session_restore_solutions(struct session *s, const char *name, struct bytes
 			       struct restored *r, struct buf *err)
 {
 	struct restoring restoring = {.session = s, .restored = r};
-	struct scope script = {0};
+	scoped(scope) script = {0};
 
 	grade_each_solution(&s->exercises, text,
 			    (struct grade_visitor){.take = restore_solution, .arg = &restoring});
@@ -166,6 +161,5 @@ void session_restore_solutions(struct session *s, const char *name, struct bytes
 		buf_printf(err, "%s: %s", name, restoring.rejection.p);
 	else /* grading ends at a malformed line, silently if that follows a complete solution */
 		scope_parse(&script, name, text, err);
-	scope_free(&script);
 	buf_free(&restoring.rejection);
 }

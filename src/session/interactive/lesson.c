@@ -27,7 +27,7 @@
  * outside ASCII. */
 static void put_string(struct buf *out, const char *text)
 {
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 	uint32_t code = 0;
 
 	text_safe(&safe, bytes_of(text), false);
@@ -44,7 +44,6 @@ static void put_string(struct buf *out, const char *text)
 			buf_putc(out, (char)code);
 	}
 	buf_putc(out, '"');
-	buf_free(&safe);
 }
 
 /* Returns k, or for a branch in a counterexample, which `submit` finds again, that of its program. */
@@ -176,7 +175,7 @@ static void put_branch(struct buf *out, const struct player *p, size_t i,
 {
 	size_t parent =
 	    i ? written_number(p, outside_counterexample(p, player_branch_line(p, i).parent)) : 0;
-	struct buf script = {0};
+	scoped(buf) script = {0};
 	size_t left = player_write_own(p, i, &script);
 
 	if (content == LESSON_WITHOUT_ANSWERS)
@@ -190,12 +189,11 @@ static void put_branch(struct buf *out, const struct player *p, size_t i,
 	if (content != LESSON_WITHOUT_ANSWERS)
 		put_annotations(out, p, i);
 	buf_putc(out, '}');
-	buf_free(&script);
 }
 
 static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_content content)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (content == LESSON_WITHOUT_ANSWERS)
 		exercise_put_without_answers(&text, e);
@@ -204,14 +202,13 @@ static void put_exercise(struct buf *out, const struct exercise *e, enum lesson_
 	buf_puts(out, ", \"exercise\": {\"script\": \"");
 	go_put_base64(out, buf_bytes(&text));
 	buf_puts(out, "\"}");
-	buf_free(&text);
 }
 
 /* An exercise that is handed out starts again: what was typed may be its solution. */
 static void put_without_attempt(struct buf *out, const struct player *p, const struct exercise *e,
 				bool keeps_loaded)
 {
-	struct buf script = {0};
+	scoped(buf) script = {0};
 	size_t left = keeps_loaded ? player_write_loaded(p, &script) : 0;
 
 	if (!left)
@@ -219,7 +216,6 @@ static void put_without_attempt(struct buf *out, const struct player *p, const s
 	buf_puts(out, ", \"branches\": [{\"parent\": 0, \"left\": 0, \"script\": \"");
 	go_put_base64(out, buf_bytes(&script));
 	buf_printf(out, "\"}], \"here\": 0, \"left\": %zu, \"event\": 0", left);
-	buf_free(&script);
 }
 
 /* Places are counted from the end: in front a script may have got a line with the settings. */
@@ -242,7 +238,7 @@ static void put_branches(struct buf *out, const struct player *p, enum lesson_co
 
 static void put_table(struct buf *out, const struct player *p)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 	size_t branch = player_put_whatif_behind_run(p, &line);
 
 	if (branch != SIZE_MAX && is_written(p, branch)) {
@@ -256,7 +252,6 @@ static void put_table(struct buf *out, const struct player *p)
 		go_put_base64(out, buf_bytes(&line));
 		buf_puts(out, "\"}");
 	}
-	buf_free(&line);
 }
 
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
@@ -331,7 +326,7 @@ static const cJSON *first_annotation(const cJSON *branch)
 /* The branch must be the current one, and the newest. */
 static bool restore_annotations(struct session *s, const cJSON *branch, struct buf *err)
 {
-	struct buf lines = {0};
+	scoped(buf) lines = {0};
 	bool ok = true;
 
 	for (const cJSON *a = first_annotation(branch); ok && a; a = a->next) {
@@ -342,7 +337,6 @@ static bool restore_annotations(struct session *s, const cJSON *branch, struct b
 	}
 	if (!ok)
 		buf_puts(err, "invalid session data: expected annotations that begin with #");
-	buf_free(&lines);
 	return ok;
 }
 
@@ -372,10 +366,10 @@ static size_t start_of_run(const struct scope *scope)
 /* Types a branch's commands again where it left its parent. */
 static bool type_branch(struct player *p, const cJSON *lesson, const cJSON *branch, struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	size_t commands = 0;
-	struct command_line line = {0};
-	struct scope scope = {0};
+	scoped(command_line) line = {0};
+	scoped(scope) scope = {0};
 	bool ok = commands_of(lesson, branch, &text) &&
 		  scope_parse(&scope, "branch", buf_bytes(&text), err);
 	size_t last = last_before_settings(&scope), run = start_of_run(&scope);
@@ -395,19 +389,15 @@ static bool type_branch(struct player *p, const cJSON *lesson, const cJSON *bran
 		ok = player_restore_whatif_run(p, &scope, run, err);
 	else if (ok && !commands && !player_at(p).event)
 		player_begin_empty_branch(p);
-	command_line_free(&line);
-	scope_free(&scope);
-	buf_free(&text);
 	return ok;
 }
 
 static void add_exercise(struct session *s, const cJSON *lesson)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (commands_of(lesson, cJSON_GetObjectItem(lesson, "exercise"), &text))
 		catalog_add(&s->exercises, exercise_load_stored("exercise", buf_bytes(&text)));
-	buf_free(&text);
 }
 
 /* The verdict on a program is no part of its script, so the search runs again. */
@@ -420,13 +410,12 @@ static void submit_again(struct player *p, const cJSON *lesson)
 
 static void make_table_again(struct player *p, const cJSON *table)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (script_of(table, &line)) {
 		go_to(p, table, "branch");
 		player_restore_whatif_table(p, buf_bytes(&line));
 	}
-	buf_free(&line);
 }
 
 /* Only its title tells stored free play from a script without questions. */
@@ -450,7 +439,7 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	cJSON *root = cJSON_ParseWithLength(text.p, text.n);
 	const char *title = cJSON_GetStringValue(cJSON_GetObjectItem(root, "title"));
 	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
-	struct buf script = {0};
+	scoped(buf) script = {0};
 	bool ok = title && commands_of(root, branch, &script);
 
 	if (!ok)
@@ -478,7 +467,6 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 		submit_again(s->player, root);
 		session_note_solved(s);
 	}
-	buf_free(&script);
 	cJSON_Delete(root);
 	return ok;
 }

@@ -256,7 +256,7 @@ static void put_line_warnings(struct session *s, struct bytes line, bool names_v
 static enum session_result run_block(struct session *s, struct buf *out, struct buf *err)
 {
 	struct line_reader *r = &s->reader;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	uint64_t interrupts = player_interrupts(s->player);
 	struct player_position before = player_at(s->player);
 
@@ -293,7 +293,6 @@ static enum session_result run_block(struct session *s, struct buf *out, struct 
 	report_rest(s, result, is_read ? &r->command : NULL, err);
 	if (is_read && result == SESSION_ERROR && r->next < r->count)
 		session_add_to_report(s, REPORT_NOTE, "The rest of the line was not run.");
-	buf_free(&text);
 	return result;
 }
 
@@ -390,21 +389,16 @@ static bool is_at_terminal(const struct session *s)
 
 static bool has_operands(struct bytes line)
 {
-	struct pasted_commands commands = {0};
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(pasted_commands) commands = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 	size_t flags = 0, width;
 
 	if (pasted_read(NULL, line, &commands, &ignored) && commands.v.n &&
 	    command_line_peek(&l, pasted_command(&commands, commands.v.n - 1)))
 		while ((width = flag_width(l.row, l.args + flags, l.nargs - flags)) > 0)
 			flags += width;
-	bool has = flags < l.nargs;
-
-	pasted_commands_free(&commands);
-	command_line_free(&l);
-	buf_free(&ignored);
-	return has;
+	return flags < l.nargs;
 }
 
 /* Such a txn fails whatever its block holds.  Other input must still read that block, so that none of

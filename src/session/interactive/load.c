@@ -31,12 +31,11 @@ static void set_title(struct session *s, int number, const char *title)
 
 static void take_lesson_title(struct session *s, struct bytes line)
 {
-	struct buf title = {0};
+	scoped(buf) title = {0};
 
 	buf_put_bytes(&title, demos_plain_title(line));
 	if (title.n && player_is_lesson(s->player))
 		player_set_title(s->player, title.p);
-	buf_free(&title);
 }
 
 static void run_set_up(struct session *s, const struct scope *scope)
@@ -48,13 +47,12 @@ static void run_set_up(struct session *s, const struct scope *scope)
 
 static bool names_host_file(struct bytes command)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool names = false;
 
 	command_line_peek(&l, command);
 	for (size_t i = 0; i < l.nargs; i++)
 		names = names || bytes_starts(l.args[i], BYTES("--to-host"));
-	command_line_free(&l);
 	return names;
 }
 
@@ -85,8 +83,8 @@ static void put_unknown_exercise(struct buf *out, struct bytes name, const char 
 /* A first line `exercise NAME` must name a valid exercise. */
 static bool check_exercise(struct session *s, const struct scope *scope, struct buf *err)
 {
-	struct command_line first = {0};
-	struct buf why = {0};
+	scoped(command_line) first = {0};
+	scoped(buf) why = {0};
 	bool ok = !command_line_peek(&first, scope_first_command(scope)) ||
 		  first.row != &cmd_open_exercise || exercise_named_by(&s->exercises, &first, &why);
 
@@ -96,19 +94,16 @@ static bool check_exercise(struct session *s, const struct scope *scope, struct 
 	}
 	if (!ok)
 		scope_error(err, scope->name, line_at(scope->text.p, first.text.p), why.p);
-	command_line_free(&first);
-	buf_free(&why);
 	return ok;
 }
 
 /* The player passes over a command that the exercise does not allow. */
 static void warn_of_rejection(struct session *s, const char *name, struct bytes text)
 {
-	struct grade g = grade_submission(&s->exercises, text, GRADE_WITHOUT_SEARCH);
+	scoped(grade) g = grade_submission(&s->exercises, text, GRADE_WITHOUT_SEARCH);
 
 	if (g.verdict == VERDICT_REJECTED && g.line > 0)
 		scope_error(session_warning(s), name, (size_t)g.line, buf_str(&g.message));
-	grade_free(&g);
 }
 
 /* A solved exercise has told of its solution's file, and nobody returns to wrong answers. */
@@ -170,7 +165,7 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 
 bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (!exercise_is_text(text))
 		return load_script(s, name, text, err);
@@ -183,19 +178,15 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 		return false;
 	}
 	buf_printf(&line, "exercise %s\n", catalog_add(&s->exercises, e)->name);
-	bool ok = load_script(s, name, buf_bytes(&line), err);
-	buf_free(&line);
-	return ok;
+	return load_script(s, name, buf_bytes(&line), err);
 }
 
 static bool file_has_text(const char *path, struct bytes text)
 {
-	struct buf file = {0};
-	bool has = files_stamp(path).size > 0 && script_read_file(&file, path) == 0 &&
-		   bytes_eq(buf_bytes(&file), text);
+	scoped(buf) file = {0};
 
-	buf_free(&file);
-	return has;
+	return files_stamp(path).size > 0 && script_read_file(&file, path) == 0 &&
+	       bytes_eq(buf_bytes(&file), text);
 }
 
 /* A lesson that is opened by name may come from a file of the user, or be built in. */
@@ -207,7 +198,7 @@ static void own_lesson_file(struct session *s, const char *path, struct bytes te
 
 void session_wrote_load(struct session *s, const char *path, struct bytes text, struct buf *err)
 {
-	struct buf whole = {0};
+	scoped(buf) whole = {0};
 
 	files_absolute(&whole, path);
 	if (!s->executing)
@@ -218,7 +209,6 @@ void session_wrote_load(struct session *s, const char *path, struct bytes text, 
 	if (!s->script_then.n || file_has_text(path, text))
 		session_owns_authored(s, path);
 	session_remember_place(s);
-	buf_free(&whole);
 }
 
 /* The text that a script had when its session broke off; its file may be another one now. */
@@ -230,7 +220,7 @@ static bool was_then(const struct session *s, struct buf *text)
 
 bool session_load_file(struct session *s, const char *path, struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	bool ok = was_then(s, &text) || script_read_file(&text, path) == 0;
 
 	if (!ok) {
@@ -244,7 +234,6 @@ bool session_load_file(struct session *s, const char *path, struct buf *err)
 	ok = ok && session_load_text(s, path, buf_bytes(&text), err);
 	if (ok)
 		session_wrote_load(s, path, buf_bytes(&text), err);
-	buf_free(&text);
 	return ok;
 }
 
@@ -293,7 +282,7 @@ static void name_members(struct buf *text)
 static void journal_loaded(struct session *s, const char *command, const char *which,
 			   struct bytes text, struct buf *err)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (session_course_position(s))
 		buf_puts(&line, "demo course");
@@ -305,7 +294,6 @@ static void journal_loaded(struct session *s, const char *command, const char *w
 	if (!s->executing)
 		journal_end(s->journal, false, err);
 	session_remember_place(s);
-	buf_free(&line);
 }
 
 bool session_load_exercise(struct session *s, const char *which, struct buf *err)
@@ -331,11 +319,9 @@ bool session_load_exercise(struct session *s, const char *which, struct buf *err
 /* NULL: no demo has that name. */
 static const struct demo *find_demo(const struct session *s, const char *which)
 {
-	struct buf ignored = {0};
-	const struct demo *d = demos_named(&s->demos, which, &ignored);
+	scoped(buf) ignored = {0};
 
-	buf_free(&ignored);
-	return d;
+	return demos_named(&s->demos, which, &ignored);
 }
 
 /* A name that means a demo or a file keeps that meaning. */
@@ -368,18 +354,16 @@ bool session_load_in_course(struct session *s, const char *id, struct buf *err)
 
 static bool load_course(struct session *s, struct buf *err)
 {
-	struct buf which = {0};
+	scoped(buf) which = {0};
 
 	demos_put_argument(&which, session_course_resume(s));
-	bool ok = session_load_in_course(s, which.p, err);
-	buf_free(&which);
-	return ok;
+	return session_load_in_course(s, which.p, err);
 }
 
 bool session_load_demo(struct session *s, const char *which, struct buf *err)
 {
 	const struct demo *list;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (s->host) {
 		buf_puts(err, "demos are not available while serving clients: run `etcdscope demo` "
@@ -409,6 +393,5 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 		own_lesson_file(s, find_demo(s, which)->path, buf_bytes(&text));
 	if (ok)
 		journal_loaded(s, "demo", which, buf_bytes(&text), err);
-	buf_free(&text);
 	return ok;
 }

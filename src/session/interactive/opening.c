@@ -41,9 +41,9 @@ static struct bytes read_head(const char *path, struct buf *text)
 
 struct opening *opening_begin(struct session *s, const char *path)
 {
-	struct buf text = {0}, ignored = {0};
+	scoped(buf) text = {0}, ignored = {0};
 	struct opening *o = NULL;
-	struct scope head;
+	scoped(scope) head = {0};
 
 	/* If the bytes end inside a command, head.text ends before it. */
 	scope_parse(&head, path, read_head(path, &text), &ignored);
@@ -52,9 +52,6 @@ struct opening *opening_begin(struct session *s, const char *path)
 		o = xmalloc(sizeof *o);
 		*o = (struct opening){.s = s, .path = xstrdup(path)};
 	}
-	scope_free(&head);
-	buf_free(&text);
-	buf_free(&ignored);
 	return o;
 }
 

@@ -87,22 +87,20 @@ static void take_txn(struct pasting *p)
 /* False: err says what cannot be understood. */
 static bool understand(struct pasting *p, struct bytes text, struct buf *err)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	struct pasted_commands *c = &p->commands;
 	bool ok = pasted_read(&p->reader.pasted, text, c, err);
 	bool has_block = pasted_block(text) != BLOCK_NONE;
 
 	for (size_t i = 0; ok && i < c->v.n; i++) {
-		struct buf what = {0};
+		scoped(buf) what = {0};
 		bool lone = c->v.n == 1 && !p->reader.pasted.fronted;
 		if (!has_block && !command_line_read(&l, pasted_command(c, i), &what) && !lone) {
 			buf_put_bytes(err, buf_bytes(&what));
 			ok = false;
 		}
-		buf_free(&what);
 	}
 	echo_expect(&p->reader.echo, &l, p->reader.pasted.prompted);
-	command_line_free(&l);
 	return ok;
 }
 
@@ -150,7 +148,7 @@ static bool take_command(struct pasting *p, struct buf *err)
 	for (size_t i = 0; i < n; i++)
 		p->line += text.p[i] == '\n';
 	n += n < p->rest.n;
-	p->rest = (struct bytes){p->rest.p + n, p->rest.n - n};
+	p->rest = bytes_from(p->rest, n);
 	if (open) { /* the prompt asks for the rest */
 		buf_put_bytes(p->out, text);
 		return true;
@@ -193,7 +191,7 @@ static bool is_command(const struct session *s, const struct pasting *p, struct 
 
 static bool has_root_prompt(struct bytes comment)
 {
-	return line_is_etcdctl_command((struct bytes){comment.p + 1, comment.n - 1});
+	return line_is_etcdctl_command(bytes_from(comment, 1));
 }
 
 /* Takes the next line, or the command that it begins.  False: it is refused. */
@@ -230,7 +228,7 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 			    .has_host = s->host != NULL,
 			    .paste = &s->paste,
 			    .out = &s->paste.typed};
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool ok = true;
 
 	paste_forget(&s->paste);
@@ -260,6 +258,5 @@ bool session_paste(struct session *s, struct bytes text, struct buf *out, struct
 	}
 	line_reader_free(&p.reader);
 	pasted_commands_free(&p.commands);
-	buf_free(&why);
 	return ok;
 }

@@ -13,12 +13,11 @@
 /* The page of `make dist`, if it is in the program's directory.  False leaves path empty. */
 static bool put_page_beside_program(struct buf *path)
 {
-	struct buf program = {0};
+	scoped(buf) program = {0};
 
 	if (program_path(&program))
 		buf_printf(path, "%.*s/" RELEASED_PAGE, (int)(strrchr(program.p, '/') - program.p),
 			   program.p);
-	buf_free(&program);
 	if (path->n && access(path->p, F_OK) != 0)
 		buf_clear(path);
 	return path->n > 0;
@@ -49,7 +48,7 @@ static bool has_version(struct bytes page)
 
 bool ready_page(struct buf *out, struct buf *err)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	bool tree = path_of(&path), there = buf_read_file(out, buf_str(&path)) == 0;
 	bool ok = there && has_version(buf_bytes(out));
 	const char *how = tree ? "build it with `make web`"
@@ -65,6 +64,5 @@ bool ready_page(struct buf *out, struct buf *err)
 	else if (!ok)
 		buf_printf(err, "%s does not match this program's version, " PROGRAM_VERSION ": %s",
 			   buf_str(&path), how);
-	buf_free(&path);
 	return ok;
 }

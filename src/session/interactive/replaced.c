@@ -5,7 +5,7 @@
 
 bool replaced_keep(const char *name, struct bytes text, struct buf *path)
 {
-	struct buf directory = {0}, ignored = {0};
+	scoped(buf) directory = {0}, ignored = {0};
 	bool has_home = files_data(&directory);
 	unsigned number = 0;
 
@@ -14,9 +14,6 @@ bool replaced_keep(const char *name, struct bytes text, struct buf *path)
 		buf_clear(path);
 		buf_printf(path, "%s/%s.%u.scope", directory.p, name, ++number);
 	} while (files_stamp(path->p).size >= 0);
-	bool ok = has_home && files_make_folder(directory.p) == 0 &&
-		  replace_file(path->p, text, &ignored);
-	buf_free(&directory);
-	buf_free(&ignored);
-	return ok;
+	return has_home && files_make_folder(directory.p) == 0 &&
+	       replace_file(path->p, text, &ignored);
 }

@@ -65,19 +65,18 @@ bool solutions_read(const char *name, struct buf *text)
 		buf_put_bytes(text, buf_bytes(&solution->text));
 		return true;
 	}
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	bool found = put_directory(&path);
 
 	buf_printf(&path, "/%s.scope", name);
 	found = found && buf_read_file(text, path.p) == 0;
 	migrate_solution(text);
-	buf_free(&path);
 	return found;
 }
 
 bool solutions_write(const char *name, struct bytes text, struct buf *err)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	bool ok = false;
 
 	if (!put_directory(&path)) {
@@ -90,7 +89,6 @@ bool solutions_write(const char *name, struct bytes text, struct buf *err)
 	}
 	if (ok)
 		drop_held(name);
-	buf_free(&path);
 	return ok;
 }
 
@@ -103,7 +101,7 @@ static int is_solution(const struct dirent *entry)
 
 void solutions_put_names(struct buf *out)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 	struct dirent **entries = NULL;
 	int n = put_directory(&path) ? scandir(path.p, &entries, is_solution, alphasort) : 0;
 
@@ -118,5 +116,4 @@ void solutions_put_names(struct buf *out)
 	for (size_t i = 0; i < held.n; i++)
 		buf_add(out, held.v[i].name, strlen(held.v[i].name) + 1);
 	free(entries);
-	buf_free(&path);
 }

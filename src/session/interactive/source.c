@@ -105,7 +105,7 @@ static enum session_result run_command(struct session *s, const struct command_l
 	/* A repeated `set etcd` would become an empty step before the demo's first question. */
 	if (s->sourced->scope.has_questions && session_repeats_version(s, l))
 		return SESSION_OK;
-	struct buf paths = {0};
+	scoped(buf) paths = {0};
 	bool force = session_write_targets(s, l, &paths);
 	enum session_result result = check_targets(s, &paths, force, err);
 
@@ -113,7 +113,6 @@ static enum session_result run_command(struct session *s, const struct command_l
 		result = run_allowed(s, l, out, err);
 	for (size_t at = 0; result == SESSION_OK && at < paths.n; at += strlen(paths.p + at) + 1)
 		buf_printf(session_warning(s), "%s wrote %s", s->sourced->path, paths.p + at);
-	buf_free(&paths);
 	return result;
 }
 
@@ -160,7 +159,7 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 		script->is_pending = result == SESSION_MORE;
 		script->confirmed = script->declined = false;
 	}
-	line_reader_printed(&script->reader, (struct bytes){buf_str(out) + from, out->n - from});
+	line_reader_printed(&script->reader, bytes_from(buf_bytes(out), from));
 	return result;
 }
 
@@ -227,7 +226,7 @@ static bool read_to_command(struct session *s)
 static bool resume(struct session *s, struct buf *out, struct buf *err)
 {
 	struct sourced *script = s->sourced;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	player_batch_progress(s->player, true);
 	enum session_result result = run_line(s, out, &why);
@@ -253,7 +252,6 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 		session_set_variables(s, &script->reader.pasted.variables);
 		sourced_drop(s);
 	}
-	buf_free(&why);
 	return result != SESSION_ERROR;
 }
 
@@ -284,8 +282,8 @@ static struct line_reader new_reader(const struct sourced *script)
 static bool check_syntax(const struct sourced *script, struct buf *err)
 {
 	const struct scope *scope = &script->scope;
-	struct line_reader r = new_reader(script);
-	struct buf why = {0};
+	scoped(line_reader) r = new_reader(script);
+	scoped(buf) why = {0};
 	bool ok = true, ends = false;
 
 	for (size_t i = 0; ok && !ends && i < scope->items.n; i++) {
@@ -305,8 +303,6 @@ static bool check_syntax(const struct sourced *script, struct buf *err)
 		while (line_reader_next(&r, true))
 			ends = ends || r.has_quit || r.command.row == &cmd_open_exercise;
 	}
-	line_reader_free(&r);
-	buf_free(&why);
 	return ok;
 }
 
@@ -325,21 +321,20 @@ static bool read_script(struct sourced *script, struct buf *err)
 
 static bool sets_version(const struct scope *scope)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool sets = false;
 
 	for (size_t i = 0; !sets && i < scope->items.n; i++)
 		sets = scope->items.v[i].kind == ITEM_COMMAND &&
 		       command_line_peek(&l, scope->items.v[i].text) && l.row->sets &&
 		       l.nargs > 1 && bytes_is(l.args[0], "etcd");
-	command_line_free(&l);
 	return sets;
 }
 
 /* A script that names no version expects the default of scripts, not that of terminals. */
 static void use_version_of_scripts(struct session *s, const struct typed *t)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 	struct config defaults;
 
 	if (!session_has_default_cluster(s) || sets_version(&s->sourced->scope))
@@ -349,7 +344,6 @@ static void use_version_of_scripts(struct session *s, const struct typed *t)
 	s->sourcing = true;
 	session_run(s, buf_bytes(&line), t->out, t->err);
 	s->sourcing = false;
-	buf_free(&line);
 }
 
 static bool run_source(struct session *s, const struct typed *t)

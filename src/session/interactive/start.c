@@ -28,7 +28,7 @@ bool session_has_default_cluster(const struct session *s)
 
 void session_set_up(struct session *s)
 {
-	struct buf line = {0}, ignored = {0};
+	scoped(buf) line = {0}, ignored = {0};
 
 	if (s->chosen_version && s->chosen_version != player_world(s->player)->cfg.etcd_version) {
 		buf_printf(&line, "set etcd %s", etcd_release(s->chosen_version)->name);
@@ -37,8 +37,6 @@ void session_set_up(struct session *s)
 	if (s->informer)
 		player_set_up(s->player, BYTES("informer /registry/pods/"), &ignored);
 	session_remember_place(s);
-	buf_free(&line);
-	buf_free(&ignored);
 }
 
 bool session_choose_version(struct session *s, unsigned version, struct buf *err)
@@ -110,7 +108,7 @@ bool session_make_explicit(const struct session *s, const struct command_line *l
 	else
 		return false;
 	while (arguments.n && *arguments.p != ' ' && *arguments.p != '\t')
-		arguments = (struct bytes){arguments.p + 1, arguments.n - 1};
+		arguments = bytes_from(arguments, 1);
 	buf_put_bytes(text, arguments);
 	return true;
 }

@@ -21,7 +21,7 @@ static bool is_program_line(const struct command_line *l)
 void session_expect_programs(struct session *s, struct bytes lines)
 {
 	const struct exercise *opened = NULL;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	s->unfinished.pasted.n = 0;
 	for (struct bytes line; scope_next_line(&lines, &line);) {
@@ -30,7 +30,7 @@ void session_expect_programs(struct session *s, struct bytes lines)
 
 		if (scope_line_kind(line) != LINE_COMMAND)
 			continue;
-		command_line_peek(&l, (struct bytes){line.p + prompt, line.n - prompt});
+		command_line_peek(&l, bytes_from(line, prompt));
 		if (l.row == &cmd_open_exercise) {
 			opened = exercise_named_by(&s->exercises, &l, &ignored);
 		} else if (opened && is_program_line(&l)) {
@@ -39,7 +39,6 @@ void session_expect_programs(struct session *s, struct bytes lines)
 		}
 		command_line_free(&l);
 	}
-	buf_free(&ignored);
 }
 
 /* Whether a paste brings a program for the exercise, which is then no longer expected. */
@@ -57,9 +56,9 @@ static bool take_pasted(struct session *s, const struct exercise *e)
 
 static void type_again(struct session *s, const char *path, struct bytes text)
 {
-	struct buf output = {0}, err = {0};
-	struct command_line l = {0};
-	struct scope script;
+	scoped(buf) output = {0}, err = {0};
+	scoped(command_line) l = {0};
+	scoped(scope) script = {0};
 
 	scope_parse(&script, path, text, &err);
 	for (size_t i = 0; i < script.items.n && !err.n; i++) {
@@ -80,10 +79,6 @@ static void type_again(struct session *s, const char *path, struct bytes text)
 					     "and `remove all` removes it.");
 		s->unfinished.stamp = files_stamp(path);
 	}
-	scope_free(&script);
-	command_line_free(&l);
-	buf_free(&output);
-	buf_free(&err);
 }
 
 static void give_up(struct session *s, const char *path)
@@ -95,7 +90,7 @@ static void give_up(struct session *s, const char *path)
 /* Copies the file's text, unless the open program continues it.  False: the file must stay. */
 static bool may_replace(struct session *s, const char *path, struct bytes kept)
 {
-	struct buf copy = {0};
+	scoped(buf) copy = {0};
 
 	if (!kept.n || files_unchanged(path, s->unfinished.stamp))
 		return true;
@@ -104,22 +99,19 @@ static bool may_replace(struct session *s, const char *path, struct bytes kept)
 		buf_printf(session_warning(s), "Your earlier program is now %s", copy.p);
 	else
 		give_up(s, copy.p);
-	buf_free(&copy);
 	return ok;
 }
 
 static void write_changes(struct session *s, const char *directory, const char *path,
 			  struct bytes kept)
 {
-	struct buf script = {0}, err = {0};
+	scoped(buf) script = {0}, err = {0};
 
 	attempt_put_script(&script, player_attempt(s->player));
 	if (!bytes_eq(buf_bytes(&script), kept) && may_replace(s, path, kept) &&
 	    (files_make_folder(directory) < 0 || !replace_file(path, buf_bytes(&script), &err)))
 		give_up(s, path);
 	s->unfinished.stamp = files_stamp(path);
-	buf_free(&script);
-	buf_free(&err);
 }
 
 void session_keep_unfinished(struct session *s)

@@ -28,7 +28,7 @@ void player_annotate(struct player *p, struct bytes line)
 
 	if (asks && !p->stage.numbering) { /* a question would end the lesson's set-up */
 		buf_putc(to, '#');
-		line = (struct bytes){line.p + strlen("#?"), line.n - strlen("#?")};
+		line = bytes_from(line, strlen("#?"));
 	}
 	buf_put_bytes(to, line);
 	buf_putc(to, '\n');

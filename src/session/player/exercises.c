@@ -13,7 +13,7 @@ const struct exercise *player_first_exercise(const struct player *p)
 {
 	const struct branch *first = p->branches.v[0];
 	const struct exercise *e = NULL;
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	size_t i = 0;
 
 	while (i < first->inputs.n && first->inputs.v[i]->kind != ITEM_COMMAND)
@@ -21,7 +21,6 @@ const struct exercise *player_first_exercise(const struct player *p)
 	if (i < first->inputs.n && command_line_peek(&l, input_text(first->inputs.v[i])) &&
 	    l.row == &cmd_open_exercise && p->stage.catalog)
 		e = catalog_named(p->stage.catalog, l.args[0]);
-	command_line_free(&l);
 	return e;
 }
 
@@ -88,8 +87,8 @@ static void begin_counterexample(struct player *p, struct submission *s, const s
 
 static void add_counterexample(struct player *p, struct submission *s)
 {
-	struct buf ignored = {0};
-	struct scope script;
+	scoped(buf) ignored = {0};
+	scoped(scope) script = {0};
 
 	if (p->leave)
 		p->leave(p->leave_arg);
@@ -99,8 +98,6 @@ static void add_counterexample(struct player *p, struct submission *s)
 		if (!p->keeps_lessons)
 			player_leave_counterexample(p);
 	}
-	scope_free(&script);
-	buf_free(&ignored);
 }
 
 bool player_leave_counterexample(struct player *p)

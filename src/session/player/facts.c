@@ -25,8 +25,8 @@ static bool has_flag(const struct parsed *p, const char *name)
 static void read_flags(struct command_facts *f, const struct command_row *row,
 		       const struct bytes *words, size_t n)
 {
-	struct parsed p = {.etcd_version = ETCD_NEWEST};
-	struct buf err = {0};
+	scoped(parsed) p = {.etcd_version = ETCD_NEWEST};
+	scoped(buf) err = {0};
 
 	if (parse_flags(&p, row, words, n, &err)) {
 		if (p.args.n && !f->argument[0])
@@ -36,20 +36,17 @@ static void read_flags(struct command_facts *f, const struct command_row *row,
 		f->reads_past = f->reads_past || has_flag(&p, "rev");
 		f->starts_events_store = has_flag(&p, "etcd-servers-overrides");
 	}
-	parsed_free(&p);
-	buf_free(&err);
 }
 
 /* Reads a clause of a transaction, if it is a put or a delete. */
 static void read_operation(struct command_facts *f, struct bytes clause)
 {
-	struct txn_words w = {0};
+	scoped(txn_words) w = {0};
 
 	if (txn_cut_words(&w, clause) && w.words.n > 1 &&
 	    (bytes_is(w.words.v[0], "put") || bytes_is(w.words.v[0], "del")))
 		read_flags(f, bytes_is(w.words.v[0], "put") ? &cmd_put : &cmd_del, w.words.v + 1,
 			   w.words.n - 1);
-	txn_words_free(&w);
 }
 
 /* "S2", "s2,s3" or "leader". */
@@ -84,15 +81,13 @@ static void read_arguments(struct command_facts *f, const struct command_line *l
 struct command_facts command_facts_of(struct bytes text)
 {
 	struct command_facts f = {0};
-	struct command_line l = {0};
-	struct buf err = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) err = {0};
 
 	if ((command_line_read(&l, text, &err) || command_line_peek(&l, text)) && l.row) {
 		f.row = l.row;
 		keep(f.client, sizeof f.client, l.client);
 		read_arguments(&f, &l);
 	}
-	command_line_free(&l);
-	buf_free(&err);
 	return f;
 }

@@ -106,7 +106,7 @@ static bool is_instant_over(const struct shell *sh)
 struct forecast player_forecast(const struct player *p)
 {
 	struct forecast next = {0};
-	struct buf command = {0}, ignored = {0};
+	scoped(buf) command = {0}, ignored = {0};
 
 	if (!player_can_wait(p))
 		return next;
@@ -123,18 +123,15 @@ struct forecast player_forecast(const struct player *p)
 	next.in_ms = sh->w->now_ms - p->stage.sh->w->now_ms;
 	shell_free(sh);
 	trace_free(trace);
-	buf_free(&command);
-	buf_free(&ignored);
 	return next;
 }
 
 void player_wait(struct player *p, int64_t ms)
 {
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	put_wait_command(&command, ms);
 	player_add_step_of_time(p, buf_bytes(&command));
-	buf_free(&command);
 }
 
 uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back)
@@ -143,7 +140,7 @@ uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_
 	struct shell *sh = copy_for_forecast(p->stage.sh);
 	struct trace *trace = sh->trace;
 	uint64_t kept = p->trace->end - p->trace->first, events = 0;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	for (uint64_t back = min_u64(kept, look_back); back > 0; back--)
 		*trace_next(trace) = *trace_get(p->trace, p->trace->end - back);
@@ -157,6 +154,5 @@ uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_
 	}
 	shell_free(sh);
 	trace_free(trace);
-	buf_free(&ignored);
 	return events;
 }

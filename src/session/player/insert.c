@@ -9,15 +9,12 @@
 /* A command runs in the form in which it is saved, because its output may quote it. */
 static struct input *input_of_item(const struct scope_item *it)
 {
-	struct buf escaped = {0};
+	scoped(buf) escaped = {0};
 
 	if (it->kind != ITEM_COMMAND || scope_is_plain(it->text))
 		return input_new(it->kind, it->text, it->line);
 	escape_command(&escaped, it->text);
-	struct input *in = input_new(it->kind, buf_bytes(&escaped), it->line);
-
-	buf_free(&escaped);
-	return in;
+	return input_new(it->kind, buf_bytes(&escaped), it->line);
 }
 
 void branch_add_script(struct branch *b, const struct scope *s)
@@ -273,15 +270,11 @@ enum shell_result player_insert(struct player *p, const struct command_line *l, 
 enum shell_result player_insert_text(struct player *p, struct bytes text, enum source source,
 				     struct buf *err)
 {
-	struct command_line l = {0};
-	struct buf out = {0};
-	enum shell_result result = command_line_read(&l, text, err)
-				       ? player_insert(p, &l, source, &out, err)
-				       : SHELL_MALFORMED;
+	scoped(command_line) l = {0};
+	scoped(buf) out = {0};
 
-	command_line_free(&l);
-	buf_free(&out);
-	return result;
+	return command_line_read(&l, text, err) ? player_insert(p, &l, source, &out, err)
+						: SHELL_MALFORMED;
 }
 
 void player_ask(struct player *p, struct bytes text)

@@ -6,11 +6,10 @@ enum { RETYPED_MAX = 1000 };
 
 void player_retype(struct player *p, struct bytes text)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	player_insert_text(p, text, FROM_SCRIPT, &ignored);
 	player_write_interrupt(p);
-	buf_free(&ignored);
 }
 
 /* In the middle of a command, a new one is typed.  As a script it reads: stepping on, the command,

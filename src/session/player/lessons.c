@@ -35,7 +35,7 @@ static enum shell_result insert_stored(struct player *p, const struct command_li
 bool player_replay_in_branch(struct player *p, const struct command_line *l, bool first,
 			     struct buf *err)
 {
-	struct buf out = {0};
+	scoped(buf) out = {0};
 	enum shell_result result;
 	/* Such a branch shares no input, apart from the line of settings that storing may add. */
 	bool leaves_script = first && l->row == &cmd_new && p->b->script && p->at.input <= 1;
@@ -47,7 +47,6 @@ bool player_replay_in_branch(struct player *p, const struct command_line *l, boo
 			player_fork(p, p->at);
 		result = insert_stored(p, l, &out, err);
 	}
-	buf_free(&out);
 	return result != SHELL_MALFORMED;
 }
 
@@ -90,12 +89,10 @@ static bool has_only_typable_commands(const struct branch *b)
 
 static bool sets_version(const struct input *in)
 {
-	struct command_line l = {0};
-	bool sets = command_line_peek(&l, input_text(in)) && l.row && l.row->sets && l.nargs == 2 &&
-		    bytes_is(l.args[0], "etcd");
+	scoped(command_line) l = {0};
 
-	command_line_free(&l);
-	return sets;
+	return command_line_peek(&l, input_text(in)) && l.row && l.row->sets && l.nargs == 2 &&
+	       bytes_is(l.args[0], "etcd");
 }
 
 /* Written free play may begin with a `new` for the session's options, and then `set etcd`. */
@@ -249,8 +246,8 @@ struct player *player_copy_script(const struct player *p)
 {
 	struct player *copy = player_new(&p->stage.base);
 	struct shell_hooks hooks = {.picture = p->stage.hooks.picture, .arg = copy};
-	struct buf text = {0}, said = {0}, err = {0};
-	struct scope scope;
+	scoped(buf) text = {0}, said = {0}, err = {0};
+	scoped(scope) scope = {0};
 
 	player_set_hooks(copy, hooks, p->stage.format);
 	player_set_catalog(copy, p->stage.catalog);
@@ -265,9 +262,5 @@ struct player *player_copy_script(const struct player *p)
 		player_free(copy);
 		copy = NULL;
 	}
-	scope_free(&scope);
-	buf_free(&text);
-	buf_free(&said);
-	buf_free(&err);
 	return copy;
 }

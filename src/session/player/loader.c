@@ -21,8 +21,8 @@ static struct player *new_rehearsal(const struct player_loader *l)
 /* A command that cannot run says so when the script reaches it. */
 static void run_command(struct player *p, struct bytes text, struct buf *out)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 	bool has_failed = false;
 
 	if (command_line_read(&l, text, &ignored) && l.row && l.row->layer == LAYER_PLAYER)
@@ -31,8 +31,6 @@ static void run_command(struct player *p, struct bytes text, struct buf *out)
 		buf_put_bytes(out, buf_bytes(&p->stage.sh->out));
 	if (!stage_runs(&l)) /* for && and || */
 		p->stage.sh->exit_status = has_failed;
-	command_line_free(&l);
-	buf_free(&ignored);
 }
 
 static const struct stage *rehearse(void *loader, const struct scope_item *it, struct buf *out,
@@ -87,12 +85,11 @@ void player_loader_free(struct player_loader *l)
 
 bool player_load(struct player *p, const struct scope *s, struct buf *err)
 {
-	struct player_loader l;
+	scoped(player_loader) l = {0};
 
 	player_loader_init(&l, p, s);
 	bool ok = player_loader_read(&l, SIZE_MAX, err);
 	if (ok)
 		player_load_checked(p, &l.resolver.script);
-	player_loader_free(&l);
 	return ok;
 }

@@ -68,7 +68,7 @@ struct text_size player_recorded_size(const struct player *p, size_t i)
 struct text_size recorded_output_size(struct bytes lines)
 {
 	enum { MARK = sizeof "| " - 1, BYTES_READ = 8192 };
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (struct bytes line; text.n < BYTES_READ && bytes_split(&lines, '\n', &line);)
 		if (bytes_starts(line, BYTES("| "))) {
@@ -79,6 +79,5 @@ struct text_size recorded_output_size(struct bytes lines)
 
 	for (size_t i = 0; !size.columns && i < text.n; i++)
 		size.rows += text.p[i] == '\n';
-	buf_free(&text);
 	return size;
 }

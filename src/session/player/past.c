@@ -11,8 +11,8 @@ static void finish_command(struct stage *d, const struct input *in, uint64_t eve
 
 static void repeat_input(struct stage *d, const struct input *in)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 
 	if (in->kind == ITEM_QUESTION || in->free_play)
 		stage_question(d);
@@ -20,8 +20,6 @@ static void repeat_input(struct stage *d, const struct input *in)
 	    stage_runs(&l) && (!l.row || l.row->group != GROUP_LOOKING) &&
 	    stage_begin(d, &l, &ignored) == STAGE_BEGUN)
 		finish_command(d, in, 0);
-	command_line_free(&l);
-	buf_free(&ignored);
 }
 
 struct stage player_stage_before(const struct player *p, size_t input)
@@ -50,8 +48,8 @@ struct stage player_stage_before(const struct player *p, size_t input)
 
 bool past_stage_runs(struct stage *d, const struct scope *script)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 	bool runs = true;
 
 	for (size_t i = 0; runs && i < script->items.n; i++) {
@@ -63,7 +61,5 @@ bool past_stage_runs(struct stage *d, const struct scope *script)
 		while (shell_busy(d->sh))
 			stage_step(d);
 	}
-	command_line_free(&l);
-	buf_free(&ignored);
 	return runs;
 }

@@ -14,8 +14,8 @@ struct player *replica_new(const struct stage *stage, bool numbering)
 
 void replica_repeat(struct player *replica, struct bytes text)
 {
-	struct command_line line = {0};
-	struct buf ignored = {0};
+	scoped(command_line) line = {0};
+	scoped(buf) ignored = {0};
 	bool is_command = text.n && command_line_read(&line, text, &ignored);
 
 	if (!text.n)
@@ -24,8 +24,6 @@ void replica_repeat(struct player *replica, struct bytes text)
 		line.row->on_player(replica, &line, &ignored, &ignored);
 	else if (is_command)
 		player_line(replica, &line, &ignored, &ignored);
-	command_line_free(&line);
-	buf_free(&ignored);
 }
 
 bool replica_agrees(const struct player *replica, const struct stage *stage)

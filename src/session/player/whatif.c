@@ -106,7 +106,7 @@ void player_list_whatif(struct player *p)
 void player_put_listed_output(const struct player *p, struct buf *out)
 {
 	const struct whatif *w = player_whatif(p);
-	struct buf table = {0};
+	scoped(buf) table = {0};
 
 	if (w)
 		whatif_put_table(&table, w);
@@ -114,7 +114,6 @@ void player_put_listed_output(const struct player *p, struct buf *out)
 		whatif_put_list(out, w);
 	else
 		buf_put_bytes(out, player_output(p));
-	buf_free(&table);
 }
 
 void player_forget_whatif(struct player *p)
@@ -215,7 +214,7 @@ static bool exercise_allows(const struct player *p, const struct scope *run, str
 static bool open_run(struct player *p, const struct whatif_run *run, struct buf *out,
 		     struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct scope script;
 
 	whatif_put_steps(&text, p->whatif.table, run);
@@ -228,7 +227,6 @@ static bool open_run(struct player *p, const struct whatif_run *run, struct buf 
 			   p->b->name, p->b->parent);
 	}
 	scope_free(&script);
-	buf_free(&text);
 	p->whatif.news = opens ? WHATIF_OPENED_RUN : WHATIF_NO_NEWS;
 	return opens;
 }
@@ -312,14 +310,12 @@ size_t player_put_whatif_behind_run(const struct player *p, struct buf *line)
 
 void player_restore_whatif_table(struct player *p, struct bytes line)
 {
-	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) ignored = {0};
 
 	if (command_line_read(&l, line, &ignored) && l.row == &cmd_whatif && !whatif_opens_run(&l))
 		player_type_whatif(p, &l, &ignored, &ignored);
 	p->whatif.news = WHATIF_NO_NEWS;
-	command_line_free(&l);
-	buf_free(&ignored);
 }
 
 void player_put_whatif_steps(const struct player *p, size_t first, struct buf *out)

@@ -25,7 +25,7 @@ static bool has_flag(const struct command_line *l, const char *name)
  * does not name.  `history` and `check` are on in every session. */
 static void write_flags(const struct config *cfg, const struct command_line *l, struct buf *out)
 {
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	for (size_t i = 0; i < config_nsettings(); i++) {
 		const struct setting *s = config_setting(i);
@@ -35,7 +35,6 @@ static void write_flags(const struct config *cfg, const struct command_line *l, 
 		    strcmp(s->name, "check") != 0 && !has_flag(l, s->name))
 			buf_printf(out, " --%s=%s", s->name, buf_str(&value));
 	}
-	buf_free(&value);
 }
 
 /* An exercise has the default settings, and its line must come first. */
@@ -49,21 +48,20 @@ static bool begins_with_exercise(const struct branch *b)
 
 static void write_settings(const struct player *p, const struct branch *b, struct buf *out)
 {
-	struct buf flags = {0};
+	scoped(buf) flags = {0};
 
 	if (!begins_with_exercise(b))
 		write_flags(b->submission ? &p->stage.base : &p->cfg, &(struct command_line){0},
 			    &flags);
 	if (flags.n)
 		buf_printf(out, "new%s\n", flags.p);
-	buf_free(&flags);
 }
 
 /* Every `new` starts from the session's options, so each one repeats them. */
 static void write_command(const struct config *base, const struct input *in, struct buf *out)
 {
-	struct command_line l = {0};
-	struct buf text = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) text = {0};
 	size_t written = 0;
 
 	if ((!in->row || in->row == &cmd_new) && command_line_peek(&l, input_text(in)) &&
@@ -74,8 +72,6 @@ static void write_command(const struct config *base, const struct input *in, str
 	}
 	buf_add(&text, in->text + written, in->ntext - written);
 	escape_command(out, buf_bytes(&text));
-	buf_free(&text);
-	command_line_free(&l);
 }
 
 static void write_input(const struct player *p, const struct input *in, struct buf *out,
@@ -251,7 +247,7 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 	while (i < end && p->b->inputs.v[i]->setup)
 		i = write_merged(&w, i);
 	if (heading < opening.n)
-		escape_comments(out, (struct bytes){opening.p + heading, opening.n - heading});
+		escape_comments(out, bytes_from(opening, heading));
 	while (i < end) {
 		if (i == question_at && !detour_begins_step(p, i))
 			buf_puts(out, "#?\n");

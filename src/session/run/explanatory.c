@@ -87,7 +87,7 @@ static bool is_all_clear(struct bytes line)
 {
 	size_t mark = strlen("| ");
 
-	return line.n > mark && check_is_all_clear((struct bytes){line.p + mark, line.n - mark});
+	return line.n > mark && check_is_all_clear(bytes_from(line, mark));
 }
 
 static bool is_same_verdict(struct bytes recorded, struct bytes actual)
@@ -156,8 +156,7 @@ static bool differs_in_event_count(struct bytes recorded, struct bytes actual)
 		return false;
 	while (from < recorded.n && isdigit((unsigned char)recorded.p[from]))
 		from++;
-	return bytes_eq((struct bytes){recorded.p + from, recorded.n - from},
-			(struct bytes){actual.p + to, actual.n - to});
+	return bytes_eq(bytes_from(recorded, from), bytes_from(actual, to));
 }
 
 /* A recorded line that agrees with no actual one may be a note that has changed or gone.  Among keys and
@@ -198,8 +197,7 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 	if (command && command_only_explains(command))
 		return bytes_starts(first, BYTES("| Error: ")) || !output_is_error(kind);
 	if (command && command->row == &cmd_whatif && first.n > strlen("| ") &&
-	    whatif_runs_agree((struct bytes){first.p + strlen("| "), first.n - strlen("| ")},
-			      output.text))
+	    whatif_runs_agree(bytes_from(first, strlen("| ")), output.text))
 		return true;
 	if (command && kind == OUTPUT_HELP && may_be_help(first))
 		return true;

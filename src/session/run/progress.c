@@ -33,7 +33,7 @@ static void put_time_left(struct buf *out, const struct progress_report *r, cons
 void progress_tick(struct progress_report *r, const struct shell *sh, bool first)
 {
 	const struct world *w = sh->w;
-	struct buf left = {0};
+	scoped(buf) left = {0};
 	struct timespec now;
 
 	clock_gettime(CLOCK_MONOTONIC, &now);
@@ -58,7 +58,6 @@ void progress_tick(struct progress_report *r, const struct shell *sh, bool first
 		message_printf("still running: cluster time %" PRId64 " s, %" PRIu64
 			       " events%s; Ctrl-C stops",
 			       w->now_ms / 1000, w->events, buf_str(&left));
-	buf_free(&left);
 }
 
 static void tick_player(void *arg, bool first)

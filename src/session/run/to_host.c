@@ -8,12 +8,11 @@
 
 static bool is_there(const char *path, struct bytes content)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct mapping file;
 	bool same = mapping_open(&file, path, &ignored) && bytes_eq(file.bytes, content);
 
 	mapping_close(&file);
-	buf_free(&ignored);
 	return same;
 }
 
@@ -21,7 +20,7 @@ bool to_host_write(const struct shell *sh, const struct command_line *l, struct 
 		   struct buf *err)
 {
 	struct bytes name = sh->scratch->to_host;
-	struct buf file = {0};
+	scoped(buf) file = {0};
 
 	sh->scratch->to_host.n = 0;
 	if (!name.n || !l->row || !l->row->writes_to_host || sh->exit_status)
@@ -31,6 +30,5 @@ bool to_host_write(const struct shell *sh, const struct command_line *l, struct 
 	bool written = existed || new_file(name.p, buf_bytes(&file), err);
 	if (written && !existed && l->cut.npipes)
 		buf_printf(note, "wrote %s", name.p);
-	buf_free(&file);
 	return written;
 }

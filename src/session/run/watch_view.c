@@ -126,7 +126,7 @@ static void fit_lines(line_list *l, size_t rows)
 
 static void put_counts(struct buf *line, int x, int end, const struct watch_client *k)
 {
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	buf_printf(&b, "from %" PRId64 "   seen %" PRId64 "   events %" PRIu64, k->from, k->seen,
 		   k->nevents);
@@ -141,7 +141,6 @@ static void put_counts(struct buf *line, int x, int end, const struct watch_clie
 	}
 	if (x + (int)b.n <= end)
 		text_row_printf(line, x, "%s", b.p);
-	buf_free(&b);
 }
 
 /* "w1 /a/   on S1", or without a line for the counts, "w1 /a/ from 2 seen 3 ev 2". */
@@ -178,7 +177,7 @@ static void put_event(struct buf *line, int end, const struct watch_client *k,
 	    text_row_printf(line, INDENT, "%" PRId64 " %s ", row->main, deleted ? "DELETE" : "PUT");
 
 	if (k->range.end.n && key.n > prefix.n && bytes_starts(key, prefix))
-		key = (struct bytes){key.p + prefix.n, key.n - prefix.n};
+		key = bytes_from(key, prefix.n);
 	x = text_row_key(line, x, deleted ? end - x : (end - x) * 2 / 3, key);
 	if (!deleted)
 		text_row_value(line, x + 1, end - x - 1, row);
@@ -209,7 +208,7 @@ static void put_cut(struct buf *b, struct backlog backlog)
 static void put_state(struct buf *line, int end, const struct world *w,
 		      const struct watch_client *k)
 {
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	switch (k->state) {
 	case WATCH_LIVE:
@@ -232,7 +231,6 @@ static void put_state(struct buf *line, int end, const struct world *w,
 		break;
 	}
 	text_row_text(line, INDENT, end - INDENT, buf_bytes(&b));
-	buf_free(&b);
 }
 
 /* A new leader adds an election timeout to each lease, so more than the TTL can be left. */
@@ -242,7 +240,7 @@ static void put_lease(struct buf *line, int end, const struct world *w, const st
 	const struct member *m = world_member(w, world_counters_member(w));
 	int64_t left_ms = lease_left_ms(l, server_clock_ms(m, w->now_ms));
 	int x = text_row_printf(line, MARGIN, "lease %" PRIx64 "  ", (uint64_t)l->id);
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	if (left_ms == LEASE_NEVER || !world_leader(w)) {
 		buf_puts(&b, "waiting for a leader");
@@ -262,7 +260,6 @@ static void put_lease(struct buf *line, int end, const struct world *w, const st
 	if (x + (int)b.n + KEYS < end)
 		buf_printf(&b, "  keys %zu", l->keys.n);
 	text_row_printf(line, x, "%s", b.p);
-	buf_free(&b);
 }
 
 static void put_line(struct buf *line, int end, const struct world *w, const line_list *list,
@@ -289,7 +286,7 @@ void print_watch_view(struct buf *out, const struct world *w, const struct recen
 {
 	enum { RIGHT_MARGIN_FROM = 31 };
 	line_list list = {0};
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	list_watchers(&list, w, recent, columns);
 	list_leases(&list, &world_member(w, world_counters_member(w))->lessor);
@@ -298,6 +295,5 @@ void print_watch_view(struct buf *out, const struct world *w, const struct recen
 		put_line(&line, columns - (columns >= RIGHT_MARGIN_FROM), w, &list, i);
 		text_row_end(&line, columns, out);
 	}
-	buf_free(&line);
 	vec_free(&list);
 }

@@ -35,8 +35,8 @@ static bool is_one_on_default_port(struct bytes list)
 /* A command with an invalid flag reports that itself, and contacts no member. */
 static enum endpoints endpoints_of(const struct command_line *l, unsigned etcd_version)
 {
-	struct parsed p = {.etcd_version = etcd_version};
-	struct buf ignored = {0};
+	scoped(parsed) p = {.etcd_version = etcd_version};
+	scoped(buf) ignored = {0};
 	const struct flag_value *given = &p.global[GLOBAL_ENDPOINTS];
 	enum endpoints result = ENDPOINTS_INDEPENDENT;
 
@@ -47,8 +47,6 @@ static enum endpoints endpoints_of(const struct command_line *l, unsigned etcd_v
 		else if (is_one_on_default_port(given->text))
 			result = ENDPOINTS_DEFAULT_PORT;
 	}
-	parsed_free(&p);
-	buf_free(&ignored);
 	return result;
 }
 

@@ -25,7 +25,7 @@ static bool takes_value(const struct command_line *l, struct bytes flag)
 		if (bytes_is(flag, common[i]))
 			return true;
 	for (size_t i = 0; flag.n > 2 && i < l->row->nflags; i++)
-		if (bytes_is((struct bytes){flag.p + 2, flag.n - 2}, l->row->flags[i].name))
+		if (bytes_is(bytes_from(flag, 2), l->row->flags[i].name))
 			return l->row->flags[i].type != FLAG_BOOL;
 	return false;
 }

@@ -15,7 +15,7 @@ static struct bytes cut(struct bytes *rest, size_t n)
 {
 	struct bytes front = {rest->p, n};
 
-	*rest = (struct bytes){rest->p + n, rest->n - n};
+	*rest = bytes_from(*rest, n);
 	return front;
 }
 
@@ -23,13 +23,12 @@ static struct bytes cut(struct bytes *rest, size_t n)
 
 static void escape_word(struct buf *out, struct bytes word)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (words_unquote(&text, word))
 		words_put_quoted(out, buf_bytes(&text));
 	else
 		buf_put_bytes(out, word);
-	buf_free(&text);
 }
 
 static void escape_head(struct buf *out, struct bytes head)
@@ -49,7 +48,7 @@ static void escape_head(struct buf *out, struct bytes head)
 /* In a comparison only the quoted strings are words. */
 static void escape_block_line(struct buf *out, struct bytes line, bool is_comparison)
 {
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	for (size_t used; line.n; buf_clear(&value)) {
 		bool is_quoted = *line.p == '"' || *line.p == (is_comparison ? '`' : '\'');
@@ -73,7 +72,6 @@ static void escape_block_line(struct buf *out, struct bytes line, bool is_compar
 		else
 			buf_put_bytes(out, word);
 	}
-	buf_free(&value);
 }
 
 static bool is_margin(char c)
@@ -108,7 +106,7 @@ static void escape_block(struct buf *out, struct bytes block, enum shell_block k
 
 void escape_command(struct buf *out, struct bytes text)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 
 	if (scope_is_plain(text) || !command_line_peek(&l, text) ||
 	    (l.row == &cmd_why && !text_invalid_line(text))) {
@@ -125,12 +123,11 @@ void escape_command(struct buf *out, struct bytes text)
 		else
 			buf_put_bytes(out, text);
 	}
-	command_line_free(&l);
 }
 
 bool escape_check(struct bytes text, struct buf *err)
 {
-	struct buf escaped = {0};
+	scoped(buf) escaped = {0};
 
 	escape_command(&escaped, text);
 	bool is_valid = !text_invalid_line(buf_bytes(&escaped));
@@ -138,7 +135,6 @@ bool escape_check(struct bytes text, struct buf *err)
 	if (!is_valid)
 		buf_puts(err, "a line below the command has a byte that a script cannot hold: "
 			      "expected UTF-8 without NUL");
-	buf_free(&escaped);
 	return is_valid;
 }
 

@@ -5,16 +5,11 @@
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/paste/paste.h"
 
-static struct bytes after(struct bytes text, size_t offset)
-{
-	return offset < text.n ? (struct bytes){text.p + offset, text.n - offset} : BYTES("");
-}
-
 static struct bytes last_line(struct bytes text)
 {
 	const char *newline = bytes_last(text, '\n');
 
-	return newline ? after(text, (size_t)(newline - text.p) + 1) : text;
+	return newline ? bytes_from(text, (size_t)(newline - text.p) + 1) : text;
 }
 
 /* --- the head */
@@ -31,7 +26,7 @@ static void end_head(struct extent *e, struct bytes text)
 
 static void read_joined_lines(struct extent *e, struct bytes text)
 {
-	struct bytes rest = after(text, e->seen), line;
+	struct bytes rest = bytes_from(text, e->seen), line;
 
 	do {
 		if (!bytes_split(&rest, '\n', &line))
@@ -70,7 +65,7 @@ static void read_shell_lines(struct extent *e, struct bytes text)
 static bool read_txn_lines(struct extent *e, struct bytes text)
 {
 	while (e->seen < text.n) {
-		struct bytes rest = after(text, e->seen + 1), line = rest;
+		struct bytes rest = bytes_from(text, e->seen + 1), line = rest;
 		bytes_split(&rest, '\n', &line);
 		e->seen += line.n + 1;
 		int part = pasted_heading(&line);
@@ -96,7 +91,7 @@ bool extent_wants_more(struct extent *e, struct bytes text)
 		return e->stage != EXTENT_UNDECIDED;
 	if (e->block == BLOCK_NONE || (e->block == BLOCK_TXN && read_txn_lines(e, text)))
 		return false;
-	return shell_block_goes_on(e->block, after(text, e->head));
+	return shell_block_goes_on(e->block, bytes_from(text, e->head));
 }
 
 static bool names_manifest(struct bytes line)

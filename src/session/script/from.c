@@ -21,31 +21,27 @@ bool from_set(struct from *f, struct bytes name, struct bytes value)
 
 bool from_check(const struct from *f, struct buf *why)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	if (!f->path.n && f->sha256.n)
 		buf_puts(why, "--sha256 requires --from: new --from=FILE --sha256=...");
 	if (!f->path.n)
 		return !f->sha256.n;
 	buf_put_bytes(&name, f->path);
-	bool ok = database_is_there(buf_str(&name), why);
-	buf_free(&name);
-	return ok;
+	return database_is_there(buf_str(&name), why);
 }
 
 static bool digest(struct bytes path, struct buf *hex, struct buf *why)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	buf_put_bytes(&name, path);
-	bool ok = database_digest_of(buf_str(&name), hex, why);
-	buf_free(&name);
-	return ok;
+	return database_digest_of(buf_str(&name), hex, why);
 }
 
 bool from_is_meant(const struct from *f, struct buf *why)
 {
-	struct buf hex = {0};
+	scoped(buf) hex = {0};
 
 	if (!f->sha256.n)
 		return true;
@@ -55,7 +51,6 @@ bool from_is_meant(const struct from *f, struct buf *why)
 			   (int)f->path.n, f->path.p, buf_str(&hex), (int)f->sha256.n, f->sha256.p);
 		ok = false;
 	}
-	buf_free(&hex);
 	return ok;
 }
 
@@ -127,41 +122,34 @@ static struct from from_of_line(struct command_line *l, struct bytes line)
 
 bool from_is_in(struct bytes line)
 {
-	struct command_line l = {0};
-	bool names_file = from_of_line(&l, line).path.n > 0;
+	scoped(command_line) l = {0};
 
-	command_line_free(&l);
-	return names_file;
+	return from_of_line(&l, line).path.n > 0;
 }
 
 void from_record(struct buf *out, struct bytes line)
 {
-	struct buf why = {0}, hex = {0};
-	struct command_line l = {0};
+	scoped(buf) why = {0}, hex = {0};
+	scoped(command_line) l = {0};
 	struct from f = from_of_line(&l, line);
 
 	buf_put_bytes(out, line);
 	if (f.path.n && !f.sha256.n && digest(f.path, &hex, &why))
 		add_digest(out, line, buf_str(&hex));
-	command_line_free(&l);
-	buf_free(&why);
-	buf_free(&hex);
 }
 
 /* The caller frees the result; NULL: the name is to stay as it is. */
 static char *find_beside(struct bytes name, const char *script)
 {
 	const char *slash = strrchr(script, '/');
-	struct buf path = {0};
+	scoped(buf) path = {0};
 
 	if (!slash || !name.n || name.p[0] == '/')
 		return NULL;
 	size_t directory = (size_t)(slash + 1 - script);
 	buf_add(&path, script, directory);
 	buf_put_bytes(&path, name);
-	char *found = access(path.p + directory, F_OK) == 0 ? NULL : realpath(path.p, NULL);
-	buf_free(&path);
-	return found;
+	return access(path.p + directory, F_OK) == 0 ? NULL : realpath(path.p, NULL);
 }
 
 bool from_beside_script(struct buf *out, const struct command_line *l, const char *script)

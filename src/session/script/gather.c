@@ -169,8 +169,7 @@ enum gather_result gather_line(struct gathered *g, struct line_reader *reader, s
 	bool is_end = g->may_end && bytes_is(without_outer_blanks(line), "end");
 
 	if (kind == LINE_NARRATION && !reader->is_typed)
-		transcript_note_comment(&reader->note, g->line,
-					(struct bytes){line.p + 1, line.n - 1});
+		transcript_note_comment(&reader->note, g->line, bytes_from(line, 1));
 	if (kind != LINE_COMMAND && kind != LINE_WRONG && kind != LINE_CR)
 		return GATHER_SKIPPED;
 	g->may_end = false;

@@ -9,7 +9,7 @@ static bool skip(struct bytes *text, struct bytes prefix)
 {
 	if (!bytes_starts(*text, prefix))
 		return false;
-	*text = (struct bytes){text->p + prefix.n, text->n - prefix.n};
+	*text = bytes_from(*text, prefix.n);
 	return true;
 }
 

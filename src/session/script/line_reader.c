@@ -226,8 +226,7 @@ bool line_reader_needs_output(const struct line_reader *r, struct bytes line)
 {
 	size_t prompt = r->pasted.fronted ? pasted_prompt(line) : 0;
 
-	return r->pasted.fronted &&
-	       !pasted_is_shells((struct bytes){line.p + prompt, line.n - prompt});
+	return r->pasted.fronted && !pasted_is_shells(bytes_from(line, prompt));
 }
 
 /* --- reading */
@@ -399,12 +398,11 @@ struct bytes line_separator_after_why(struct bytes line)
 {
 	struct bytes rest = bytes_starts(line, BYTES("why ")) ? line : BYTES("");
 
-	for (; rest.n > 1; rest = (struct bytes){rest.p + 1, rest.n - 1}) {
+	for (; rest.n > 1; rest = bytes_from(rest, 1)) {
 		bool is_list = bytes_starts(rest, BYTES("&& ")) || bytes_starts(rest, BYTES("|| "));
 		size_t n = is_list ? 2 : rest.p[0] == ';';
 
-		if (n &&
-		    line_is_command(without_leading_blanks((struct bytes){rest.p + n, rest.n - n})))
+		if (n && line_is_command(without_leading_blanks(bytes_from(rest, n))))
 			return (struct bytes){rest.p, n};
 	}
 	return BYTES("");
@@ -494,7 +492,7 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 	}
 	size_t prompt = unknown_after_prompt(r, line);
 
-	line = (struct bytes){line.p + prompt, line.n - prompt};
+	line = bytes_from(line, prompt);
 	if (!read_commands(r, line, is_program, err) &&
 	    !read_open_watch(r, line, is_program, err)) {
 		r->is_misread = r->is_misread || line_is_mistyped(line) == MISTYPED_BLOCK;
@@ -519,10 +517,9 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 
 static void parse_again(struct line_reader *r, struct bytes text)
 {
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	check_that(parse(r, text, &err));
-	buf_free(&err);
 }
 
 /* In a transcript, `exit` may only have left a container.  No shell has `quit`. */

@@ -8,8 +8,7 @@ static void put_quit(struct migration *m, struct bytes line)
 {
 	m->line_end = line.p + line.n;
 	for (const char *at = line.p + pasted_prompt(line); at < m->line_end;) {
-		struct bytes rest =
-		    without_leading_blanks((struct bytes){at, (size_t)(m->line_end - at)});
+		struct bytes rest = without_leading_blanks(bytes_between(at, m->line_end));
 
 		migration_copy_to(m, rest.p, 0);
 		if (bytes_starts(rest, BYTES("exit")) || bytes_starts(rest, BYTES("quit"))) {
@@ -27,7 +26,7 @@ static void replace_filtered_exit(struct migration *m, const struct scope *s,
 				  const struct scope_item *it)
 {
 	struct line_reader *r = &m->transcript;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	bool is_rejected = false;
 
 	line_reader_at(r, it->line);
@@ -36,14 +35,12 @@ static void replace_filtered_exit(struct migration *m, const struct scope *s,
 			is_rejected = !line_reader_check_exit(r, &ignored);
 	if (is_rejected)
 		put_quit(m, it->text);
-	buf_free(&ignored);
 }
 
 static void quote_narration(struct migration *line, struct bytes source)
 {
 	size_t name = words_raw_length(source);
-	struct bytes text =
-	    without_leading_blanks((struct bytes){source.p + name, source.n - name});
+	struct bytes text = without_leading_blanks(bytes_from(source, name));
 
 	migration_copy_to(line, text.p, text.n);
 	buf_putc(&line->out, '"');
@@ -127,13 +124,10 @@ static struct buf without_doubts(const struct migration *m, struct bytes text)
 /* Only the exercise knows whether its lines are a program. */
 static bool may_be_valid_program(const struct migration *m, struct bytes text)
 {
-	struct line_reader r = {.commands.expansion_limit = MIGRATED_EXPANSION_MAX};
-	struct buf ignored = {0};
-	bool is_valid = m->is_program && line_reader_read(&r, text, BYTES(""), true, &ignored);
+	scoped(line_reader) r = {.commands.expansion_limit = MIGRATED_EXPANSION_MAX};
+	scoped(buf) ignored = {0};
 
-	line_reader_free(&r);
-	buf_free(&ignored);
-	return is_valid;
+	return m->is_program && line_reader_read(&r, text, BYTES(""), true, &ignored);
 }
 
 /* Rewrites the line that the reader has just rejected, if that makes it valid.  Returns whether it does. */
@@ -141,7 +135,7 @@ static bool repair_line(struct migration *m, struct bytes text, struct bytes fol
 			struct buf *repaired)
 {
 	struct line_reader *r = &m->transcript;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	*repaired = without_doubts(m, text);
 	if (bytes_eq(buf_bytes(repaired), text) || may_be_valid_program(m, text))
@@ -155,15 +149,14 @@ static bool repair_line(struct migration *m, struct bytes text, struct bytes fol
 		migration_copy_to(m, text.p, text.n);
 		buf_put_bytes(&m->out, buf_bytes(repaired));
 	}
-	buf_free(&ignored);
 	return is_valid;
 }
 
 /* Follows the script through the item.  Returns false for a write that was added to the recording. */
 static bool was_stored(struct migration *m, const struct scope *s, const struct scope_item *it)
 {
-	struct pasted_commands commands = {0};
-	struct buf ignored = {0};
+	scoped(pasted_commands) commands = {0};
+	scoped(buf) ignored = {0};
 	bool is_split = pasted_read(NULL, it->text, &commands, &ignored);
 
 	m->has_all_output &= s->has_output;
@@ -171,8 +164,6 @@ static bool was_stored(struct migration *m, const struct scope *s, const struct 
 
 	for (size_t i = 0; is_split && i < commands.v.n; i++)
 		migration_follow_stage(m, command_row_of(pasted_command(&commands, i)));
-	pasted_commands_free(&commands);
-	buf_free(&ignored);
 	return !is_added;
 }
 
@@ -181,7 +172,7 @@ static void remove_doubts(struct migration *m, const struct scope *s, const stru
 {
 	struct line_reader *r = &m->transcript;
 	struct bytes following = scope_following(s, it->text);
-	struct buf repaired = {0}, ignored = {0};
+	scoped(buf) repaired = {0}, ignored = {0};
 	bool may_repair = was_stored(m, s, it);
 
 	if (!r->has_fronted && pasted_is_plain(it->text))
@@ -191,8 +182,6 @@ static void remove_doubts(struct migration *m, const struct scope *s, const stru
 	    !(may_repair && repair_line(m, it->text, following, &repaired)))
 		line_reader_excuse(r, it->text, following, &ignored);
 	migration_finish_reading(r, it);
-	buf_free(&repaired);
-	buf_free(&ignored);
 }
 
 static bool migrate_exit(struct buf *text)

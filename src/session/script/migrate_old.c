@@ -32,13 +32,10 @@ static bool take_out(struct migration *m, struct bytes words)
 
 static bool have_same_value(struct bytes a, struct bytes b)
 {
-	struct buf x = {0}, y = {0};
-	bool is_same =
-	    words_unquote(&x, a) && words_unquote(&y, b) && bytes_eq(buf_bytes(&x), buf_bytes(&y));
+	scoped(buf) x = {0}, y = {0};
 
-	buf_free(&x);
-	buf_free(&y);
-	return is_same;
+	return words_unquote(&x, a) && words_unquote(&y, b) &&
+	       bytes_eq(buf_bytes(&x), buf_bytes(&y));
 }
 
 /* pasted_read may change a word's quotes.  Returns the next word of the line with the same value, or else `word`. */
@@ -48,9 +45,7 @@ static struct bytes as_written(const struct migration *m, struct bytes word)
 		struct bytes other = {at, 0};
 
 		while (at < m->line_end && !is_boundary(*at))
-			at += max_size(migration_special_length(
-					   (struct bytes){at, (size_t)(m->line_end - at)}),
-				       1);
+			at += max_size(migration_special_length(bytes_between(at, m->line_end)), 1);
 		other.n = (size_t)(at++ - other.p);
 		if (other.n && have_same_value(other, word))
 			return other;
@@ -75,7 +70,7 @@ static void quote_words(struct migration *m, struct bytes command)
 /* Returns the command's filters, with the space before them, if they are now rejected or end it. */
 static struct bytes rejected_filters(struct command_line *l, struct bytes command)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	l->cut.filters = BYTES("");
 	bool is_rejected =
@@ -85,7 +80,6 @@ static struct bytes rejected_filters(struct command_line *l, struct bytes comman
 		      bytes_find(l->cut.filters, BYTES("grep "));
 	struct bytes filters = without_trailing_blanks(l->cut.filters);
 
-	buf_free(&ignored);
 	if (!is_rejected)
 		return (struct bytes){command.p + command.n, 0};
 	filters.n -= l->cut.background;
@@ -123,8 +117,7 @@ static bool put_old_filter(struct buf *command, struct bytes filter)
 	for (size_t i = 0; i < sizeof flags / sizeof *flags; i++) {
 		command->n = from;
 		buf_printf(command, " %.*s%s", (int)n, filter.p, flags[i] ? flags[i] : "");
-		(flags[i] ? buf_put_bytes : put_old_expression)(
-		    command, (struct bytes){filter.p + n, filter.n - n});
+		(flags[i] ? buf_put_bytes : put_old_expression)(command, bytes_from(filter, n));
 		if (command_row_of(buf_bytes(command)))
 			return true;
 	}
@@ -135,21 +128,19 @@ static bool put_old_filter(struct buf *command, struct bytes filter)
 static void migrate_filters(struct migration *m, struct bytes filters, bool were_applied)
 {
 	const char *at = memchr(filters.p, '|', filters.n), *end = filters.p + filters.n;
-	struct buf valid = {0};
+	scoped(buf) valid = {0};
 	bool was_valid = at != NULL;
 
 	buf_puts(&valid, "get");
 	for (const char *bar = at; was_valid && bar < end; bar = at) {
 		for (at++; at < end && *at != '|';)
-			at += words_raw_length((struct bytes){at, (size_t)(end - at)});
-		was_valid = put_old_filter(
-		    &valid, without_trailing_blanks((struct bytes){bar, (size_t)(at - bar)}));
+			at += words_raw_length(bytes_between(at, end));
+		was_valid = put_old_filter(&valid, without_trailing_blanks(bytes_between(bar, at)));
 	}
 	if (was_valid && !take_out(m, filters))
 		drop_filters(m);
 	if (was_valid && were_applied)
 		buf_puts(&m->out, valid.p + strlen("get"));
-	buf_free(&valid);
 }
 
 static void join_numbers(struct migration *m, struct bytes first, struct bytes second)
@@ -163,7 +154,7 @@ static void join_numbers(struct migration *m, struct bytes first, struct bytes s
 
 static void migrate_command(struct migration *m, const struct pasted_commands *c, size_t i)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	struct bytes command = pasted_command(c, i), filters = rejected_filters(&l, command);
 	struct bytes name = {command.p, words_raw_length(command)};
 
@@ -183,7 +174,6 @@ static void migrate_command(struct migration *m, const struct pasted_commands *c
 		if (line_splits_txn(c, i) && (take_out(m, BYTES("; ")) || take_out(m, BYTES(";"))))
 			buf_puts(&m->out, " || true; ");
 	}
-	command_line_free(&l);
 }
 
 /* Whether the line is one of our commands, followed by `>/dev/null | FILTER`. */
@@ -197,8 +187,7 @@ static bool filters_discarded_output(struct bytes line)
 static void quote_text(struct migration *m, struct bytes line)
 {
 	struct bytes name = {line.p, words_raw_length(line)};
-	struct bytes text =
-	    without_leading_blanks((struct bytes){line.p + name.n, line.n - name.n});
+	struct bytes text = without_leading_blanks(bytes_from(line, name.n));
 
 	migration_copy_to(m, text.p, 0);
 	text.n = (size_t)(migration_find_bare(m, ";&|") - text.p);
@@ -209,8 +198,8 @@ static void quote_text(struct migration *m, struct bytes line)
 
 static void migrate_line(struct migration *m, struct bytes line, bool has_output)
 {
-	struct pasted_commands commands = {0};
-	struct buf ignored = {0};
+	scoped(pasted_commands) commands = {0};
+	scoped(buf) ignored = {0};
 
 	migration_copy_to(m, line.p, 0);
 	m->line_end = line.p + line.n;
@@ -218,14 +207,13 @@ static void migrate_line(struct migration *m, struct bytes line, bool has_output
 
 	if (pasted_is_plain(line) && (is_why || pasted_takes_text(line))) {
 		struct bytes separator = line_separator_after_why(line);
-		struct words cut = {0};
+		scoped(words) cut = {0};
 
 		if (is_why && !words_cut(&cut, line, &ignored) &&
 		    (!separator.n || cut.filters.p < separator.p))
 			separator = cut.filters;
 		if (separator.n) /* what follows it never ran */
 			migration_copy_to(m, separator.p, (size_t)(m->line_end - separator.p));
-		words_free(&cut);
 	} else if (pasted_read(NULL, line, &commands, &ignored)) {
 		bool is_added = migration_must_print(m, &commands) && !has_output;
 
@@ -236,8 +224,6 @@ static void migrate_line(struct migration *m, struct bytes line, bool has_output
 	} else if (!is_why && pasted_takes_text(line) && !words_have_open_quote(line)) {
 		quote_text(m, line);
 	}
-	pasted_commands_free(&commands);
-	buf_free(&ignored);
 }
 
 /* A word that may be a value of the output above it ran as a command.  With `;` it still does. */
@@ -246,7 +232,7 @@ static void mark_doubtful_word(struct migration *m, const struct scope *s,
 {
 	struct line_reader *r = &m->transcript;
 	struct bytes following = scope_following(s, it->text);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!r->has_fronted && pasted_is_plain(it->text))
 		return;
@@ -260,7 +246,6 @@ static void mark_doubtful_word(struct migration *m, const struct scope *s,
 		pasted_ran_plain(&r->pasted);
 	}
 	migration_finish_reading(r, it);
-	buf_free(&text);
 }
 
 static void migrate_item(struct migration *m, const struct scope *s, const struct scope_item *it)
@@ -273,23 +258,18 @@ static void migrate_item(struct migration *m, const struct scope *s, const struc
 /* Whether the parser rejects the timeout at `kept`.  The line's others become `time`, which it accepts. */
 static bool is_rejected_timeout(struct bytes line, const char *kept)
 {
-	struct pasted_commands commands = {0};
-	struct buf changed = {0}, err = {0};
+	scoped(pasted_commands) commands = {0};
+	scoped(buf) changed = {0}, err = {0};
 
 	for (const char *at; (at = bytes_find(line, BYTES("timeout")));) {
 		size_t n = (size_t)(at - line.p) + strlen("timeout");
 
 		buf_add(&changed, line.p, at == kept ? n : n - strlen("out"));
-		line = (struct bytes){line.p + n, line.n - n};
+		line = bytes_from(line, n);
 	}
 	buf_put_bytes(&changed, line);
-	bool is_rejected = !pasted_read(NULL, buf_bytes(&changed), &commands, &err) &&
-			   bytes_is(buf_bytes(&err), PASTED_TIMEOUT_ERROR);
-
-	pasted_commands_free(&commands);
-	buf_free(&changed);
-	buf_free(&err);
-	return is_rejected;
+	return !pasted_read(NULL, buf_bytes(&changed), &commands, &err) &&
+	       bytes_is(buf_bytes(&err), PASTED_TIMEOUT_ERROR);
 }
 
 /* Returns what follows the options and the duration with which s begins. */
@@ -304,7 +284,7 @@ static struct bytes after_duration(struct bytes s)
 		is_done = !is_value && w.p[0] != '-';
 		is_value = bytes_is(w, "-s") || bytes_is(w, "--signal") || bytes_is(w, "-k") ||
 			   bytes_is(w, "--kill-after");
-		s = (struct bytes){s.p + w.n, s.n - w.n};
+		s = bytes_from(s, w.n);
 	}
 }
 
@@ -319,7 +299,7 @@ static void drop_timeouts(struct migration *m, const struct scope *, const struc
 		const char *start = rest.p;
 		size_t n = (size_t)(at - rest.p) + strlen("timeout");
 
-		rest = (struct bytes){rest.p + n, rest.n - n};
+		rest = bytes_from(rest, n);
 		if (is_rejected_timeout(it->text, at)) {
 			while (at > start && !strchr(" \t\n;&|\"'", at[-1]))
 				at--; /* its path */

@@ -16,7 +16,7 @@ void migration_copy_to(struct migration *m, const char *end, size_t skipped)
 size_t migration_special_length(struct bytes s)
 {
 	size_t braces = bytes_starts(s, BYTES("${")), at = 1 + braces;
-	size_t name = s.p[0] == '$' ? pasted_name((struct bytes){s.p + at, s.n - at}) : 0;
+	size_t name = s.p[0] == '$' ? pasted_name(bytes_from(s, at)) : 0;
 
 	if (s.p[0] == '"' || s.p[0] == '\'')
 		return words_quoted_length(s);
@@ -39,7 +39,7 @@ void migration_put_as_text(struct buf *out, struct bytes word)
 {
 	bool is_open = false;
 
-	for (size_t n; word.n; word = (struct bytes){word.p + n, word.n - n}) {
+	for (size_t n; word.n; word = bytes_from(word, n)) {
 		n = migration_special_length(word);
 		if (is_open == (n > 0)) {
 			buf_putc(out, '\'');
@@ -59,8 +59,7 @@ const char *migration_find_bare(const struct migration *m, const char *character
 	const char *at = m->rest.p;
 
 	while (at < m->line_end && !strchr(characters, *at))
-		at += max_size(
-		    migration_special_length((struct bytes){at, (size_t)(m->line_end - at)}), 1);
+		at += max_size(migration_special_length(bytes_between(at, m->line_end)), 1);
 	return at;
 }
 
@@ -72,7 +71,7 @@ void migration_follow_stage(struct migration *m, const struct command_row *row)
 
 bool migration_must_print(struct migration *m, const struct pasted_commands *c)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool prints = false;
 
 	for (size_t i = 0; m->has_all_output && i < c->v.n; i++) {
@@ -86,13 +85,12 @@ bool migration_must_print(struct migration *m, const struct pasted_commands *c)
 		prints |= (l.row == &cmd_put || l.row == &cmd_del || l.row == &cmd_txn) &&
 			  c->v.v[i].when == PASTED_ALWAYS && !l.cut.npipes && !l.cut.background;
 	}
-	command_line_free(&l);
 	return prints && m->has_all_output;
 }
 
 void migration_finish_reading(struct line_reader *r, const struct scope_item *it)
 {
-	struct buf output = {0};
+	scoped(buf) output = {0};
 
 	while (line_reader_next_any(r))
 		;
@@ -100,7 +98,6 @@ void migration_finish_reading(struct line_reader *r, const struct scope_item *it
 		if (bytes_starts(line, BYTES("| ")))
 			buf_printf(&output, "%.*s\n", (int)line.n - 2, line.p + 2);
 	line_reader_printed(r, buf_bytes(&output));
-	buf_free(&output);
 }
 
 bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *change)
@@ -108,7 +105,7 @@ bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *chang
 	struct migration m = {.rest = buf_bytes(text),
 			      .transcript.commands.expansion_limit = MIGRATED_EXPANSION_MAX,
 			      .has_all_output = is_recording};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct scope s;
 
 	scope_parse(&s, "", m.rest, &ignored);
@@ -120,7 +117,6 @@ bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *chang
 
 	line_reader_free(&m.transcript);
 	scope_free(&s);
-	buf_free(&ignored);
 	buf_free(text);
 	*text = m.out;
 	return has_changed;

@@ -37,7 +37,7 @@ static size_t count_prose_words(const struct command_line *l)
 
 static bool is_view(void *arg, const char *what, int columns, int rows, struct buf *out)
 {
-	struct buf names = {0};
+	scoped(buf) names = {0};
 	struct bytes rest, name;
 	bool found = false;
 
@@ -45,14 +45,13 @@ static bool is_view(void *arg, const char *what, int columns, int rows, struct b
 	show_put_view_names(&names);
 	for (rest = buf_bytes(&names); !found && bytes_split(&rest, '\n', &name);)
 		found = bytes_is(name, what);
-	buf_free(&names);
 	return found;
 }
 
 /* Only a command itself knows which arguments it takes, so it is begun on a cluster of its own. */
 static bool new_cluster_accepts(const struct command_line *l)
 {
-	struct buf warning = {0};
+	scoped(buf) warning = {0};
 	struct config cfg;
 
 	config_init(&cfg);
@@ -63,7 +62,6 @@ static bool new_cluster_accepts(const struct command_line *l)
 	bool accepts = !warning.n && shell_try(sh, l);
 
 	shell_free(sh);
-	buf_free(&warning);
 	return accepts;
 }
 
@@ -89,8 +87,7 @@ static bool is_sentence(const struct command_line *l)
 /* w1, r2 or S5, which a new cluster lacks. */
 static bool names_object(struct bytes word)
 {
-	return word.n && strchr("wrS", word.p[0]) &&
-	       is_number((struct bytes){word.p + 1, word.n - 1});
+	return word.n && strchr("wrS", word.p[0]) && is_number(bytes_from(word, 1));
 }
 
 static bool has_valid_arguments(const struct command_line *l)
@@ -140,7 +137,7 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 {
 	struct bytes rest = command, words = bytes_of(name);
 	struct command_line l = {0};
-	struct buf corrected = {0};
+	scoped(buf) corrected = {0};
 	enum mistyped result = MISTYPED_NO;
 	struct bytes first = next_word(&rest);
 
@@ -165,7 +162,6 @@ static enum mistyped judge_as(struct bytes command, const char *name)
 			result = MISTYPED_COMMAND;
 	}
 	command_line_free(&l);
-	buf_free(&corrected);
 	return result;
 }
 
@@ -235,15 +231,13 @@ typedef enum mistyped judge_command(struct bytes command);
 /* Returns the first verdict other than MISTYPED_NO on the line's first `limit` commands. */
 static enum mistyped judge_commands(struct bytes line, size_t limit, judge_command *judge)
 {
-	struct pasted_commands commands = {0};
-	struct buf ignored = {0};
+	scoped(pasted_commands) commands = {0};
+	scoped(buf) ignored = {0};
 	enum mistyped result = MISTYPED_NO;
 
 	if (pasted_read(NULL, line, &commands, &ignored))
 		for (size_t i = 0; i < commands.v.n && i < limit && !result; i++)
 			result = judge(pasted_command(&commands, i));
-	pasted_commands_free(&commands);
-	buf_free(&ignored);
 	return result;
 }
 
@@ -253,14 +247,13 @@ static enum mistyped judge_open_line(struct bytes line, judge_command *of_quote,
 				     judge_command *of_apostrophe)
 {
 	struct bytes rest = line, first = next_word(&rest);
-	struct buf mended = {0};
+	scoped(buf) mended = {0};
 	enum mistyped result = MISTYPED_NO;
 
 	if (first.n && !memchr(first.p, '\'', first.n))
 		result = mend(line, &mended)
 			     ? judge_commands(buf_bytes(&mended), SIZE_MAX, of_quote)
 			     : judge_commands(buf_bytes(&mended), 1, of_apostrophe);
-	buf_free(&mended);
 	return result;
 }
 
@@ -288,7 +281,7 @@ enum mistyped line_is_mistyped(struct bytes line)
  * text, so its words say nothing. */
 static enum mistyped judge_as_typed(struct bytes command, bool may_be_sentence)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool is_command = command_line_peek(&l, command) && l.row->group != GROUP_KEYS;
 
 	if (is_command && l.row != &cmd_put) {
@@ -299,7 +292,6 @@ static enum mistyped judge_as_typed(struct bytes command, bool may_be_sentence)
 			     l.nargs && !(may_be_sentence && l.nargs > 1 && is_sentence(&l)) &&
 			     has_valid_arguments(&l);
 	}
-	command_line_free(&l);
 	return is_command ? MISTYPED_COMMAND : MISTYPED_NO;
 }
 
@@ -341,11 +333,11 @@ static struct bytes next_in_list(struct bytes *rest)
 	struct bytes command = {rest->p, 0};
 
 	while (rest->n && !bytes_starts(*rest, BYTES("&&")) && !bytes_starts(*rest, BYTES("||"))) {
-		*rest = (struct bytes){rest->p + 1, rest->n - 1};
+		*rest = bytes_from(*rest, 1);
 		command.n++;
 	}
 	if (rest->n)
-		*rest = (struct bytes){rest->p + 2, rest->n - 2};
+		*rest = bytes_from(*rest, 2);
 	return command;
 }
 
@@ -378,11 +370,10 @@ bool line_may_be_for_host(struct bytes line)
 /* No command needs more plain words than `role grant-permission admin read key`. */
 static enum mistyped judge_arguments(struct bytes command)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool is_valid = command_line_peek(&l, command) && l.row->group == GROUP_ETCDCTL &&
 			count_prose_words(&l) <= 3;
 
-	command_line_free(&l);
 	return is_valid ? MISTYPED_COMMAND : MISTYPED_NO;
 }
 

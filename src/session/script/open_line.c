@@ -12,7 +12,7 @@ static struct bytes first_word(struct bytes line)
 	size_t n = 0;
 
 	while (line.n && isblank((unsigned char)line.p[0]))
-		line = (struct bytes){line.p + 1, line.n - 1};
+		line = bytes_from(line, 1);
 	while (n < line.n && !isblank((unsigned char)line.p[n]))
 		n++;
 	return (struct bytes){line.p, n};
@@ -90,7 +90,7 @@ static enum open_line judge_words(struct bytes line, struct line_quotes q)
 
 enum open_line open_line_judge(struct bytes line)
 {
-	struct buf words = {0};
+	scoped(buf) words = {0};
 
 	if (pasted_prompt(line) || !(pasted_is_own(line) || pasted_only_looks_compound(line)) ||
 	    memchr(line.p, '\n', line.n) || bytes_find(line, BYTES("&&")) ||
@@ -98,8 +98,5 @@ enum open_line open_line_judge(struct bytes line)
 	    line_is_mistyped(line))
 		return OPEN_LINE_COMMAND;
 	struct line_quotes q = pasted_drop_apostrophes(line, &words);
-	enum open_line result = judge_words(buf_bytes(&words), q);
-
-	buf_free(&words);
-	return result;
+	return judge_words(buf_bytes(&words), q);
 }

@@ -53,7 +53,7 @@ static struct bytes lines_of(struct bytes text)
 	extent_wants_more(&e, text);
 	if (e.block < BLOCK_PASSWORD)
 		return BYTES("");
-	return (struct bytes){text.p + e.head, text.n - e.head};
+	return bytes_from(text, e.head);
 }
 
 struct password_doubts password_doubts_of(struct bytes text)

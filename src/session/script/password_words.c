@@ -74,7 +74,7 @@ static bool omits_password(const struct command_line *l)
 
 bool command_has_password(struct bytes command)
 {
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	bool known = command_line_peek(&l, command);
 	bool found = l.row == &cmd_user_passwd ||
 		     ((l.row == &cmd_user_add || inner_command_may_have_password(&l)) &&
@@ -83,6 +83,5 @@ bool command_has_password(struct bytes command)
 	for (size_t i = 0; known && !found && i < l.nargs; i++)
 		found = password_in_flag(&l, i) != NO_PASSWORD ||
 			bytes_starts(l.args[i], BYTES("--docker-password"));
-	command_line_free(&l);
 	return found;
 }

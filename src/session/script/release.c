@@ -18,7 +18,7 @@ bool release_is_line(struct bytes line)
 
 struct bytes release_version(struct bytes line)
 {
-	return (struct bytes){line.p + strlen(RELEASE_PREFIX), line.n - strlen(RELEASE_PREFIX)};
+	return bytes_from(line, strlen(RELEASE_PREFIX));
 }
 
 bool release_is_after(struct bytes version, struct bytes other)

@@ -157,7 +157,7 @@ bool resolver_is_done(const struct resolver *r)
 
 bool resolver_read(struct resolver *r, size_t items, struct buf *err)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool ok = true;
 
 	for (; ok && items && !resolver_is_done(r); items--) {
@@ -172,6 +172,5 @@ bool resolver_read(struct resolver *r, size_t items, struct buf *err)
 		if (!ok)
 			scope_error(err, r->source->name, it->line, buf_str(&why));
 	}
-	buf_free(&why);
 	return ok;
 }

@@ -72,16 +72,14 @@ static void examine_command(struct evidence *e, struct bytes text)
 /* A transcript skips what is not a command, so only its release line shows that it is a recording. */
 static bool is_misread_with_margin(struct bytes text)
 {
-	struct scope scope;
-	struct buf ignored = {0};
+	scoped(scope) scope = {0};
+	scoped(buf) ignored = {0};
 	struct evidence e = {0};
 	bool is_valid = scope_parse(&scope, "", text, &ignored);
 
 	for (size_t i = 0; i < scope.items.n; i++)
 		if (scope.items.v[i].kind == ITEM_COMMAND)
 			examine_command(&e, scope.items.v[i].text);
-	scope_free(&scope);
-	buf_free(&ignored);
 	return (!is_valid && !e.has_quit) || e.has_open_block || (e.has_marks && e.has_release) ||
 	       (e.has_early_mark && !scope_has_shell_prompt(text));
 }
@@ -129,7 +127,7 @@ struct script_form script_decode(struct buf *file)
 
 void script_encode(struct buf *out, struct bytes text, const struct script_form *form)
 {
-	struct buf indented = {0};
+	scoped(buf) indented = {0};
 
 	for (struct bytes rest = text, line; scope_next_line(&rest, &line);) {
 		buf_puts(&indented, line.n ? form->margin : "");
@@ -137,7 +135,6 @@ void script_encode(struct buf *out, struct bytes text, const struct script_form 
 	}
 	text_give_back(out, indented.n <= SCRIPT_INDENTED_MAX ? buf_bytes(&indented) : text,
 		       &form->text);
-	buf_free(&indented);
 }
 
 int script_read_file(struct buf *text, const char *path)

@@ -30,7 +30,7 @@ static void insert_line(struct buf *out, struct bytes *rest, const char *at, con
  * it rejects a control character. */
 static void put_valid_command(struct buf *out, struct bytes command)
 {
-	struct buf escaped = {0};
+	scoped(buf) escaped = {0};
 	uint32_t code;
 
 	escape_command(&escaped, command);
@@ -41,7 +41,6 @@ static void put_valid_command(struct buf *out, struct bytes command)
 		else
 			buf_puts(out, bytes_find(command, BYTES("\n{")) ? "\\ufffd" : "\x01");
 	}
-	buf_free(&escaped);
 }
 
 /* Typed commands and narration were recorded with their raw bytes. */
@@ -57,7 +56,7 @@ static void escape_invalid_items(struct buf *text)
 			continue;
 		insert_line(&out, &rest, it->text.p, "");
 		(it->kind == ITEM_COMMAND ? put_valid_command : escape_comments)(&out, it->text);
-		rest = (struct bytes){rest.p + it->text.n, rest.n - it->text.n};
+		rest = bytes_from(rest, it->text.n);
 	}
 	buf_put_bytes(&out, rest);
 	scope_free(&s);
@@ -101,13 +100,13 @@ static void select_model(struct buf *text, const struct old_model *model)
 {
 	struct bytes rest = buf_bytes(text);
 	struct buf out = {0}, ignored = {0};
-	struct command_line l = {0};
-	struct scope s;
+	scoped(command_line) l = {0};
+	scoped(scope) s = {0};
 	bool is_set = false;
 	/* A server that died during a write left an incomplete last line. */
 	const char *end = bytes_last(rest, '\n') + 1;
 
-	scope_parse(&s, "", (struct bytes){rest.p, (size_t)(end - rest.p)}, &ignored);
+	scope_parse(&s, "", bytes_between(rest.p, end), &ignored);
 	for (size_t i = 0; i < s.items.n; i++) {
 		if (s.items.v[i].kind != ITEM_COMMAND || !command_line_peek(&l, s.items.v[i].text))
 			continue;
@@ -120,8 +119,6 @@ static void select_model(struct buf *text, const struct old_model *model)
 	buf_put_bytes(&out, rest);
 	buf_free(text);
 	*text = out;
-	scope_free(&s);
-	command_line_free(&l);
 	buf_free(&ignored);
 }
 

@@ -94,7 +94,7 @@ void transcript_note_skip(struct transcript_note *n, size_t line, struct bytes t
 
 void transcript_note_comment(struct transcript_note *n, size_t line, struct bytes text)
 {
-	struct buf comment = {0};
+	scoped(buf) comment = {0};
 
 	text = without_leading_blanks(text);
 	if (!line_is_etcdctl_command(text))
@@ -102,19 +102,17 @@ void transcript_note_comment(struct transcript_note *n, size_t line, struct byte
 	buf_puts(&comment, "# ");
 	buf_put_bytes(&comment, text);
 	transcript_note_skip(n, line, buf_bytes(&comment));
-	buf_free(&comment);
 }
 
 void transcript_note_lookalikes(struct transcript_note *n, size_t line, struct bytes text)
 {
-	struct buf warning = {0};
+	scoped(buf) warning = {0};
 
 	pasted_lookalikes(text, &warning);
 	if (warning.n)
 		line_list_add(&n->lookalikes, line);
 	if (!n->lookalike.n)
 		buf_put_bytes(&n->lookalike, buf_bytes(&warning));
-	buf_free(&warning);
 }
 
 /* --- writing */
@@ -201,7 +199,7 @@ static void write_clauses(struct buf *out, const struct transcript_note *n)
 
 void transcript_note_put(struct buf *out, const struct transcript_note *n, const char *name)
 {
-	struct buf clauses = {0};
+	scoped(buf) clauses = {0};
 
 	write_clauses(&clauses, n);
 	if (clauses.n) {
@@ -210,15 +208,13 @@ void transcript_note_put(struct buf *out, const struct transcript_note *n, const
 			buf_printf(out, "%s: ", name);
 		buf_printf(out, "note: %s", buf_str(&clauses));
 	}
-	buf_free(&clauses);
 }
 
 void transcript_note_tell(const struct transcript_note *n, const char *name)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	transcript_note_put(&text, n, name);
 	if (text.n)
 		message_put(buf_bytes(&text));
-	buf_free(&text);
 }

@@ -97,7 +97,7 @@ static void explain_read(struct shell *s)
 {
 	const struct call *c = world_call(s->w, s->unexplained_read);
 	const struct label *label = c && !yields_to_error(s, c) ? label_of(s, c) : NULL;
-	struct buf cause = {0};
+	scoped(buf) cause = {0};
 	int64_t lease = 0;
 	const char *surprise = label ? explainer->of_read(&cause, s, c, &lease) : NULL;
 
@@ -110,7 +110,6 @@ static void explain_read(struct shell *s)
 		buf_printf(&e->subject, " %s.", surprise);
 		buf_put_bytes(&e->cause, buf_bytes(&cause));
 	}
-	buf_free(&cause);
 }
 
 void accounting_explain(struct shell *s)
@@ -150,7 +149,7 @@ const char *accounting_keep_fault(const struct shell *s, const struct command_li
 {
 	if (l->row->group != GROUP_FAULTS)
 		return NULL;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	bool has_role = false;
 
 	buf_puts(&text, l->row->name);
@@ -158,10 +157,7 @@ const char *accounting_keep_fault(const struct shell *s, const struct command_li
 		buf_putc(&text, ' ');
 		has_role |= put_without_roles(&text, s->w, l->args[i]);
 	}
-	const char *kept = keep(s, has_role ? buf_bytes(&text) : l->command).p;
-
-	buf_free(&text);
-	return kept;
+	return keep(s, has_role ? buf_bytes(&text) : l->command).p;
 }
 
 void accounting_begin(struct shell *s, const struct job *j, struct account_mark before,

@@ -12,11 +12,10 @@ enum { NAMES_IN_ERROR = 4 };
 /* Appends `as NAME` and a space, safe for a terminal. */
 static void put_client(struct buf *out, const char *client)
 {
-	struct buf typed = {0};
+	scoped(buf) typed = {0};
 
 	spelling_put_as(&typed, bytes_of(client));
 	text_safe(out, buf_bytes(&typed), false);
-	buf_free(&typed);
 }
 
 /* The first line of the command, without its &. */
@@ -157,7 +156,7 @@ static bool reject_shared_name(struct shell *s, struct job *j, struct bytes name
 
 void background_reject(struct shell *s, struct job *j, struct bytes name)
 {
-	struct buf list = {0};
+	scoped(buf) list = {0};
 	size_t position = 0, count = 0;
 
 	if (reject_shared_name(s, j, name))
@@ -170,13 +169,12 @@ void background_reject(struct shell *s, struct job *j, struct bytes name)
 	command_fail_own(s, j, STATUS_BAD_ARGS, "unknown background command \"%.*s\": %s%s%s",
 			 (int)name.n, name.p, count ? "expected " : "", buf_str(&list),
 			 command_find_watcher(s, name) ? "; `unwatch` ends a watcher" : "");
-	buf_free(&list);
 }
 
 /* Fails the job because no such watcher exists, and names those that do. */
 static void background_reject_watcher(struct shell *s, struct job *j, struct bytes name)
 {
-	struct buf list = {0};
+	scoped(buf) list = {0};
 	size_t count = 0;
 
 	for (size_t i = 0; i < s->w->watches.n; i++)
@@ -185,7 +183,6 @@ static void background_reject_watcher(struct shell *s, struct job *j, struct byt
 	command_fail_own(s, j, STATUS_BAD_ARGS, "unknown watcher \"%.*s\": %s%s", (int)name.n,
 			 name.p, count ? "expected " : "none is running; `watch KEY` starts one",
 			 buf_str(&list));
-	buf_free(&list);
 }
 
 uint32_t command_watcher(struct shell *s, struct job *j, struct bytes name)

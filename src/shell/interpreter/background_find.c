@@ -7,7 +7,7 @@
 bool background_number(struct bytes name, char letter, uint64_t *number)
 {
 	return name.n > 1 && name.p[0] == letter &&
-	       go_parse_uint((struct bytes){name.p + 1, name.n - 1}, 10, number, NULL);
+	       go_parse_uint(bytes_from(name, 1), 10, number, NULL);
 }
 
 const struct job *background_next(const struct shell *s, size_t *position)

@@ -25,7 +25,7 @@ struct bytes command_resolve_localhost(struct bytes address, char storage[static
 		rest.n--;
 	const char *port = rest.n ? memchr(rest.p, ':', rest.n) : NULL;
 
-	if (!port || !is_local_host((struct bytes){rest.p, (size_t)(port - rest.p)}))
+	if (!port || !is_local_host(bytes_between(rest.p, port)))
 		return (struct bytes){address.p, (size_t)scheme + rest.n};
 	int n = snprintf(storage, 64, "%.*s127.0.0.1%.*s", scheme, address.p,
 			 (int)(rest.p + rest.n - port), port);
@@ -52,7 +52,7 @@ unsigned command_member(const struct world *w, struct bytes name)
 		return endpoint_real(w)->member_named(endpoint_state(w, w->sole_endpoint), name);
 	name = command_resolve_localhost(name, resolved);
 	if (bytes_starts(name, secure))
-		rest = (struct bytes){name.p + secure.n, name.n - secure.n};
+		rest = bytes_from(name, secure.n);
 	else if (!bytes_starts(name, BYTES("http://")) && name.n && memchr(name.p, ':', name.n))
 		rest = name;
 	if (rest.n == 0)
@@ -125,13 +125,12 @@ static void explain_missing_member(const struct shell *s, const struct job *j, s
 unsigned command_need_member(struct shell *s, struct job *j, struct bytes name)
 {
 	unsigned m = command_member(s->w, name);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (m && !s->w->sole_endpoint)
 		return m;
 	explain_missing_member(s, j, name, &text);
 	command_fail_own(s, j, STATUS_BAD_ARGS, "%s", buf_str(&text));
-	buf_free(&text);
 	return m;
 }
 
@@ -147,14 +146,14 @@ bool command_members(struct shell *s, struct job *j, struct bytes list, bool out
 		out[m - 1] = true;
 		if (!comma)
 			return true;
-		list = (struct bytes){comma + 1, (size_t)(list.p + list.n - comma - 1)};
+		list = bytes_between(comma + 1, list.p + list.n);
 	}
 }
 
 bool command_arguments(struct shell *s, struct job *j, const struct parsed *p, size_t least,
 		       size_t most)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (p->args.n >= least && p->args.n <= most)
 		return true;
@@ -165,7 +164,6 @@ bool command_arguments(struct shell *s, struct job *j, const struct parsed *p, s
 			   p->args.v[most].p);
 	usage_put_expected(&text, j->row);
 	command_fail_own(s, j, STATUS_BAD_ARGS, "%s", buf_str(&text));
-	buf_free(&text);
 	return false;
 }
 

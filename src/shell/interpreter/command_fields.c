@@ -42,7 +42,7 @@ static struct bytes next_quoted(struct bytes *rest)
 	struct bytes quoted = {rest->p + start, rest->n - start};
 	size_t n = quoted.n ? words_quoted_length(quoted) : 0;
 
-	*rest = (struct bytes){quoted.p + n, quoted.n - n};
+	*rest = bytes_from(quoted, n);
 	if (n < 2 || quoted.p[n - 1] != quoted.p[0])
 		return (struct bytes){0};
 	return (struct bytes){quoted.p + 1, n - 2};
@@ -64,13 +64,12 @@ static void mark_clause(const struct finder *f, struct bytes clause)
 {
 	const char *bracket = memchr(clause.p, '(', clause.n),
 		   *space = memchr(clause.p, ' ', clause.n);
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 
 	if (bracket && (!space || bracket < space))
 		mark_comparison(f, clause);
 	else if (command_line_peek(&l, clause))
 		mark_arguments(f, &l);
-	command_line_free(&l);
 }
 
 /* The clauses are in quotes in the first line, or are the lines of a block. */
@@ -93,12 +92,11 @@ static void mark_clauses(const struct finder *f)
 void command_find_fields(struct output_parts *parts, struct bytes command)
 {
 	struct finder f = {parts, command};
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 
 	parts->n = 0;
 	if (command_line_peek(&l, command) && l.row->has_clauses)
 		mark_clauses(&f);
 	else if (l.row)
 		mark_arguments(&f, &l);
-	command_line_free(&l);
 }

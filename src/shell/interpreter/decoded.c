@@ -30,7 +30,7 @@ bool decoded_put(struct buf *out, const struct range_response *r, bool is_range,
 
 	for (size_t i = 0; i < r->n; i++) {
 		struct bytes key = row_key(r->kvs[i]), value = row_value(r->kvs[i]);
-		struct buf note = {0};
+		scoped(buf) note = {0};
 		cJSON *object =
 		    object_decode(value, filter->sees_only_value ? 0 : r->kvs[i]->main, &note);
 
@@ -46,7 +46,6 @@ bool decoded_put(struct buf *out, const struct range_response *r, bool is_range,
 		else
 			put_yaml(out, object, &note);
 		cJSON_Delete(object);
-		buf_free(&note);
 	}
 	return !err->n;
 }

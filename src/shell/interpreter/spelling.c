@@ -163,7 +163,7 @@ static void normalize_arguments(struct speller *s, const struct parsed *p, size_
 {
 	size_t start = from + (s->text.n > from);
 	struct bytes arguments = {s->text.p + start, s->text.n - start};
-	struct buf normal = {0};
+	scoped(buf) normal = {0};
 
 	if (p->row->normalize)
 		p->row->normalize(&normal, arguments);
@@ -173,7 +173,6 @@ static void normalize_arguments(struct speller *s, const struct parsed *p, size_
 		s->text.n = from;
 		buf_printf(&s->text, " %s", normal.p);
 	}
-	buf_free(&normal);
 }
 
 static void put_flag(struct speller *s, const struct given_flag *f)
@@ -230,8 +229,8 @@ void spelling_put_flags(struct buf *out, const struct parsed *p)
 void spelling_put_normal(struct buf *out, const struct command_row *row, struct bytes word)
 {
 	struct speller s = {.form = SPELLING_NORMAL, .text = *out};
-	struct parsed p = {.etcd_version = ETCD_NEWEST};
-	struct buf ignored = {0};
+	scoped(parsed) p = {.etcd_version = ETCD_NEWEST};
+	scoped(buf) ignored = {0};
 
 	if (bytes_starts(word, BYTES("--")) && parse_flags(&p, row, &word, 1, &ignored))
 		put_flags(&s, &p);
@@ -243,8 +242,6 @@ void spelling_put_normal(struct buf *out, const struct command_row *row, struct 
 			put_value(&s, row->normalize, word);
 	}
 	*out = s.text;
-	parsed_free(&p);
-	buf_free(&ignored);
 }
 
 static const char *name_of(const struct speller *s, const struct command_line *l)
@@ -291,7 +288,7 @@ static void add_form(struct spelling *spelling, struct heap *heap, struct bytes 
 const struct spelling *spelling_of(const struct shell *sh, const struct command_line *l)
 {
 	struct world *w = sh->w;
-	struct parsed p = {.etcd_version = w->cfg.etcd_version};
+	scoped(parsed) p = {.etcd_version = w->cfg.etcd_version};
 	struct speller s = {.sh = sh};
 	bool parsed = parse_flags(&p, l->row, l->args, l->nargs, &s.text);
 	struct spelling *spelling = heap_alloc(w->heap, sizeof *spelling);
@@ -310,7 +307,6 @@ const struct spelling *spelling_of(const struct shell *sh, const struct command_
 		spell(&s, l, parsed ? &p : NULL);
 		add_form(spelling, w->heap, buf_bytes(&s.text));
 	}
-	parsed_free(&p);
 	buf_free(&s.text);
 	return spelling;
 }

@@ -4,7 +4,7 @@
 
 void html_put_text(struct buf *out, struct bytes text)
 {
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	text_safe(&safe, text, true);
 	for (size_t i = 0; i < safe.n; i++)
@@ -16,5 +16,4 @@ void html_put_text(struct buf *out, struct bytes text)
 			buf_puts(out, "&gt;");
 		else
 			buf_putc(out, safe.p[i]);
-	buf_free(&safe);
 }

@@ -141,7 +141,7 @@ bool output_next_field(struct output *rest, struct output *field)
 /* Requotes the start of a quoted word.  The screen reads no more than that of a long line. */
 static void put_cut_word(struct buf *out, struct bytes text)
 {
-	struct buf closed = {0}, word = {0};
+	scoped(buf) closed = {0}, word = {0};
 	size_t used;
 
 	buf_put_bytes(&closed, text);
@@ -149,14 +149,12 @@ static void put_cut_word(struct buf *out, struct bytes text)
 	go_unquote(buf_bytes(&closed), &used, &word);
 	go_quote(out, buf_bytes(&word));
 	out->p[--out->n] = 0; /* the closing quote */
-	buf_free(&closed);
-	buf_free(&word);
 }
 
 /* A word that does not begin with a quote is stored data, even if it looks like an escape. */
 static void put_requoted(struct buf *out, struct bytes text)
 {
-	struct buf word = {0};
+	scoped(buf) word = {0};
 
 	for (size_t i = 0, used = 0; i < text.n; i += used) {
 		struct bytes rest = {text.p + i, text.n - i};
@@ -173,7 +171,6 @@ static void put_requoted(struct buf *out, struct bytes text)
 		}
 		buf_clear(&word);
 	}
-	buf_free(&word);
 }
 
 void output_put_readable(struct buf *out, struct output text)
@@ -195,8 +192,7 @@ static void put_expanded(struct buf *out, size_t line_start, struct bytes text)
 		size_t before = (size_t)(tab - text.p);
 
 		text_safe(out, (struct bytes){text.p, before}, false);
-		int columns =
-		    text_columns((struct bytes){buf_str(out) + measured, out->n - measured});
+		int columns = text_columns(bytes_from(buf_bytes(out), measured));
 
 		buf_printf(out, "%*s", TAB_COLUMNS - columns % TAB_COLUMNS, "");
 		measured = out->n;
@@ -207,14 +203,13 @@ static void put_expanded(struct buf *out, size_t line_start, struct bytes text)
 
 static void put_for_display(struct buf *out, size_t line_start, struct output field)
 {
-	struct buf readable = {0};
+	scoped(buf) readable = {0};
 
 	output_put_readable(&readable, field);
 	if (output_part_at(field, 0).field == OUTPUT_PLAIN)
 		put_expanded(out, line_start, buf_bytes(&readable));
 	else
 		text_safe(out, buf_bytes(&readable), false);
-	buf_free(&readable);
 }
 
 void output_put_line(struct buf *text, struct output_marker *marker, struct output line,

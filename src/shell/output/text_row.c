@@ -31,7 +31,7 @@ static struct bytes end_of(struct bytes text, int columns)
 
 	if (text_columns(start) < excess) /* the cut is inside a wide character */
 		start = start_of(text, excess + 1);
-	return (struct bytes){text.p + start.n, text.n - start.n};
+	return bytes_from(text, start.n);
 }
 
 static int put(struct buf *line, int x, struct bytes text)
@@ -53,20 +53,19 @@ static int put(struct buf *line, int x, struct bytes text)
 
 int text_row_printf(struct buf *line, int x, const char *format, ...)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	va_list args;
 
 	va_start(args, format);
 	buf_vprintf(&text, format, args);
 	va_end(args);
 	x = put(line, x, buf_bytes(&text));
-	buf_free(&text);
 	return x;
 }
 
 static int put_shortened(struct buf *line, int x, int columns, struct bytes text, bool keeps_end)
 {
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	if (columns <= 0)
 		return x;
@@ -82,7 +81,6 @@ static int put_shortened(struct buf *line, int x, int columns, struct bytes text
 		x = put(line, put(line, x, BYTES("..")), end_of(text, columns - 2));
 	else
 		x = put(line, put(line, x, start_of(text, columns - 2)), BYTES(".."));
-	buf_free(&safe);
 	return x;
 }
 
@@ -98,11 +96,10 @@ int text_row_text(struct buf *line, int x, int columns, struct bytes text)
 
 int text_row_value(struct buf *line, int x, int columns, const struct row *row)
 {
-	struct buf summary = {0};
+	scoped(buf) summary = {0};
 
 	object_put_summary(&summary, row_value(row));
 	x = text_row_text(line, x, columns, summary.n ? buf_bytes(&summary) : row_value(row));
-	buf_free(&summary);
 	return x;
 }
 

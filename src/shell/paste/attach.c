@@ -61,7 +61,7 @@ static bool fits_in_block(struct bytes text)
 /* --block=PATH, or with a content --file=PATH=BASE64. */
 static void add_flag(struct attachment *a, const char *path, const struct buf *content)
 {
-	struct buf word = {0};
+	scoped(buf) word = {0};
 
 	buf_printf(&word, content ? "--file=%s=" : "--block=%s", path);
 	if (content)
@@ -69,12 +69,11 @@ static void add_flag(struct attachment *a, const char *path, const struct buf *c
 	buf_putc(&a->flags, ' ');
 	pasted_put_word(&a->flags, buf_bytes(&word));
 	a->has_block |= !content;
-	buf_free(&word);
 }
 
 static void attach_file(struct attachment *a, const char *path, off_t size, bool alone)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (size + (off_t)(a->flags.n + a->block.n) > MOST_MIB << 20) {
 		buf_printf(a->err, "%s is too large: the files of a command may have %d MiB", path,
@@ -89,7 +88,6 @@ static void attach_file(struct attachment *a, const char *path, off_t size, bool
 		if (as_block)
 			buf_printf(&a->block, "\n%send", text.p);
 	}
-	buf_free(&text);
 }
 
 static bool is_link(const char *path)
@@ -141,7 +139,7 @@ static void attach_directory(struct attachment *a, const char *path)
 		const char *ending = strrchr(entries[i]->d_name, '.');
 		bool wanted =
 		    !a->manifests || (ending && pasted_is_one_of(bytes_of(ending), endings));
-		struct buf file = {0};
+		scoped(buf) file = {0};
 		struct stat st;
 
 		buf_printf(&file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
@@ -152,7 +150,6 @@ static void attach_directory(struct attachment *a, const char *path)
 		else if (there && a->deep && S_ISDIR(st.st_mode) && *entries[i]->d_name != '.' &&
 			 !is_link(on_host(a, file.p)))
 			attach_directory(a, file.p);
-		buf_free(&file);
 		free(entries[i]);
 	}
 	free(entries);
@@ -190,7 +187,7 @@ static size_t name_length(const struct command_line *l)
 		return n;
 	while (n < l->command.n && (l->command.p[n] == ' ' || l->command.p[n] == '\t'))
 		n++;
-	return n + pasted_raw_word((struct bytes){l->command.p + n, l->command.n - n}).n;
+	return n + pasted_raw_word(bytes_from(l->command, n)).n;
 }
 
 /* Appends a command with the files that it names. */
@@ -198,8 +195,8 @@ static void put_with_files(struct buf *out, struct bytes text, const struct past
 			   struct buf *err)
 {
 	struct attachment a = {.err = err, .from = from};
-	struct command_line l = {0};
-	struct buf paths = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) paths = {0};
 	size_t name_end = 0;
 	char *rest;
 
@@ -216,8 +213,6 @@ static void put_with_files(struct buf *out, struct bytes text, const struct past
 	buf_put_bytes(out, buf_bytes(&a.flags));
 	buf_add(out, text.p + name_end, text.n - name_end);
 	buf_put_bytes(out, buf_bytes(&a.block));
-	command_line_free(&l);
-	buf_free(&paths);
 	buf_free(&a.flags);
 	buf_free(&a.block);
 	free(a.real);

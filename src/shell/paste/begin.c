@@ -10,11 +10,10 @@ static const char *const compounds[] = {"if", "for",	"while", "until", "case", "
 
 bool pasted_names_command(struct bytes w)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	size_t used;
 	const struct command_row *row = command_find(&w, 1, &used, &ignored);
 
-	buf_free(&ignored);
 	return row && row->group != GROUP_KEYS; /* common words, in output and prompts too */
 }
 
@@ -152,7 +151,7 @@ bool pasted_is_plain(struct bytes text)
 	if (bytes_is(first, "set") && pasted_beginning(text) != OWN)
 		return false;
 	if (bytes_is(first, "why")) {
-		struct bytes rest = without_leading_blanks((struct bytes){text.p + n, text.n - n});
+		struct bytes rest = without_leading_blanks(bytes_from(text, n));
 
 		return words_why_length(rest) == rest.n;
 	}
@@ -172,6 +171,5 @@ bool pasted_is_plain(struct bytes text)
 		n = skip_plain(text, n + 1);
 	if (n < text.n && text.p[n] != '\n')
 		return false;
-	return !bytes_starts(first, BYTES("t")) ||
-	       !pasted_has_heading((struct bytes){text.p + n, text.n - n});
+	return !bytes_starts(first, BYTES("t")) || !pasted_has_heading(bytes_from(text, n));
 }

@@ -156,7 +156,7 @@ struct bytes pasted_delimiter(struct bytes line, bool prompted)
 
 	while (from < line.n && line.p[from] == '\t')
 		from++;
-	return (struct bytes){line.p + from, line.n - from};
+	return bytes_from(line, from);
 }
 
 static struct bytes mark_of(const struct pasted_scan *c)

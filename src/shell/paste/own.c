@@ -18,7 +18,7 @@ static bool ends_own(struct bytes s)
 static bool command_follows(struct bytes s)
 {
 	while (s.n && strchr("; \t", s.p[0]))
-		s = (struct bytes){s.p + 1, s.n - 1};
+		s = bytes_from(s, 1);
 	struct bytes w = pasted_raw_word(s);
 
 	return s.n == 0 || (pasted_is_full_name(w) && !command_is_group(w));
@@ -30,7 +30,7 @@ static bool ends_prose(struct bytes s, bool follows_quote)
 	size_t n = strchr("&|", s.p[0]) ? 2 : 0;
 
 	return !follows_quote || !words_have_open_quote(pasted_line_start(s)) ||
-	       command_follows((struct bytes){s.p + n, s.n - n});
+	       command_follows(bytes_from(s, n));
 }
 
 /* The text of submit and grpc consists of words. */
@@ -132,9 +132,8 @@ static bool put_known(struct reading *r, struct buf *out, char quote)
 			      ? bytes_find(pasted_line_start(rest), BYTES("}"))
 			      : rest.p;
 
-	if (!value ||
-	    (braces && (!rest.n || !end || *end != '}' ||
-			pasted_has_any((struct bytes){rest.p, (size_t)(end - rest.p)}, "$`'\"\\"))))
+	if (!value || (braces && (!rest.n || !end || *end != '}' ||
+				  pasted_has_any(bytes_between(rest.p, end), "$`'\"\\"))))
 		return false;
 	if (quote)
 		buf_putc(out, quote);
@@ -223,8 +222,7 @@ static bool expects_operator(struct bytes text)
 static enum pasted_doubt doubt_after_narration(struct bytes s)
 {
 	s = without_leading_blanks(s);
-	if (s.n < 2 || !strchr(";&", s.p[0]) || s.p[1] == '&' ||
-	    !name_of((struct bytes){s.p + 1, s.n - 1}).n)
+	if (s.n < 2 || !strchr(";&", s.p[0]) || s.p[1] == '&' || !name_of(bytes_from(s, 1)).n)
 		return DOUBT_NONE;
 	return s.p[0] == ';' ? DOUBT_SEMICOLON : DOUBT_AMPERSAND;
 }
@@ -244,7 +242,7 @@ static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shel
 		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';
 		if (start && is_redirection(r->s) && !expects_operator(buf_bytes(out)) &&
 		    (!in_program || bytes_starts(r->s, BYTES("<<"))) &&
-		    !pasted_takes_text((struct bytes){buf_str(out) + from, out->n - from}))
+		    !pasted_takes_text(bytes_from(buf_bytes(out), from)))
 			return *shell = true;
 		if ((start || c == ';' || (in_program && c != '#')) && ends_own(r->s))
 			return true;
@@ -275,8 +273,8 @@ static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shel
 /* Exported variables count for the program's own commands too: they are etcdctl's. */
 static bool add_environment(struct reading *r, struct buf *out, size_t from)
 {
-	struct buf copy = {0}, flags = {0}, ignored = {0};
-	struct command_line l = {0};
+	scoped(buf) copy = {0}, flags = {0}, ignored = {0};
+	scoped(command_line) l = {0};
 	bool ok = true;
 
 	buf_add(&copy, buf_str(out) + from, out->n - from);
@@ -295,10 +293,6 @@ static bool add_environment(struct reading *r, struct buf *out, size_t from)
 			buf_add(out, end, (size_t)(copy.p + copy.n - end));
 		}
 	}
-	command_line_free(&l);
-	buf_free(&copy);
-	buf_free(&flags);
-	buf_free(&ignored);
 	return ok;
 }
 
@@ -306,9 +300,9 @@ static bool add_environment(struct reading *r, struct buf *out, size_t from)
  * redirections. */
 static bool redirection_changes_words(const struct reading *r, struct bytes command)
 {
-	struct buf copy = {0}, ignored = {0};
+	scoped(buf) copy = {0}, ignored = {0};
 	struct reading own = {.p = r->p, .s = command, .err = &ignored};
-	struct words cut = {.keeps_repeats = true};
+	scoped(words) cut = {.keeps_repeats = true};
 
 	for (bool is_redirected = false; copy_own(&own, &copy, 0, &is_redirected) && is_redirected;
 	     is_redirected = false) {
@@ -321,9 +315,6 @@ static bool redirection_changes_words(const struct reading *r, struct bytes comm
 
 	for (size_t i = 0; is_valid && !differs && i < r->words.n; i++)
 		differs = !bytes_eq(cut.words.v[i], pasted_word(r, i));
-	words_free(&cut);
-	buf_free(&copy);
-	buf_free(&ignored);
 	return differs;
 }
 

@@ -79,7 +79,7 @@ size_t pasted_quotation_mark(struct bytes line)
 
 	if (!bytes_starts(rest, BYTES("> ")))
 		return 0;
-	return line.n - without_leading_blanks((struct bytes){rest.p + 1, rest.n - 1}).n;
+	return line.n - without_leading_blanks(bytes_from(rest, 1)).n;
 }
 
 /* `> put a 1`, as opposed to `> /dev/null`, `> Note` or `> watch what's next` */
@@ -89,10 +89,10 @@ static size_t bare_prompt(struct bytes line)
 
 	if (!length)
 		return 0;
-	struct bytes command = pasted_line_start((struct bytes){line.p + length, line.n - length});
+	struct bytes command = pasted_line_start(bytes_from(line, length));
 	bool is_indented = line.p[0] != '>';
 
-	if (is_indented && pasted_is_shells((struct bytes){line.p + length, line.n - length}))
+	if (is_indented && pasted_is_shells(bytes_from(line, length)))
 		return 0; /* a quotation within a list */
 	const struct command_row *row = command_row_of(command);
 	struct bytes first = pasted_next_word(&command);
@@ -107,7 +107,7 @@ bool pasted_has_bare_prompt(struct bytes line)
 {
 	size_t n = bare_prompt(line);
 
-	return n && !pasted_is_shells((struct bytes){line.p + n, line.n - n});
+	return n && !pasted_is_shells(bytes_from(line, n));
 }
 
 size_t pasted_prompt(struct bytes line)
@@ -145,14 +145,14 @@ struct bytes pasted_without_page(struct bytes text, struct buf *room)
 
 	if (bytes_starts(text, BYTES("```")) && !pasted_has_any(text, " \n"))
 		return BYTES("");
-	text = (struct bytes){text.p + prompt, text.n - prompt};
+	text = bytes_from(text, prompt);
 	if (!bytes_find(text, BYTES("\n>")))
 		return text;
 	for (size_t i = 0; i < text.n; i++) {
 		buf_putc(room, text.p[i]);
 		if (text.p[i] != '\n')
 			continue;
-		size_t n = pasted_second_prompt((struct bytes){text.p + i + 1, text.n - i - 1});
+		size_t n = pasted_second_prompt(bytes_from(text, i + 1));
 		if (!n || !(prompt || (i && text.p[i - 1] == '\\')))
 			return text; /* a shell prompts for every line: these signs are text */
 		i += n;
@@ -164,7 +164,7 @@ bool pasted_is_own(struct bytes text)
 {
 	size_t prompt = pasted_prompt(text);
 
-	return pasted_beginning((struct bytes){text.p + prompt, text.n - prompt}) == OWN;
+	return pasted_beginning(bytes_from(text, prompt)) == OWN;
 }
 
 /* --- answers */
@@ -185,7 +185,7 @@ bool pasted_is_answer(struct pasted *p, struct bytes line)
 		size_t n = nl ? (size_t)(nl - rest.p) : rest.n;
 		bool same = bytes_eq((struct bytes){rest.p, n}, line);
 		n += nl != NULL;
-		rest = (struct bytes){rest.p + n, rest.n - n};
+		rest = bytes_from(rest, n);
 		if (!same)
 			continue;
 		memmove(p->answer.p, rest.p, rest.n);
@@ -204,7 +204,7 @@ void pasted_ran_plain(struct pasted *p)
 bool pasted_is_prose(struct bytes line)
 {
 	struct command_line l = {0};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct bytes rest = line, first = pasted_next_word(&rest);
 
 	if (pasted_prompt(line) || !pasted_is_own(line) || pasted_has_any(line, "\n") ||
@@ -216,7 +216,6 @@ bool pasted_is_prose(struct bytes line)
 	    (command_line_read(&l, line, &ignored) && !(l.row && l.row->group == GROUP_KEYS)) ||
 	    (pasted_names_command(first) && pasted_has_any(rest, "'\"|@"));
 	command_line_free(&l);
-	buf_free(&ignored);
 	return !command;
 }
 
@@ -265,7 +264,7 @@ void pasted_lookalikes(struct bytes text, struct buf *out)
 		uint32_t code = (unsigned char)text.p[i];
 		int n = code < 0x80 ? 1 : utf8_decode(text.p + i, text.n - i, &code);
 		if (code == '"' || code == '\'')
-			n = (int)words_quoted_length((struct bytes){text.p + i, text.n - i});
+			n = (int)words_quoted_length(bytes_from(text, i));
 		for (size_t k = 0; code >= 0x80 && k < sizeof signs / sizeof *signs; k++) {
 			if (code < signs[k].from || code > signs[k].to ||
 			    (!start && signs[k].name != blank)) /* 10–20 is a text */

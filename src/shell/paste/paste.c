@@ -62,12 +62,12 @@ static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
 		       struct pasted_commands *out)
 {
 	enum { DEEPEST = 8 };
-	struct reading inner = {.p = r->p ? p : NULL,
-				.err = r->err,
-				.s = text,
-				.has_input = r->has_input,
-				.is_copy = true,
-				.depth = r->depth + 1};
+	scoped(reading) inner = {.p = r->p ? p : NULL,
+				 .err = r->err,
+				 .s = text,
+				 .has_input = r->has_input,
+				 .is_copy = true,
+				 .depth = r->depth + 1};
 	bool ok = r->depth < DEEPEST ||
 		  pasted_refuse(r, "shells are nested too deeply: the limit is %d", DEEPEST);
 
@@ -81,7 +81,6 @@ static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
 		inner.here = NULL;
 	}
 	r->filtered = inner.filtered;
-	reading_free(&inner);
 	return ok;
 }
 
@@ -105,7 +104,7 @@ static bool filter_inner(struct reading *r, struct pasted_commands *out, size_t 
 static bool check_etcdctl_name(struct reading *r, size_t first)
 {
 	VEC(struct bytes) words = {0};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	size_t used;
 
 	for (size_t i = first; i < r->words.n; i++)
@@ -115,7 +114,6 @@ static bool check_etcdctl_name(struct reading *r, size_t first)
 	    at < words.n ? command_find(words.v + at, words.n - at, &used, &ignored) : NULL;
 	struct bytes name = row ? words.v[at] : BYTES("");
 	vec_free(&words);
-	buf_free(&ignored);
 	if (!row || row->group == GROUP_ETCDCTL || bytes_starts(BYTES("help"), name) ||
 	    bytes_starts(BYTES("check"), name))
 		return true;
@@ -141,7 +139,7 @@ static bool put_program(struct reading *r, const struct pasted *variables, size_
 static bool read_fronted(struct reading *r, struct pasted_commands *out)
 {
 	struct pasted none = {0}, *p = r->p ? r->p : &none;
-	struct buf script = {0};
+	scoped(buf) script = {0};
 	size_t at = 0, n = out->v.n;
 	size_t savepoint = variables_savepoint(&p->variables);
 
@@ -150,7 +148,6 @@ static bool read_fronted(struct reading *r, struct pasted_commands *out)
 		ok = read_inner(r, p, buf_bytes(&script), out) && filter_inner(r, out, n);
 	else if (ok)
 		ok = put_program(r, p, at, &out->text);
-	buf_free(&script);
 	variables_undo(&p->variables, savepoint);
 	pasted_free(&none);
 	return ok;
@@ -160,7 +157,7 @@ static bool read_fronted(struct reading *r, struct pasted_commands *out)
 static void add_durations(struct buf *out, size_t from)
 {
 	struct bytes rest = {out->p + from, out->n - from};
-	struct buf joined = {0};
+	scoped(buf) joined = {0};
 	size_t count = 0;
 	int64_t ms;
 
@@ -173,7 +170,6 @@ static void add_durations(struct buf *out, size_t from)
 		out->n = from;
 		buf_printf(out, "wait %" PRId64 "ms", ms);
 	}
-	buf_free(&joined);
 }
 
 /* NAME=VALUE in front of a command counts for it alone. */
@@ -399,21 +395,21 @@ static bool check_doubt(struct reading *r, enum pasted_doubt doubt)
 
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err)
 {
-	struct buf bare = {0}, joined = {0};
+	scoped(buf) bare = {0}, joined = {0};
 	bool prompt = pasted_prompt(text) > 0;
 	bool is_bare = pasted_has_bare_prompt(text);
 
 	text = pasted_without_page(text, &bare);
 	if (p && p->is_program)
 		text = without_spaces_in_sums(text, &joined);
-	struct reading r = {
+	scoped(reading) r = {
 	    .p = p, .err = err, .s = text, .is_copy = text.p == bare.p || text.p == joined.p};
 	out->v.n = 0;
 	buf_clear(&out->text);
 	bool ok = read_list(&r, out);
 	struct bytes rest = r.s;
 	if (ok && r.here)
-		rest = (struct bytes){r.here, (size_t)(text.p + text.n - r.here)};
+		rest = bytes_between(r.here, text.p + text.n);
 	if (ok && out->v.n && rest.n) { /* the lines of a block */
 		size_t last = out->v.n - 1, at = out->v.v[last].at;
 		out->text.n = at + out->v.v[last].n;
@@ -435,16 +431,13 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 	} else if (p) {
 		variables_undo(&p->variables, 0);
 	}
-	reading_free(&r);
-	buf_free(&bare);
-	buf_free(&joined);
 	return ok;
 }
 
 enum shell_block pasted_block(struct bytes text)
 {
-	struct pasted_commands c = {0};
-	struct buf ignored = {0};
+	scoped(pasted_commands) c = {0};
+	scoped(buf) ignored = {0};
 	enum shell_block kind = BLOCK_NONE;
 
 	if (pasted_read(NULL, text, &c, &ignored) && c.v.n) {
@@ -453,7 +446,5 @@ enum shell_block pasted_block(struct bytes text)
 		if (!nl || (nl > last.p && nl[-1] == '\\'))
 			kind = shell_opens_block(last);
 	}
-	pasted_commands_free(&c);
-	buf_free(&ignored);
 	return kind;
 }

@@ -45,7 +45,7 @@ struct line_quotes pasted_drop_apostrophes(struct bytes line, struct buf *out)
 	bool in_option = false;
 	char before = ' ';
 
-	for (size_t n; line.n; line = (struct bytes){line.p + n, line.n - n}) {
+	for (size_t n; line.n; line = bytes_from(line, n)) {
 		char c = line.p[0];
 		bool is_quote = c == '"' || c == '\'', begins_word = before == ' ';
 

@@ -19,8 +19,7 @@ static bool put_here_line(struct reading *r, struct bytes line, bool expands)
 			i++;
 		if (c != '$')
 			buf_putc(&r->input, line.p[i]);
-		else if (!pasted_expand(r, (struct bytes){line.p + i, line.n - i}, &used,
-					&r->input))
+		else if (!pasted_expand(r, bytes_from(line, i), &used, &r->input))
 			return false;
 	}
 	buf_putc(&r->input, '\n');
@@ -37,7 +36,7 @@ static bool read_here(struct reading *r, struct bytes mark, bool tabs, bool expa
 		const char *nl = memchr(at, '\n', (size_t)(end - at));
 		struct bytes line = {at, (size_t)((nl ? nl : end) - at)};
 		while (tabs && line.n && line.p[0] == '\t')
-			line = (struct bytes){line.p + 1, line.n - 1};
+			line = bytes_from(line, 1);
 		at = nl ? nl + 1 : end;
 		if (bytes_eq(line, mark)) {
 			r->here = at;
@@ -209,7 +208,7 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 		    &p->variables.by_name.v[p->variables.of_etcdctl.v[i]];
 		struct bytes name = names_at(&p->variables.names, v->name);
 		const struct flag_row *f = variables_flag(name);
-		struct buf flag = {0};
+		scoped(buf) flag = {0};
 		if (!v->exported || !v->value[0]) /* etcdctl treats an empty one as unset */
 			continue;
 		if (bytes_is(name, "ETCDCTL_API") && strcmp(v->value, "3") != 0)
@@ -227,7 +226,6 @@ bool pasted_put_environment(struct reading *r, const struct pasted *p, const str
 		buf_printf(&flag, "--%s=%s", f->name, v->value);
 		buf_putc(out, ' ');
 		pasted_put_word(out, buf_bytes(&flag));
-		buf_free(&flag);
 	}
 	return true;
 }
@@ -246,7 +244,7 @@ static void put_argument(struct buf *out, struct bytes word, const struct shell_
 		buf_puts(out, "''");
 	buf_add(out, word.p, bare);
 	if (!bare || bare < word.n)
-		pasted_put_word(out, (struct bytes){word.p + bare, word.n - bare});
+		pasted_put_word(out, bytes_from(word, bare));
 }
 
 /* The words of a command in our language: its name, flags of the environment, the rest. */

@@ -8,7 +8,7 @@ static bool put_next(struct reading *r, struct bytes w, size_t *i, bool echo)
 	size_t n = 1;
 
 	if (w.p[*i] == '\\')
-		n = pasted_escape(r, (struct bytes){w.p + *i, w.n - *i}, echo, &r->input);
+		n = pasted_escape(r, bytes_from(w, *i), echo, &r->input);
 	else
 		buf_putc(&r->input, w.p[*i]);
 	*i += n;

@@ -70,7 +70,7 @@ static void take_variable(struct pasted *p, struct bytes w)
 	struct bytes option = BYTES("--env=");
 
 	if (bytes_starts(w, option))
-		w = (struct bytes){w.p + option.n, w.n - option.n};
+		w = bytes_from(w, option.n);
 	if (pasted_is_assignment(w))
 		variables_assign(&p->variables, w, true);
 }

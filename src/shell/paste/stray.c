@@ -26,15 +26,10 @@ struct context {
 static const char substitutes[] =
     "has a command substitution, but no host program is run: type its result";
 
-static struct bytes after(struct bytes s, size_t n)
-{
-	return (struct bytes){s.p + n, s.n - n};
-}
-
 /* Whether a word ends at an operator, or continues with something that the operator could run. */
 static bool separates_commands(struct bytes from_operator)
 {
-	struct bytes name = pasted_raw_word(after(from_operator, 1));
+	struct bytes name = pasted_raw_word(bytes_from(from_operator, 1));
 
 	if (from_operator.n == 1)
 		return true;
@@ -53,7 +48,7 @@ static bool begins_substitution(struct bytes s, bool is_program)
 static bool has_substitution(struct bytes quoted, bool is_program)
 {
 	for (size_t i = 0; i < quoted.n; i += quoted.p[i] == '\\' ? 2 : 1)
-		if (begins_substitution(after(quoted, i), is_program))
+		if (begins_substitution(bytes_from(quoted, i), is_program))
 			return true;
 	return false;
 }
@@ -96,9 +91,9 @@ static const char *judge_word(struct bytes word, struct context in)
 		char c = word.p[i];
 		bool is_arrow = i > 1 && (word.p[i - 1] == '-' || word.p[i - 1] == '=');
 
-		n = c == '"' || c == '\'' ? words_quoted_length(after(word, i)) : 1;
+		n = c == '"' || c == '\'' ? words_quoted_length(bytes_from(word, i)) : 1;
 		if (in.is_condition || (c != '<' && c != '>'))
-			reason = judge_part(after(word, i), n, in);
+			reason = judge_part(bytes_from(word, i), n, in);
 		else if (c == '<' ? is_in_tag : !is_in_tag && !is_arrow)
 			reason = redirects;
 		else
@@ -122,7 +117,7 @@ static void find_comments(const struct command_line *l, struct comments *found)
 {
 	const struct command_row *row = l->row;
 	size_t due = usage_needs(row).operands, used;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	/* put warns of the words that it ignores. */
 	for (size_t i = 0; i < l->nargs && !l->row->warn; i += used) {
@@ -148,7 +143,6 @@ static void find_comments(const struct command_line *l, struct comments *found)
 				  : strchr("=<>", w.p[w.n - 1]) != NULL; /* a comparison */
 		}
 	}
-	buf_free(&ignored);
 }
 
 /* Returns true if the word begins at one of the starts.  It skips the earlier ones, so words must come in order. */
@@ -170,11 +164,10 @@ static bool may_be_comment(struct bytes word, struct context in)
  * says that the word belongs to get, del or watch.  *is_name says that the next word cannot be a command's name. */
 static void follow_commands(struct bytes word, bool *is_name, bool *is_key)
 {
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	size_t used;
 	const struct command_row *row = *is_name ? NULL : command_find(&word, 1, &used, &ignored);
 
-	buf_free(&ignored);
 	*is_name = row && row->group == GROUP_ETCDCTL;
 	if (bytes_is(word, "as"))
 		*is_name = true;
@@ -205,7 +198,7 @@ static void search(struct strays *found, struct bytes command, const struct comm
 		size_t joined = pasted_continuation(rest);
 		struct bytes word = {rest.p, joined ? joined : words_raw_length(rest)};
 
-		rest = after(rest, word.n);
+		rest = bytes_from(rest, word.n);
 		if (row && row->has_clauses && (bytes_is(word, "if") || bytes_is(word, "then")))
 			in.is_condition = bytes_is(word, "if");
 		if (joined || (!rest.n && bytes_is(word, "\\")))
@@ -235,7 +228,7 @@ struct strays stray_find(struct bytes command, bool is_program, enum stray_rules
 	if (!found.n) /* few commands fail the strictest rules, so few are parsed here */
 		return found;
 
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 	struct comments comments = {0};
 	const struct command_row *row = command_line_peek(&l, command) ? l.row : NULL;
 
@@ -249,7 +242,6 @@ struct strays stray_find(struct bytes command, bool is_program, enum stray_rules
 					.is_range = row && deletes_range(&l),
 					.comments = &comments});
 	vec_free(&comments.starts);
-	command_line_free(&l);
 	return found;
 }
 

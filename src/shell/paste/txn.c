@@ -26,7 +26,7 @@ int pasted_heading(struct bytes *line)
 		const char *close =
 		    at < end && *at == '(' ? memchr(at, ')', (size_t)(end - at)) : NULL;
 		at = close ? close + 1 : at;
-		*line = (struct bytes){at, (size_t)(end - at)};
+		*line = bytes_between(at, end);
 		return part;
 	}
 	return -1;
@@ -41,14 +41,14 @@ static bool next_line(struct bytes *rest, struct bytes *line)
 		return false;
 	*line = (struct bytes){rest->p, n};
 	n += nl != NULL;
-	*rest = (struct bytes){rest->p + n, rest->n - n};
+	*rest = bytes_from(*rest, n);
 	return true;
 }
 
 bool pasted_is_blank(struct bytes line)
 {
 	while (line.n && strchr(" \t\r", line.p[0]))
-		line = (struct bytes){line.p + 1, line.n - 1};
+		line = bytes_from(line, 1);
 	return line.n == 0;
 }
 

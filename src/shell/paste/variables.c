@@ -24,7 +24,7 @@ const struct flag_row *variables_flag(struct bytes name)
 
 	if (!bytes_starts(name, prefix))
 		return NULL;
-	name = (struct bytes){name.p + prefix.n, name.n - prefix.n};
+	name = bytes_from(name, prefix.n);
 	for (size_t i = 0; i < GLOBAL_CACERT; i++) {
 		const char *flag = global_flags[i].name;
 		size_t k = 0;
@@ -92,8 +92,7 @@ void variables_assign(struct variables *all, struct bytes word, bool exported)
 {
 	size_t n = (size_t)((const char *)memchr(word.p, '=', word.n) - word.p);
 
-	variables_set(all, (struct bytes){word.p, n},
-		      (struct bytes){word.p + n + 1, word.n - n - 1}, exported);
+	variables_set(all, (struct bytes){word.p, n}, bytes_from(word, n + 1), exported);
 }
 
 void variables_unset(struct variables *all, struct bytes name)
@@ -168,7 +167,7 @@ void variables_commit(struct variables *all)
 
 void variables_put_note(struct buf *out, const struct variables *all)
 {
-	struct buf list = {0};
+	scoped(buf) list = {0};
 
 	for (size_t i = 0; i < all->of_etcdctl.n; i++) {
 		const struct shell_variable *v = &all->by_name.v[all->of_etcdctl.v[i]];
@@ -180,5 +179,4 @@ void variables_put_note(struct buf *out, const struct variables *all)
 	if (list.n)
 		buf_printf(out, "%snote: exported variables apply until `unset%s`",
 			   out->n ? ". " : "", list.p);
-	buf_free(&list);
 }

@@ -60,7 +60,7 @@ static bool read_braces(struct reading *r, struct bytes s, size_t *used, struct 
 		return true;
 	struct bytes rest = {inside.p + name->n, inside.n - name->n};
 	if (name->n && bytes_starts(rest, BYTES(":-")) && !pasted_has_any(rest, "$`'\"\\")) {
-		*fallback = (struct bytes){rest.p + 2, rest.n - 2};
+		*fallback = bytes_from(rest, 2);
 		return true;
 	}
 	return pasted_refuse(r, "unsupported ${...}: expected ${NAME} or ${NAME:-VALUE}");
@@ -78,8 +78,7 @@ const char *pasted_value(struct reading *r, struct bytes name)
 
 bool pasted_expand(struct reading *r, struct bytes s, size_t *used, struct buf *out)
 {
-	struct bytes name = {s.p + 1, pasted_name((struct bytes){s.p + 1, s.n - 1})},
-		     fallback = {0};
+	struct bytes name = {s.p + 1, pasted_name(bytes_from(s, 1))}, fallback = {0};
 
 	*used = 1 + name.n;
 	if (pasted_in_program(r)) {
@@ -171,9 +170,9 @@ struct bytes pasted_raw_word(struct bytes s)
 struct bytes pasted_next_word(struct bytes *s)
 {
 	while (s->n && strchr(" \t", s->p[0]))
-		*s = (struct bytes){s->p + 1, s->n - 1};
+		*s = bytes_from(*s, 1);
 	struct bytes w = pasted_raw_word(*s);
-	*s = (struct bytes){s->p + w.n, s->n - w.n};
+	*s = bytes_from(*s, w.n);
 	return w;
 }
 
@@ -253,7 +252,7 @@ static void put_split(struct reading *r, struct cutting *c, struct bytes value)
 
 static bool cut_variable(struct reading *r, struct cutting *c, bool quoted)
 {
-	struct buf value = {0};
+	scoped(buf) value = {0};
 	size_t used;
 	bool ok = pasted_expand(r, r->s, &used, &value);
 
@@ -263,7 +262,6 @@ static bool cut_variable(struct reading *r, struct cutting *c, bool quoted)
 		put_split(r, c, buf_bytes(&value));
 	if (ok)
 		pasted_skip(r, used);
-	buf_free(&value);
 	return ok;
 }
 
@@ -341,8 +339,7 @@ size_t pasted_escape(struct reading *r, struct bytes s, bool echo, struct buf *o
 		return 2;
 	}
 	if (!echo || c == 'x' || c == '0')
-		n = read_digits((struct bytes){s.p + from, s.n - from}, c == 'x' ? 16 : 8,
-				c == 'x' ? 2 : 3, &value);
+		n = read_digits(bytes_from(s, from), c == 'x' ? 16 : 8, c == 'x' ? 2 : 3, &value);
 	if (!n) {
 		pasted_refuse(r, "unsupported escape \\%c: type the character itself", c);
 		return 0;

@@ -10,12 +10,11 @@
 /* Prints "a|b|c" as "a b c". */
 static void put_values(const struct option_row *row)
 {
-	struct buf values = {0};
+	scoped(buf) values = {0};
 
 	option_put_values(&values, row);
 	for (size_t i = 0; i < values.n; i++)
 		putchar(values.p[i] == '|' ? ' ' : values.p[i]);
-	buf_free(&values);
 }
 
 static bool has_values(const struct option_row *row)

@@ -27,7 +27,7 @@ static bool start_stretch(struct app *a)
 {
 	struct scene s = app_scene(a);
 	struct view running = a->v;
-	struct buf story = {0};
+	scoped(buf) story = {0};
 
 	running.clock_runs = true;
 	s.v = &running;
@@ -37,7 +37,6 @@ static bool start_stretch(struct app *a)
 
 	if (has_started && player_clock(a->p) == CLOCK_IN_LAST_STEP && !a->v.said[0])
 		app_say(a, buf_str(&story));
-	buf_free(&story);
 	a->clock.began_ms = a->clock.real_ms = monotonic_ms();
 	a->clock.simulated_ms = player_world(a->p)->now_ms;
 	return has_started;

@@ -7,7 +7,7 @@ static void name_next_lesson(struct app *a)
 {
 	const struct demo *next = session_course_next(a->session);
 	const char *key = a->v.page ? "Next" : "SPACE";
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (next)
 		buf_printf(&text, "%s starts lesson %zu of %zu: %s.", key,
@@ -15,7 +15,6 @@ static void name_next_lesson(struct app *a)
 	else
 		buf_printf(&text, "The course is over. %s opens the list of all lessons.", key);
 	app_notice(a, buf_str(&text));
-	buf_free(&text);
 	a->has_named_lesson = true;
 }
 

@@ -32,7 +32,7 @@ static bool find_row(const struct app *a, const char *text, int w, bool back, si
 static void find_in_text(struct app *a, struct place *at, const char *text, int w, const char *how)
 {
 	size_t row = strcmp(how, "first") == 0 ? SIZE_MAX : at->top;
-	struct buf none = {0};
+	scoped(buf) none = {0};
 
 	if (find_row(a, text, w, strcmp(how, "previous") == 0, &row)) {
 		at->top = at->selected = row;
@@ -41,25 +41,21 @@ static void find_in_text(struct app *a, struct place *at, const char *text, int 
 		buf_printf(&none, "Not found: %s", a->v.find);
 		app_notice(a, buf_str(&none));
 	}
-	buf_free(&none);
 }
 
 static bool help_page_has(const struct app *a, size_t page)
 {
 	struct view v = a->v;
 	struct scene s = app_scene(a);
-	struct canvas c = {0};
-	struct buf text = {0};
+	scoped(canvas) c = {0};
+	scoped(buf) text = {0};
 
 	v.over.top = page;
 	s.v = &v;
 	canvas_init(&c, a->canvas.columns, a->canvas.rows, a->canvas.ascii);
 	draw_overlay(&s, &c);
 	canvas_print(&c, &text);
-	bool has = bytes_find(buf_bytes(&text), bytes_of(a->v.find));
-	buf_free(&text);
-	canvas_free(&c);
-	return has;
+	return bytes_find(buf_bytes(&text), bytes_of(a->v.find));
 }
 
 /* Turns to the page that has it: this one first, or one behind or before it. */
@@ -84,7 +80,7 @@ static void find_in_help(struct app *a, const char *how)
 /* True: a text has the focus, and how ("first", "next", "previous") has been looked for. */
 static bool find_in_focus(struct app *a, const char *how)
 {
-	struct buf reply = {0};
+	scoped(buf) reply = {0};
 
 	if (a->v.overlay == OVERLAY_HELP) {
 		find_in_help(a, how);
@@ -102,7 +98,6 @@ static bool find_in_focus(struct app *a, const char *how)
 
 	app_focused(a)->text(&s, &reply);
 	find_in_text(a, &a->v.place[a->v.focus], buf_str(&reply), columns, how);
-	buf_free(&reply);
 	return true;
 }
 

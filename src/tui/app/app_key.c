@@ -322,7 +322,7 @@ static bool is_second_click(const struct app *a, int x, int y)
 /* Runs what a click means.  The screen is drawn once more to learn what lies at that place. */
 static void click(struct app *a, int x, int y)
 {
-	struct spots spots = {0};
+	scoped(spots) spots = {0};
 	struct scene s = app_scene(a);
 	unsigned key;
 
@@ -342,7 +342,6 @@ static void click(struct app *a, int x, int y)
 		app_key(a, key);
 	else if (command[0])
 		app_run_binding(a, command);
-	spots_free(&spots);
 }
 
 /* The wheel moves what lies under it. */

@@ -13,14 +13,12 @@
 
 static void show_value(struct app *a, const struct row *row)
 {
-	struct buf title = {0}, text = {0};
+	scoped(buf) title = {0}, text = {0};
 
 	text_safe(&title, row_key(row), false);
 	if (!object_put_value(&text, row_value(row), row->main))
 		buf_put_bytes(&text, row_value(row));
 	app_show_text(a, buf_str(&title), buf_bytes(&text));
-	buf_free(&title);
-	buf_free(&text);
 }
 
 static void show_selection(struct app *a)
@@ -29,11 +27,10 @@ static void show_selection(struct app *a)
 	bool has_value = s.touch.nrows && !row_is_tombstone(s.touch.rows->row);
 
 	if (s.selection.kind == SELECT_MEMBER) {
-		struct buf command = {0};
+		scoped(buf) command = {0};
 
 		buf_printf(&command, "show S%u", (unsigned)s.selection.id);
 		app_run_binding(a, command.p);
-		buf_free(&command);
 	} else if (has_value &&
 		   (s.selection.kind == SELECT_KEY || s.selection.kind == SELECT_ENTRY)) {
 		show_value(a, s.touch.rows->row);
@@ -45,12 +42,10 @@ static void show_selection(struct app *a)
 static void open_line(struct app *a)
 {
 	struct scene s = app_scene(a);
-	struct buf title = {0}, text = {0};
+	scoped(buf) title = {0}, text = {0};
 
 	if (app_focused(a)->open(&s, &a->v, &title, &text))
 		app_show_text(a, buf_str(&title), buf_bytes(&text));
-	buf_free(&title);
-	buf_free(&text);
 }
 
 static void show_details(struct app *a)
@@ -95,7 +90,7 @@ static void do_menu(struct app *a, const char *arg)
 		app_move_selection(a, "down", true);
 	struct scene s = app_scene(a);
 	uint64_t chosen = a->v.menu_line;
-	struct offers o;
+	scoped(offers) o = {0};
 
 	offers_read(&o, &s);
 	if (arg[0] && (!go_parse_uint(bytes_of(arg), 10, &chosen, NULL) || !chosen || chosen > o.n))
@@ -108,7 +103,6 @@ static void do_menu(struct app *a, const char *arg)
 		run_offer(a, &o.v[chosen - 1].line);
 	else
 		a->v.menu_line = 1;
-	offers_free(&o);
 }
 
 /* ---- commands ---- */

@@ -23,7 +23,7 @@ static void do_keys(struct app *a, const char *)
 
 static void start_listed(struct app *a, const struct demo *d)
 {
-	struct buf which = {0};
+	scoped(buf) which = {0};
 
 	demos_put_argument(&which, d);
 	if (d->unit)
@@ -32,7 +32,6 @@ static void start_listed(struct app *a, const struct demo *d)
 		app_start_exercise(a, d->exercise);
 	else
 		app_start_demo(a, buf_str(&which));
-	buf_free(&which);
 }
 
 /* Selects the shelf's first entry; among the exercises and in the course, the open one or the first

@@ -206,11 +206,10 @@ static void move_in_tree(struct app *a, const struct scene *s, const char *how)
 
 static void move_in_menu(struct app *a, const struct scene *s, const char *how)
 {
-	struct offers o;
+	scoped(offers) o = {0};
 
 	offers_read(&o, s);
 	a->v.menu_line = 1 + app_shifted(a->v.menu_line - 1, how, o.n, o.n);
-	offers_free(&o);
 }
 
 bool app_move_selection(struct app *a, const char *how, bool stays)

@@ -34,12 +34,11 @@ bool app_whatif_key(struct app *a, uint32_t key)
 	buf_clear(&a->v.notice);
 	a->has_named_lesson = false;
 	if (key == K_ENTER) {
-		struct buf command = {0};
+		scoped(buf) command = {0};
 
 		buf_puts(&command, "whatif --open=");
 		whatif_put_address(&command, w, a->v.whatif.row, a->v.whatif.column);
 		app_run_binding(a, buf_str(&command));
-		buf_free(&command);
 	}
 	return true;
 }

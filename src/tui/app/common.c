@@ -44,21 +44,19 @@ bool ui_load_theme(struct theme *t, const char *option, const char *setting, str
 struct tty_colors ui_colors(const char *depth, const char *theme_option, const char *theme_setting)
 {
 	struct tty_colors colors = {.depth = depth};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	struct theme theme;
 
 	ui_load_theme(&theme, theme_option, theme_setting, &ignored);
 	for (int s = 0; s < STYLE_COUNT; s++)
 		colors.has_rgb |= theme.look[s].fg >= COLOR_RGB || theme.look[s].bg >= COLOR_RGB;
-	buf_free(&ignored);
 	return colors;
 }
 
 void ui_load_history(struct line *line)
 {
-	struct buf path = {0};
+	scoped(buf) path = {0};
 
 	if (files_history(&path))
 		line_history_load(line, buf_str(&path));
-	buf_free(&path);
 }

@@ -47,14 +47,13 @@ bool event_loop_paste(struct event_loop *l)
 {
 	size_t n;
 	const wchar_t *text = tty_pasted(l->tty, &n);
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool ok = line_paste(l->line, text, n, &why);
 
 	if (!ok) {
 		tty_beep(l->tty);
 		l->ops->notice(l->arg, buf_str(&why));
 	}
-	buf_free(&why);
 	return ok;
 }
 
@@ -196,7 +195,7 @@ bool event_loop_open(struct event_loop *l, const struct event_ops *ops, void *ar
 
 int event_loop_run(struct event_loop *l)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	wchar_t ignored;
 
 	while (!l->line && next_character(l, &ignored))
@@ -206,7 +205,6 @@ int event_loop_run(struct event_loop *l)
 		if (!is_over(l))
 			l->ops->line(l->arg, result, buf_str(&text));
 	}
-	buf_free(&text);
 	/* A hangup may be noticed before its signal arrives. */
 	int signal_number = signals_ending() ? signals_ending() : tty_is_gone(l->tty) ? SIGHUP : 0;
 	tty_close(l->tty);
@@ -216,7 +214,7 @@ int event_loop_run(struct event_loop *l)
 
 void event_loop_poll(struct event_loop *l)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	l->is_polled = true;
 	enum line_result result = line_read(l->line, &text);
@@ -226,5 +224,4 @@ void event_loop_poll(struct event_loop *l)
 		handle_key(l, l->ops->wait(l->arg, 0));
 	else
 		l->ops->line(l->arg, result, buf_str(&text));
-	buf_free(&text);
 }

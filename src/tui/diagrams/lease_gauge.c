@@ -99,14 +99,13 @@ static void put_stream(struct buf *out, const struct scene *s, const struct leas
 /* In place of the wire, while no keep-alive arrives. */
 static void draw_silence(struct canvas *c, struct rect r, int64_t seconds, const char *member)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!(member[0] ? title_add(&text, r.w, "no renewal via %s", member) ||
 			      title_add(&text, r.w, "%s silent", member)
 			: title_add(&text, r.w, "no renewal for %" PRId64 " s", seconds)))
 		title_add(&text, r.w, "no renewal");
 	canvas_puts(c, r.x, r.y, member[0] ? STYLE_ERROR_TEXT : STYLE_HINT, buf_str(&text));
-	buf_free(&text);
 }
 
 static bool is_just_renewed(const struct scene *s, const struct lease_life *life)
@@ -134,7 +133,7 @@ static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 	bool is_news =
 	    (is_renewed && s->renews && !s->selection.kind) || has_just_moved(s, life->stream);
 	enum style st = is_news ? STYLE_ACCENT_TEXT : STYLE_HINT;
-	struct buf member = {0}, label = {0};
+	scoped(buf) member = {0}, label = {0};
 
 	put_stream(&member, s, life->stream);
 	const char *name = buf_str(&member);
@@ -162,8 +161,6 @@ static void draw_wire(const struct scene *s, struct canvas *c, struct rect r,
 		canvas_puts(c, r.x + spare / 2, r.y, st, buf_str(&label));
 		canvas_puts(c, r.x + r.w - 1, r.y, st, is_renewed || member.n ? "►" : "");
 	}
-	buf_free(&member);
-	buf_free(&label);
 }
 
 /* The owner and its role in a lock come before the wire.  The unnamed client has them only while it acts. */
@@ -179,7 +176,7 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 	int end = r.x + r.w, wire = s->v->clients || (role.lock && !is_silent) ? SHORT_WIRE : WIRE;
 	wire += has_just_moved(s, life->stream) && wire == SHORT_WIRE ? SHORT_WIRE : 0;
 	int room = r.w - 1 - wire - (role.lock && !is_silent ? ROLE : 0);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	bool is_named = role.lock || life->stream || (owner && strcmp(owner, DEFAULT_CLIENT) != 0);
 	int x = r.x;
@@ -202,7 +199,6 @@ static void draw_owner(const struct scene *s, struct canvas *c, struct rect r,
 			   is_paused ? BYTES("paused") : BYTES(MARK_LOST " stopped"), false);
 	else if (!has_no_wire)
 		draw_wire(s, c, (struct rect){x, r.y, end - x, 1}, life);
-	buf_free(&text);
 }
 
 /* --- the gauge */
@@ -246,7 +242,7 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 	bool is_subject = marks_lease(s, life->id) ||
 			  (s->strip.kind == STRIP_LEASE && (int64_t)s->strip.id == life->id);
 	int64_t seconds = lease_life_seconds_at(life, life->w->now_ms);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (life->end) {
 		buf_puts(&text, "× ");
@@ -265,7 +261,6 @@ static int draw_status(const struct scene *s, struct canvas *c, int x, int y,
 			: is_subject ? STYLE_ACCENT_TEXT
 				     : STYLE_NORMAL,
 			buf_str(&text));
-	buf_free(&text);
 	return x;
 }
 
@@ -339,7 +334,7 @@ static void put_reset(struct buf *out, const struct lease_life *life, const char
 static void put_change(struct buf *out, const struct lease_life *life)
 {
 	const struct lease_change *change = life->changes[0];
-	struct buf at = {0};
+	scoped(buf) at = {0};
 
 	time_put_clock(&at, change->ms);
 	if (change->kind == LEASE_CHANGE_GRANT)
@@ -357,7 +352,6 @@ static void put_change(struct buf *out, const struct lease_life *life)
 	else
 		buf_printf(out, "%s by entry %" PRIu64, change->client ? "revoked" : "removed",
 			   change->entry);
-	buf_free(&at);
 }
 
 static void put_ending(struct buf *out, const struct lease_life *life)
@@ -375,7 +369,7 @@ static void put_ending(struct buf *out, const struct lease_life *life)
 static void draw_details(const struct scene *s, struct canvas *c, int x, int y,
 			 const struct lease_life *life, struct lock_role role)
 {
-	struct buf text = {0}, ending = {0};
+	scoped(buf) text = {0}, ending = {0};
 
 	if (role.lock)
 		lock_role_put_details(&text, s->w, role);
@@ -388,8 +382,6 @@ static void draw_details(const struct scene *s, struct canvas *c, int x, int y,
 	draw_bytes(c, x, y, c->columns - x,
 		   life->nchanges && is_new(s, life->changes[0]) ? STYLE_NORMAL : STYLE_HINT,
 		   buf_bytes(&text), false);
-	buf_free(&text);
-	buf_free(&ending);
 }
 
 /* With the tie to the keys.  0: the status has its usual length, for which there is always room. */
@@ -410,7 +402,7 @@ void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 	double share = scale->ttl > 0 ? (double)life->ttl / (double)scale->ttl : 1;
 	int width = max_int((int)(at.width * share), max_int(at.width / 2, min_int(at.width, 10)));
 	struct selection lease = {.kind = SELECT_LEASE, .id = life->id};
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	/* A fixed key that the user typed is drawn as what it is: a key with a lease. */
 	if (role.lock && role.own->fixed && !s->v->clients)
@@ -432,5 +424,4 @@ void draw_lease_gauge(const struct scene *s, struct canvas *c, int y, int rows,
 	draw_keys(s, c, (struct rect){x + 1, y, at.keys - x - 1, 1}, life);
 	if (rows > 1)
 		draw_details(s, c, at.gauge, y + 1, life, role);
-	buf_free(&name);
 }

@@ -59,7 +59,7 @@ static int lease_axis_now(const struct lease_axis *axis)
 void draw_lease_axis(struct canvas *c, int y, const struct lease_axis *axis)
 {
 	int now = lease_axis_now(axis);
-	struct buf label = {0};
+	scoped(buf) label = {0};
 
 	for (int64_t ms = axis->start_ms; ms < axis->now_ms;
 	     ms += TICKS_PER_LABEL * axis->tick_ms) {
@@ -69,7 +69,6 @@ void draw_lease_axis(struct canvas *c, int y, const struct lease_axis *axis)
 			canvas_puts(c, column_at(axis, ms), y, STYLE_HINT, buf_str(&label));
 	}
 	canvas_puts(c, now, y, STYLE_HINT, "now");
-	buf_free(&label);
 }
 
 /* From the grant to `until`.  */
@@ -120,7 +119,7 @@ static void draw_future(struct canvas *c, int x, int y, const struct lease_axis 
 			const struct lease_life *life)
 {
 	int64_t expiry = lease_life_expiry_ms(life);
-	struct buf label = {0};
+	scoped(buf) label = {0};
 
 	buf_puts(&label, "ends ");
 	time_put_clock(&label, expiry);
@@ -129,7 +128,6 @@ static void draw_future(struct canvas *c, int x, int y, const struct lease_axis 
 		canvas_puts(c, x, y, STYLE_HINT, "· ");
 	if (life->left_ms && at + (int)label.n <= axis->end)
 		canvas_puts(c, at, y, STYLE_HINT, buf_str(&label));
-	buf_free(&label);
 }
 
 bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
@@ -138,7 +136,7 @@ bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 	const struct lease_change *end = life->end;
 	int64_t until = end ? end->ms : axis->now_ms;
 	int x = column_at(axis, until);
-	struct buf status = {0};
+	scoped(buf) status = {0};
 
 	draw_past(c, y, axis, life, until);
 	bool shaded = draw_outages(c, y, axis, life);
@@ -156,7 +154,6 @@ bool draw_lease_line(struct canvas *c, int y, const struct lease_axis *axis,
 			x = canvas_puts(c, x, y, now, " s left");
 		draw_future(c, x, y, axis, life);
 	}
-	buf_free(&status);
 	return shaded;
 }
 
@@ -204,7 +201,7 @@ static void choose_label(struct buf *label, const struct lease_change *change, i
 void draw_lease_changes(struct canvas *c, int y, const struct lease_axis *axis,
 			const struct lease_life *life, enum style newest)
 {
-	struct buf label = {0};
+	scoped(buf) label = {0};
 	int limit = axis->end + 1; /* newer labels occupy the columns from here on */
 
 	for (size_t i = 0; i < life->nchanges && life->changes[i]->ms >= axis->start_ms; i++) {
@@ -222,5 +219,4 @@ void draw_lease_changes(struct canvas *c, int y, const struct lease_axis *axis,
 			limit = canvas_puts_right(c, x - 1, y, st, buf_str(&label)) - 1;
 		}
 	}
-	buf_free(&label);
 }

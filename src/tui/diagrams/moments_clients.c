@@ -57,11 +57,10 @@ static struct moment *add_client(struct moment_reader *a, bool to_client, const 
 
 static void put_client_name(struct buf *out, const char *client, size_t most)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	text_safe(&name, short_client_name(client), false);
 	buf_put_bytes(out, text_prefix(buf_bytes(&name), most));
-	buf_free(&name);
 }
 
 /* "× node-a killed", "r1 paused" */
@@ -69,13 +68,12 @@ void moments_read_client_fault(struct moment_reader *a)
 {
 	enum { NAME = 20 };
 	bool is_killed = a->r->fault.kind == FAULT_CLIENT_KILL;
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	put_client_name(&name, a->r->fault.text, NAME);
 	moment_add_word(a, 0, "%s%s %s", is_killed ? "× " : "", buf_str(&name),
 			fault_row(a->r->fault.kind)->brief)
 	    ->look = is_killed ? LOOK_DOWN : LOOK_PLAIN;
-	buf_free(&name);
 }
 
 /* "put"; with the client's name where it has one of its own: "B txn". */
@@ -83,7 +81,7 @@ void moments_read_request(struct moment_reader *a)
 {
 	enum { NAME = 24 };
 	const char *client = a->r->request.client;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (a->m->folded || strcmp(client, DEFAULT_CLIENT) != 0)
 		put_client_name(&text, client, NAME);
@@ -92,7 +90,6 @@ void moments_read_request(struct moment_reader *a)
 	if (a->r->request.abandoned)
 		buf_puts(&text, " (late)");
 	add_client(a, false, buf_str(&text))->request = true;
-	buf_free(&text);
 }
 
 /* An answer goes by the word that the client pane has for it. */

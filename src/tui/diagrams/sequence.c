@@ -148,13 +148,10 @@ void sequence_put_word(struct buf *out, const struct sequence *q, const struct s
 
 static int word_columns(const struct sequence *q, const struct sequence_item *item)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	sequence_put_word(&text, q, item);
-	int columns = text_columns(buf_bytes(&text));
-
-	buf_free(&text);
-	return columns;
+	return text_columns(buf_bytes(&text));
 }
 
 /* "append 2" and "fsync 2" become "append 2, fsync", if that fits before the next line. */

@@ -100,7 +100,7 @@ static void draw_lines(const struct drawing *d)
 /* The time where it changes, and the steps' headings. */
 static void draw_margin(const struct drawing *d)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	int64_t ms = -1;
 
 	for (int i = 0; i < (int)d->q->rows.n; i++) {
@@ -122,7 +122,6 @@ static void draw_margin(const struct drawing *d)
 		}
 		ms = row->begins_step ? ms : row->ms;
 	}
-	buf_free(&text);
 }
 
 /* --- items */
@@ -334,7 +333,7 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 	bool is_in_one_gap = (int)strlen(m->text) <= gap || (!a->has_ended && m->from && m->to);
 	int room = is_in_one_gap ? min_int(gap, length) : length;
 	int start = d->q->rows.v[item->row].has_loss && !m->lost ? length - room : 0;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if ((int)strlen(m->text) > room + 1 && draw_label_behind_wall(d, m, a))
 		return;
@@ -348,7 +347,6 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 
 	canvas_printf(d->c, x, a->y, label_style(m, a), pad ? " %s " : "%s", buf_str(&text));
 	add_spot(d, (struct rect){x, a->y, width, 1}, m);
-	buf_free(&text);
 }
 
 static void draw_head(const struct drawing *d, const struct arrow *a, bool lost)
@@ -378,7 +376,7 @@ static void draw_word(const struct drawing *d, const struct sequence_item *item)
 {
 	const struct moment *m = moment_at(d, item->moment);
 	int y = row_y(d, item->row);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (m->kind != MOMENT_WORD || m->record >= d->now || y < 0)
 		return;
@@ -392,7 +390,6 @@ static void draw_word(const struct drawing *d, const struct sequence_item *item)
 		canvas_restyle(d->c, (struct rect){start, y, end - start, 1}, highlight_style(m),
 			       0);
 	add_spot(d, (struct rect){item->x, y, (int)text.n, 1}, m);
-	buf_free(&text);
 }
 
 struct placed_arrow {

@@ -81,11 +81,10 @@ static int draw_name(struct canvas *c, struct rect r, const struct card *card)
 	enum style style = role_style(card->role);
 	int x = canvas_printf(c, r.x + 1, r.y, style, "%s%s", pad, role_glyph(card->role));
 	int name_end = r.x + r.w - 2 - (int)(strlen(role) + strlen(pad));
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	member_name_put(c, &name, card->name, name_end - x);
 	x = canvas_printf(c, x, r.y, style, "%s %s%s", buf_str(&name), role, pad);
-	buf_free(&name);
 	return x;
 }
 
@@ -93,13 +92,12 @@ static int draw_name(struct canvas *c, struct rect r, const struct card *card)
 static void draw_term(struct canvas *c, struct rect r, int after, uint64_t term)
 {
 	const char *pad = badge_padding(r);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "%sterm %" PRIu64 "%s", pad, term, pad);
 	int x = r.x + r.w - 1 - (int)text.n;
 
 	canvas_puts(c, x, x > after ? r.y : r.y + r.h - 1, term_style(term), text.p);
-	buf_free(&text);
 }
 
 static enum style border_style(enum role role)

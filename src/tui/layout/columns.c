@@ -21,7 +21,7 @@ void table_free(struct table *t)
 
 static int escaped_width(const struct canvas *c, struct bytes text)
 {
-	struct buf escaped = {0};
+	scoped(buf) escaped = {0};
 	size_t plain = 0;
 
 	while (plain < text.n && text.p[plain] >= ' ' && text.p[plain] <= '~' &&
@@ -30,10 +30,7 @@ static int escaped_width(const struct canvas *c, struct bytes text)
 	if (plain == text.n)
 		return (int)(plain < CELL_COLUMNS_MAX ? plain : CELL_COLUMNS_MAX);
 	put_fitting(c, &escaped, text, CELL_COLUMNS_MAX, false);
-	int width = canvas_width(c, buf_bytes(&escaped));
-
-	buf_free(&escaped);
-	return width;
+	return canvas_width(c, buf_bytes(&escaped));
 }
 
 static struct bytes text_of(const struct table *t, const struct stored_cell *cell)

@@ -17,7 +17,7 @@ struct bytes key_last_part(struct bytes key)
 {
 	size_t n = key_prefix(key).n;
 
-	return (struct bytes){key.p + n, key.n - n};
+	return bytes_from(key, n);
 }
 
 void put_lease_id(struct buf *out, int64_t id)

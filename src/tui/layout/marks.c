@@ -141,7 +141,7 @@ uint64_t scene_key_rank(const struct scene *s, struct bytes key)
 
 void select_on_click(const struct scene *s, struct rect r, struct selection thing)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	if (!s->spots || !selection_exists(thing, s->p, &scene_store_member(s)->store))
 		return;
@@ -150,7 +150,6 @@ void select_on_click(const struct scene *s, struct rect r, struct selection thin
 	else
 		selection_put_name(&name, thing);
 	spots_add(s->spots, r, "select %s", name.p);
-	buf_free(&name);
 }
 
 void draw_selectable(const struct scene *s, struct canvas *c, struct rect r, struct selection thing)
@@ -185,7 +184,7 @@ bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
 {
 	enum { NAME_COLUMNS = 32 };
 	int rest = row->left > 1 ? (int)sizeof ", more" + decimal_digits(row->left) : 0;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	put_fitting(row->c, &text, name, NAME_COLUMNS, true);
 	int width = canvas_width(row->c, buf_bytes(&text));
@@ -200,7 +199,6 @@ bool rest_name(struct rest_row *row, struct selection thing, struct bytes name)
 		row->has_name = true;
 		row->left--;
 	}
-	buf_free(&text);
 	return fits;
 }
 

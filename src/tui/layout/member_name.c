@@ -44,7 +44,7 @@ static void put_start(struct buf *out, struct member_name name, int word_bytes)
 
 void member_name_put(const struct canvas *c, struct buf *out, struct member_name name, int columns)
 {
-	struct buf whole = {0}, shortest = {0}, start = {0};
+	scoped(buf) whole = {0}, shortest = {0}, start = {0};
 
 	text_safe(&whole, name.text, false);
 	put_start(&shortest, name, 1);
@@ -53,7 +53,4 @@ void member_name_put(const struct canvas *c, struct buf *out, struct member_name
 			   canvas_width(c, buf_bytes(&shortest)) > columns;
 
 	canvas_shorten(c, out, buf_bytes(loses_start ? &start : &whole), columns, loses_start);
-	buf_free(&whole);
-	buf_free(&shortest);
-	buf_free(&start);
 }

@@ -111,7 +111,7 @@ static const char *const *wordings_of(const struct world *w, struct lock_role ro
 void lock_role_put(struct buf *out, const struct world *w, struct lock_role role, int columns)
 {
 	const char *const *wordings = wordings_of(w, role);
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	if (role.before)
 		put_awaited(&name, role);
@@ -126,7 +126,6 @@ void lock_role_put(struct buf *out, const struct world *w, struct lock_role role
 			break;
 		}
 	}
-	buf_free(&name);
 }
 
 void lock_role_put_details(struct buf *out, const struct world *w, struct lock_role role)

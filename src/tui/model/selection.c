@@ -48,7 +48,7 @@ static struct selection parse_numbered(enum selection_kind kind, struct bytes te
 	uint64_t id;
 
 	if (prefix && text.n && tolower((unsigned char)text.p[0]) == tolower(prefix))
-		text = (struct bytes){text.p + 1, text.n - 1};
+		text = bytes_from(text, 1);
 	if (!go_parse_uint(text, kinds[kind].base, &id, NULL) ||
 	    (id > INT64_MAX && kind != SELECT_LEASE))
 		return (struct selection){0};

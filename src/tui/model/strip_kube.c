@@ -47,14 +47,13 @@ static const struct call *object_write_of_step(const struct world *w, uint64_t s
 static void add_writer(struct strip *s, struct bytes name)
 {
 	enum { WRITER_MAX = sizeof "replicaset-controller" - 1 };
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	text_safe(&safe, name, false);
 	size_t n = text_prefix(buf_bytes(&safe), WRITER_MAX - (safe.n > WRITER_MAX)).n;
 
 	snprintf(strip_add(s, "", true)->detail, STRIP_TEXT, "%.*s%s", (int)n, buf_str(&safe),
 		 n < safe.n ? "…" : "");
-	buf_free(&safe);
 }
 
 /* "WRITE kubectl√ API√ append√ commit√ apply√ ►WATCH◄" */

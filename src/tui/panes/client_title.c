@@ -11,11 +11,10 @@
 /* The client that will send the next command, as `as NAME ...` says. */
 static void put_next_client(struct buf *out, const struct scene *s)
 {
-	struct command_line next = {0};
+	scoped(command_line) next = {0};
 
 	command_line_peek(&next, bytes_of(player_next_command(s->p)));
 	text_safe(out, next.client.n ? next.client : BYTES(DEFAULT_CLIENT), false);
-	command_line_free(&next);
 }
 
 /* "w1 watches from revision 4: last seen 3, plus 1" */
@@ -90,13 +89,12 @@ static void put_parties(struct buf *out, const struct scene *s, int columns)
 static int draw_zoom_keys(const struct scene *s, struct canvas *c, struct rect r)
 {
 	int y = s->l.title[PANE_CLIENT], end = r.x + r.w;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, " " MARK_OMITTED " wider%s ", zoom_hint(s, PANE_CLIENT).text);
 	canvas_fill(c, (struct rect){end - 1, y, 1, 1}, STYLE_RULE, GLYPH_RULE);
 	int x = canvas_puts_right(c, end - 1, y, STYLE_NORMAL, buf_str(&text));
 
-	buf_free(&text);
 	return end - x;
 }
 
@@ -104,7 +102,7 @@ static void draw_request(const struct scene *s, struct canvas *c, const struct p
 			 struct rect r, bool failed)
 {
 	const struct call *k = s->call && s->call->response ? s->call : NULL;
-	struct buf left = {0}, right = {0};
+	scoped(buf) left = {0}, right = {0};
 
 	if (s->v->rejected[0]) { /* the scene's request is of the command before it */
 		draw_title(s, c, pane, r.x, r.w, "", "");
@@ -126,8 +124,6 @@ static void draw_request(const struct scene *s, struct canvas *c, const struct p
 			       (struct rect){r.x + r.w - 3 - (int)right.n, s->l.title[PANE_CLIENT],
 					     (int)right.n + 2, 1},
 			       STYLE_ERROR, 0);
-	buf_free(&left);
-	buf_free(&right);
 }
 
 void draw_client_title(const struct scene *s, struct canvas *c, const struct pane *pane,

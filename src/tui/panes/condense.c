@@ -31,8 +31,7 @@ static size_t common_prefix(struct output text)
 
 static struct bytes without(struct bytes text, struct bytes start)
 {
-	return bytes_starts(text, start) ? (struct bytes){text.p + start.n, text.n - start.n}
-					 : text;
+	return bytes_starts(text, start) ? bytes_from(text, start.n) : text;
 }
 
 /* Appends the label of "Error: etcdserver: mvcc: CAUSE", and returns the cause. */

@@ -141,7 +141,7 @@ static int64_t lease_named_by(const struct request *req)
 static void put_response(const struct scene *s, struct buf *out, struct output_parts *parts)
 {
 	const struct call *c = s->call;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct output_parts fields = {0};
 	struct print_options options = {.version = s->w->cfg.etcd_version,
 					.id = lease_named_by(c->req),
@@ -154,7 +154,6 @@ static void put_response(const struct scene *s, struct buf *out, struct output_p
 		buf_puts(&text, "The request succeeded.\n");
 	for (struct output rest = output_of(&text, &fields), line; output_next_line(&rest, &line);)
 		reply_put_line(out, parts, line, 0);
-	buf_free(&text);
 	vec_free(&fields);
 }
 

@@ -35,7 +35,7 @@ static void put_as_typed(struct buf *out, const char *text)
 		text_safe(out, shown, true);
 		return;
 	}
-	text_safe(out, (struct bytes){text, (size_t)(name_end - text)}, false);
+	text_safe(out, bytes_between(text, name_end), false);
 	text_safe(out, (struct bytes){rest, strcspn(rest, "\n")}, false);
 	if (rest == name_end)
 		buf_puts(out, "  (with a manifest)");
@@ -99,7 +99,7 @@ static void mark_origin(struct exchange *e, size_t begin, struct origin_of_reque
 static void put_origin(struct exchange *e, struct origin_of_request origin)
 {
 	const struct canvas measure = {.ascii = false};
-	struct buf typed = {0}, brief = {0};
+	scoped(buf) typed = {0}, brief = {0};
 	size_t begin = e->reply.n;
 
 	if (origin.command >= e->number)
@@ -109,8 +109,6 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
 	buf_puts(&e->reply, ": ");
 	mark_origin(e, begin, origin);
-	buf_free(&typed);
-	buf_free(&brief);
 }
 
 /* Returns how much of a line to read for `most` bytes on the screen.  An event's escapes shrink there. */
@@ -221,12 +219,11 @@ static void add_silent_wait(struct exchange *e, const struct scene *s,
 static void add_unprinted_events(struct exchange *own, struct exchange *other,
 				 const struct scene *s)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct output_parts parts = {0};
 
 	shell_put_unprinted_events(player_shell(s->p), &text, &parts, reply_bytes_in_sight(s));
 	add_output(own, other, other, s, output_of(&text, &parts), reply_bytes_in_sight(s));
-	buf_free(&text);
 	vec_free(&parts);
 }
 

@@ -42,7 +42,7 @@ static void add_wide_table_line(struct transcript_rows *rows, struct output line
 
 static void add_wrapped_line(struct transcript_rows *rows, struct output line)
 {
-	struct buf whole = {0}, brief = {0};
+	scoped(buf) whole = {0}, brief = {0};
 
 	buf_put_bytes(&whole, line.text);
 	line.text = buf_bytes(&whole);
@@ -56,8 +56,6 @@ static void add_wrapped_line(struct transcript_rows *rows, struct output line)
 			       output_slice(line, at,
 					    line_break(rows->measure, line.text.p + at,
 						       rows->columns, &next)));
-	buf_free(&whole);
-	buf_free(&brief);
 }
 
 static void add_reply_line(struct transcript_rows *rows, struct output line)
@@ -122,7 +120,7 @@ static void add_command(struct transcript_rows *rows, struct output command)
 {
 	enum { WORD = 12 }; /* about what a line break wastes */
 	int wrapped = COMMAND_ROWS * (rows->columns - CONTINUED_INDENT) - (COMMAND_ROWS - 1) * WORD;
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (!memchr(command.text.p, '\n', command.text.n) && fits(rows, command.text))
 		buf_put_bytes(&line, command.text);
@@ -136,7 +134,6 @@ static void add_command(struct transcript_rows *rows, struct output command)
 		add_row(rows, i ? ROW_OF_COMMAND_CONTINUED : ROW_OF_COMMAND,
 			(struct bytes){text, i + 1 < COMMAND_ROWS ? n : strlen(text)});
 	}
-	buf_free(&line);
 }
 
 void rows_add_exchanges(struct transcript_rows *rows, const struct transcript *t, size_t first,
@@ -208,7 +205,7 @@ static void add_packed_row(struct transcript_rows *rows, struct output row, bool
 static bool pack(struct transcript_rows *rows, const struct transcript *t, size_t n,
 		 size_t newest_lines)
 {
-	struct buf line = {0}, condensed = {0}, shown = {0};
+	scoped(buf) line = {0}, condensed = {0}, shown = {0};
 	struct output_parts of_line = {0}, of_condensed = {0}, of_shown = {0};
 	bool whole = true, cuts_reply = false;
 
@@ -237,9 +234,6 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 		cuts_reply = !whole && lines && t->list.v[i].reply.n;
 	}
 	add_packed_row(rows, output_of(&shown, &of_shown), cuts_reply);
-	buf_free(&line);
-	buf_free(&condensed);
-	buf_free(&shown);
 	vec_free(&of_line);
 	vec_free(&of_condensed);
 	vec_free(&of_shown);
@@ -265,7 +259,7 @@ static int wrap(struct transcript_rows *rows, struct output line)
  * if they never do. */
 static bool wrap_inline(struct transcript_rows *rows, const struct transcript *t, int h)
 {
-	struct buf line = {0}, brief = {0};
+	scoped(buf) line = {0}, brief = {0};
 	struct output_parts of_line = {0}, of_brief = {0};
 	int width = h * rows->columns;
 	bool whole = false;
@@ -276,8 +270,6 @@ static bool wrap_inline(struct transcript_rows *rows, const struct transcript *t
 		whole = wrap(rows, output_of(&brief, &of_brief)) <= h;
 		width = text_columns(buf_bytes(&brief)) - 1;
 	}
-	buf_free(&line);
-	buf_free(&brief);
 	vec_free(&of_line);
 	vec_free(&of_brief);
 	return whole;
@@ -318,14 +310,13 @@ bool rows_wrap_command(struct transcript_rows *rows, const struct transcript *t,
 {
 	struct output reply = exchange_reply(&t->list.v[0]);
 	struct output_parts parts = {0};
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	rows->list.n = 0;
 	rows_add_reply(rows, reply, true);
 	bool joined = t->current == 1 && (int)rows->list.n >= h &&
 		      condense(&line, &parts, reply, rows->columns - 1);
 
-	buf_free(&line);
 	vec_free(&parts);
 	rows->list.n = 0;
 	rows->shortens_keys = false;

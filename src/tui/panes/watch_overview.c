@@ -244,7 +244,7 @@ static int rows_in_full(const struct overview *o, const struct scene *s)
 
 struct row_claim watch_overview_claim(const struct scene *s)
 {
-	struct overview o = {0};
+	scoped(overview) o = {0};
 	rank_all(&o, s);
 	int marked = o.watchers.marked + o.leases.marked, all = o.watchers.n + o.leases.n;
 	bool names_the_rest = all > marked && s->selection.kind;
@@ -254,7 +254,6 @@ struct row_claim watch_overview_claim(const struct scene *s)
 	if (o.leases.n)
 		lease_life_read(&o.first_lease, s->p, o.leases.v[0].id);
 	claim.most += o.leases.n && has_eventful_past(s, &o.first_lease) ? CHART_ROWS : 0;
-	overview_free(&o);
 	return claim;
 }
 
@@ -371,7 +370,7 @@ static void draw_chart(const struct scene *s, struct canvas *c, struct rect r,
 	int x = layout_right_column(r.w), line = r.y + r.h - 2;
 	struct lease_axis axis = lease_axis_for((struct rect){x, r.y, r.w - x - 1, 1}, life, 1);
 	bool has_news = life->nchanges && scene_is_new(s, life->changes[0]->event);
-	struct buf id = {0};
+	scoped(buf) id = {0};
 
 	draw_lease_axis(c, r.y, &axis);
 	if (r.h > CHART_ROWS && axis.now_ms > axis.start_ms)
@@ -382,7 +381,6 @@ static void draw_chart(const struct scene *s, struct canvas *c, struct rect r,
 	put_lease_id(&id, life->id);
 	canvas_printf(c, 1, line, STYLE_HINT,
 		      r.w < COLUMNS_STANDARD ? "lease %s" : "lease %s, seconds left", buf_str(&id));
-	buf_free(&id);
 }
 
 /* Spare rows go between the leases. */
@@ -429,7 +427,7 @@ static void draw_rest(const struct overview *o, const struct scene *s, struct ca
 		      size_t hidden)
 {
 	struct rest_row row = rest_begin(s, c, y, hidden, PANE_WATCH);
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	for (const struct selection *thing = o->all.v; thing < o->all.v + o->all.n; thing++) {
 		if (has_row(thing->kind == SELECT_LEASE ? &o->leases : &o->watchers, thing->id))
@@ -441,7 +439,6 @@ static void draw_rest(const struct overview *o, const struct scene *s, struct ca
 			break;
 	}
 	rest_end(&row, "watch");
-	buf_free(&name);
 }
 
 size_t draw_watch_overview(const struct scene *s, struct canvas *c, struct rect r)

@@ -27,7 +27,7 @@ static int draw_name(const struct scene *s, struct canvas *c, struct rect r,
 	int end = r.x + r.w, x = canvas_printf(c, r.x, r.y, st, "w%u", k->number);
 
 	x = canvas_puts(c, x, r.y, STYLE_NORMAL, " ");
-	struct buf range = {0};
+	scoped(buf) range = {0};
 
 	if (name)
 		x = canvas_puts(
@@ -35,7 +35,6 @@ static int draw_name(const struct scene *s, struct canvas *c, struct rect r,
 		    r.y, STYLE_NORMAL, " ");
 	watch_put_range(&range, k);
 	x = draw_key_name(c, x, r.y, end - x, STYLE_NORMAL, buf_bytes(&range));
-	buf_free(&range);
 	return x;
 }
 
@@ -45,14 +44,13 @@ static int draw_status(const struct scene *s, struct canvas *c, struct rect r,
 {
 	enum watch_phase phase = watch_phase_of(s->w, k);
 	size_t word = strlen(watch_phase_name(phase));
-	struct buf status = {0};
+	scoped(buf) status = {0};
 
 	watch_put_status(&status, s->w, k);
 	hide_numbers(s, status.p);
 	int x = canvas_puts(c, r.x, r.y, phase_style(phase), watch_phase_name(phase));
 	if ((int)status.n <= r.w && !(phase == PHASE_UNSYNCED && watch_revision_in_motion(s, k)))
 		x = canvas_puts(c, x, r.y, STYLE_NORMAL, status.p + word);
-	buf_free(&status);
 	return x;
 }
 
@@ -77,7 +75,7 @@ static void draw_cached_key(const struct scene *s, struct canvas *c, struct rect
 static void draw_cache_summary(struct canvas *c, struct rect r, const struct cache_check *check)
 {
 	const char *more = check->is_partial ? "+" : "";
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (check->stale)
 		buf_printf(&text, "%zu%s stale", check->stale, more);
@@ -109,7 +107,6 @@ static void draw_cache_summary(struct canvas *c, struct rect r, const struct cac
 			      check->cached == 1 ? "" : "s");
 	else
 		draw_bytes(c, x, r.y, room, st, buf_bytes(&text), false);
-	buf_free(&text);
 }
 
 static void draw_cache(const struct scene *s, struct canvas *c, struct rect r,
@@ -192,7 +189,7 @@ static void draw_as_text(const struct scene *s, struct canvas *c, int y,
 	enum watch_phase phase = watch_phase_of(s->w, k);
 	int x = canvas_printf(c, 1, y, STYLE_NORMAL, "w%u ", k->number);
 	struct kube_cache_view cache;
-	struct buf fan_out = {0};
+	scoped(buf) fan_out = {0};
 
 	x = draw_key_name(c, x, y, c->columns / 3, STYLE_NORMAL, k->range.key) + 2;
 	x = canvas_puts(c, x, y, phase_style(phase), watch_phase_name(phase)) + 2;
@@ -210,7 +207,6 @@ static void draw_as_text(const struct scene *s, struct canvas *c, int y,
 		canvas_puts(c, x, y,
 			    last && scene_is_new(s, last->at) ? STYLE_ACCENT_TEXT : STYLE_HINT,
 			    buf_str(&fan_out));
-	buf_free(&fan_out);
 }
 
 /* The arrow's head needs one column before the cells, and has a space before it if there is room. */

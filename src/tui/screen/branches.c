@@ -68,7 +68,7 @@ static void draw_line(const struct scene *s, struct canvas *c, const struct grap
 static void draw_choice(const struct scene *s, struct canvas *c, int y, size_t i)
 {
 	bool selected = i == s->v->over.selected;
-	struct buf b = {0};
+	scoped(buf) b = {0};
 	int x = canvas_printf(c, 2, y, selected ? STYLE_SELECTED : STYLE_NORMAL, "%s %s%s",
 			      selected ? ">" : " ", player_branch_at(s->p, i),
 			      is_here(s, i) ? "   (you are here)" : "");
@@ -77,7 +77,6 @@ static void draw_choice(const struct scene *s, struct canvas *c, int y, size_t i
 	player_branch_describe(s->p, i, &b);
 	draw_bytes(c, x, y, c->columns - x - 1, STYLE_NORMAL, buf_bytes(&b), false);
 	spots_add(s->spots, (struct rect){0, y, c->columns, 1}, "choose %zu", i + 1);
-	buf_free(&b);
 }
 
 void draw_branches(const struct scene *s, struct canvas *c)

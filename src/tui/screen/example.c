@@ -14,8 +14,8 @@ void example_free(struct example *e)
 
 static void load(struct example *e, const char *path, struct bytes text)
 {
-	struct scope scope = {0};
-	struct buf err = {0};
+	scoped(scope) scope = {0};
+	scoped(buf) err = {0};
 	struct config cfg;
 
 	config_init(&cfg);
@@ -23,13 +23,11 @@ static void load(struct example *e, const char *path, struct bytes text)
 		e->p = player_new(&cfg);
 		player_load(e->p, &scope, &err);
 	}
-	scope_free(&scope);
-	buf_free(&err);
 }
 
 void example_run(struct example *e, const struct demo *d)
 {
-	struct buf text = {0}, err = {0};
+	scoped(buf) text = {0}, err = {0};
 
 	if (bytes_is(buf_bytes(&e->path), d->path))
 		return;
@@ -40,8 +38,6 @@ void example_run(struct example *e, const struct demo *d)
 		load(e, d->path, buf_bytes(&text));
 	if (e->p)
 		player_seek(e->p, player_end(e->p));
-	buf_free(&text);
-	buf_free(&err);
 }
 
 bool example_load_opening(struct example *e)

@@ -52,11 +52,10 @@ static int used_columns(const struct canvas *c, const struct theme *t, int y)
 
 static void put_text(const struct canvas *c, struct buf *out)
 {
-	struct buf rows = {0};
+	scoped(buf) rows = {0};
 
 	canvas_print(c, &rows);
 	text_safe(out, buf_bytes(&rows), true);
-	buf_free(&rows);
 }
 
 /* ---- text with colours ---- */
@@ -143,7 +142,7 @@ static void put_word(struct buf *out, const struct canvas *c, const struct theme
 		     int from, int to)
 {
 	struct look l = look_of(t, canvas_at(c, from, y));
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (int x = from; x < to; x++)
 		put_cell(&text, canvas_at(c, x, y));
@@ -158,7 +157,6 @@ static void put_word(struct buf *out, const struct canvas *c, const struct theme
 		   l.attr & ATTR_DIM ? " opacity=\"0.6\"" : "");
 	html_put_text(out, buf_bytes(&text));
 	buf_puts(out, "</text>\n");
-	buf_free(&text);
 }
 
 /* Cells from..to of a row, all of one look: what is behind them, and the words. */

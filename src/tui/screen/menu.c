@@ -127,7 +127,7 @@ static void draw_exercise_summary(struct canvas *c, int x, int y, enum style st,
 /* The course mixes the kinds, so its numbers have their letters. */
 static void draw_number(struct canvas *c, int y, enum style st, const struct demo *d)
 {
-	struct buf id = {0};
+	scoped(buf) id = {0};
 
 	if (d->unit) {
 		demos_put_argument(&id, d);
@@ -137,7 +137,6 @@ static void draw_number(struct canvas *c, int y, enum style st, const struct dem
 	}
 	if (d->is_solved)
 		canvas_puts(c, TITLE - 2, y, STYLE_LEADER, MARK_DONE);
-	buf_free(&id);
 }
 
 static void draw_demo(struct canvas *c, int y, const struct demo *d, bool selected)

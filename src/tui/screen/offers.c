@@ -34,7 +34,7 @@ static void put_key_word(struct buf *out, struct bytes key)
 {
 	size_t plain = 0;
 
-	for (size_t n; (n = plain_length((struct bytes){key.p + plain, key.n - plain}));)
+	for (size_t n; (n = plain_length(bytes_from(key, plain)));)
 		plain += n;
 	buf_puts(out, key.n && key.p[0] == '-' ? "-- " : "");
 	if (plain == key.n)
@@ -164,18 +164,13 @@ static void put_line(struct buf *out, const struct command_row *row, const char 
 /* A missing word is tried as "x". */
 static bool is_allowed(const struct scene *s, struct bytes line)
 {
-	struct command_line l = {0};
-	struct buf text = {0}, ignored = {0};
+	scoped(command_line) l = {0};
+	scoped(buf) text = {0}, ignored = {0};
 
 	buf_put_bytes(&text, line);
 	buf_puts(&text, line.p[line.n - 1] == ' ' ? "x" : "");
-	bool allowed = command_line_read(&l, buf_bytes(&text), &ignored) &&
-		       attempt_accepts(player_attempt(s->p), player_shell(s->p), &l, &ignored);
-
-	command_line_free(&l);
-	buf_free(&text);
-	buf_free(&ignored);
-	return allowed;
+	return command_line_read(&l, buf_bytes(&text), &ignored) &&
+	       attempt_accepts(player_attempt(s->p), player_shell(s->p), &l, &ignored);
 }
 
 static struct buf *add(struct offers *o, const char *hint)

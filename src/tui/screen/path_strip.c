@@ -32,7 +32,7 @@ void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 	int width[STATIONS_MAX] = {0}, last = strip->n - 1;
 	int room = c->columns - x - 1, title = canvas_width(c, bytes_of(strip->title));
 	size_t offset[STATIONS_MAX + 1] = {0};
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (int i = 0; i <= last; i++) {
 		station_put(&text, &strip->stations[i]);
@@ -62,5 +62,4 @@ void draw_strip(const struct strip *strip, struct canvas *c, int x, int y)
 			    st == STYLE_HINT && i < last ? st : STYLE_NORMAL, ' ');
 		x += gap;
 	}
-	buf_free(&text);
 }

@@ -6,7 +6,7 @@
 
 static void say_commands(struct plain *t, const struct scene *s)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	for (size_t i = s->ninputs; i-- > 0;) {
 		buf_clear(&line);
@@ -15,13 +15,12 @@ static void say_commands(struct plain *t, const struct scene *s)
 			      scope_shown(bytes_of(player_input_at(s->p, s->inputs[i]).text)));
 		plain_prose(t, "", buf_str(&line));
 	}
-	buf_free(&line);
 }
 
 const char *plain_select(struct plain *t, struct bytes arguments)
 {
 	struct view v = {0};
-	struct buf story = {0};
+	scoped(buf) story = {0};
 	struct scene s;
 
 	selection_keep(&v.selected, selection_parse(arguments));
@@ -33,7 +32,6 @@ const char *plain_select(struct plain *t, struct bytes arguments)
 		selection_put_story(&story, &s);
 		plain_prose(t, "", buf_str(&story));
 	}
-	buf_free(&story);
 	buf_free(&v.selected.key);
 	return s.selection.kind ? NULL : selection_missing_text(v.selected.kind);
 }

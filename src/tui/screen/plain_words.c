@@ -82,11 +82,10 @@ static const char *role_name(enum role r)
 
 static void tell_clock(struct plain *t, unsigned number, const struct clock *c)
 {
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	clock_put_skew(&b, c);
 	buf_printf(&t->out, "S%u: its clock is skewed, %s.\n", number, buf_str(&b));
-	buf_free(&b);
 }
 
 /* Mistakes that have been switched on or off. */
@@ -148,7 +147,7 @@ void plain_members(struct plain *t, bool all)
 void plain_events(struct plain *t)
 {
 	const struct trace *trace = player_trace(t->p);
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	for (uint64_t i = trace && t->told < trace->first ? trace->first : t->told;
 	     trace && i < trace->end; i++) {
@@ -157,7 +156,6 @@ void plain_events(struct plain *t)
 			plain_say(t, buf_str(&b));
 	}
 	t->told = trace ? trace->end : 0;
-	buf_free(&b);
 }
 
 static void tell_flights(struct plain *t)
@@ -179,7 +177,7 @@ static void tell_flights(struct plain *t)
 /* Prose: on a terminal its lines end at words. */
 void plain_prose(struct plain *t, const char *before, const char *text)
 {
-	struct buf b = {0}, safe = {0};
+	scoped(buf) b = {0}, safe = {0};
 	struct canvas measure = {.ascii = false};
 	int w = t->columns;
 
@@ -191,14 +189,12 @@ void plain_prose(struct plain *t, const char *before, const char *text)
 		n = line_break(&measure, buf_str(&safe) + at, w > 0 ? w : INT_MAX, &next);
 		buf_printf(&t->out, "%.*s\n", (int)n, buf_str(&safe) + at);
 	}
-	buf_free(&b);
-	buf_free(&safe);
 }
 
 void plain_narrative(struct plain *t)
 {
 	const struct shell *sh = player_shell(t->p);
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	if (sh->account.command.step_event < player_mark(t->p).events || sim_pending(sh->w))
 		return;
@@ -212,7 +208,6 @@ void plain_narrative(struct plain *t)
 	while (b.n && b.p[b.n - 1] == ' ')
 		b.p[--b.n] = 0;
 	plain_prose(t, "", buf_str(&b));
-	buf_free(&b);
 }
 
 /* Asks the question of the next step. */
@@ -226,20 +221,18 @@ static void plain_question(struct plain *t)
 
 static void tell_command(struct plain *t, const char *text)
 {
-	struct buf shown = {0};
+	scoped(buf) shown = {0};
 
 	buf_put_bytes(&shown, scope_shown(bytes_of(text)));
 	plain_prose(t, "Command: ", buf_str(&shown));
-	buf_free(&shown);
 }
 
 static void tell_output(struct plain *t)
 {
-	struct buf output = {0};
+	scoped(buf) output = {0};
 
 	player_put_listed_output(t->p, &output);
 	plain_put(t, buf_bytes(&output));
-	buf_free(&output);
 }
 
 /* Tells the commands that a lesson's step has run before its newest one, with their output. */
@@ -292,20 +285,18 @@ void plain_step(struct plain *t, bool events)
 
 void plain_error(struct plain *t)
 {
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	if (player_shell(t->p)->exit_status != 0 && shell_explain(player_shell(t->p), &b))
 		plain_prose(t, "Why: ", buf_str(&b));
-	buf_free(&b);
 }
 
 void plain_notes(struct plain *t)
 {
-	struct buf notes = {0};
+	scoped(buf) notes = {0};
 
 	session_put_notes(t->session, &notes);
 	plain_prose(t, "", buf_str(&notes));
-	buf_free(&notes);
 }
 
 /* Tells a script that was loaded: its title, how the members stand, and the first question. */

@@ -7,32 +7,29 @@ enum { LINE_X = 1, GAP = 2, RIGHT_EDGE = 2 };
 
 static void draw_box(const struct scene *s, struct canvas *c, struct rect box)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	canvas_fill(c, box, STYLE_NORMAL, ' ');
 	draw_frame(c, box, STYLE_ACCENT_TEXT);
 	spots_add(s->spots, box, "%s", "");
 	selection_put_name(&name, s->selection);
 	int x = canvas_puts(c, box.x + GAP, box.y, STYLE_TITLE, " ");
-	struct buf shown = {0};
+	scoped(buf) shown = {0};
 
 	canvas_shorten(c, &shown, buf_bytes(&name), box.w - 2 * GAP - RIGHT_EDGE, false);
 	canvas_printf(c, x, box.y, STYLE_TITLE, "%s ", buf_str(&shown));
-	buf_free(&shown);
-	buf_free(&name);
 }
 
 static void draw_offer(struct canvas *c, struct rect row, int line_columns,
 		       const struct offer *offer)
 {
 	struct rect before = canvas_clip(c, row);
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	canvas_shorten(c, &line, buf_bytes(&offer->line), line_columns, false);
 	canvas_puts(c, row.x + LINE_X, row.y, STYLE_KEY, buf_str(&line));
 	canvas_puts(c, row.x + LINE_X + line_columns + GAP, row.y, STYLE_HINT, offer->hint);
 	canvas_clip(c, before);
-	buf_free(&line);
 }
 
 /* The row with the cursor.  A selected entry has none, and is in the logs. */
@@ -60,7 +57,7 @@ static struct rect place_box(const struct scene *s, const struct canvas *c, int 
 
 void draw_selection_menu(const struct scene *s, struct canvas *c)
 {
-	struct offers o;
+	scoped(offers) o = {0};
 	int lines = 0, hints = 0;
 
 	offers_read(&o, s);
@@ -83,5 +80,4 @@ void draw_selection_menu(const struct scene *s, struct canvas *c)
 			canvas_restyle(c, row, STYLE_SELECTED, 0);
 		spots_add(s->spots, row, "menu %zu", i + 1);
 	}
-	offers_free(&o);
 }

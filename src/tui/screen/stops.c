@@ -38,13 +38,10 @@ void stop_write_step(struct buf *out, const struct player *p)
 
 static bool step_held_command(struct player *p)
 {
-	struct buf command = {0};
+	scoped(buf) command = {0};
 
 	stop_write_step(&command, p);
-	bool has_run = player_add_step_of_time(p, buf_bytes(&command));
-
-	buf_free(&command);
-	return has_run;
+	return player_add_step_of_time(p, buf_bytes(&command));
 }
 
 void stop_wait(struct player *p, int64_t ms)

@@ -210,14 +210,13 @@ static void draw_cell(struct canvas *c, struct rect r, int padding, const struct
 	enum style st =
 	    is_selected && run->tone != TONE_VIOLATION ? STYLE_SELECTED : styles[run->tone];
 	int y = r.y + (r.h - 1) / 2;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	put_cell_text(&text, run);
 	canvas_fill(c, r, st, ' ');
 	draw_text(c, r.x + padding, y, r.w - padding, st, &text);
 	if (is_selected)
 		canvas_puts(c, r.x + padding - 1, y, padding ? st : STYLE_TITLE, "►");
-	buf_free(&text);
 }
 
 static void draw_row(const struct scene *s, struct canvas *c, const struct whatif *w,
@@ -228,7 +227,7 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct whati
 	int text_y = y + (g->cell_height - 1) / 2;
 	const struct buf *label = &w->rows.v[row].label;
 	enum style st = row == at.row ? STYLE_TITLE : STYLE_NORMAL;
-	struct buf address = {0};
+	scoped(buf) address = {0};
 
 	if (g->wraps_labels)
 		draw_block(c, (struct rect){g->area.x, y, g->label_width, g->cell_height}, st, 0,
@@ -247,7 +246,6 @@ static void draw_row(const struct scene *s, struct canvas *c, const struct whati
 		whatif_put_address(&address, w, row, column);
 		spots_add(s->spots, r, "whatif --open=%s", buf_str(&address));
 	}
-	buf_free(&address);
 }
 
 /* Returns the row below the table. */
@@ -284,7 +282,7 @@ static int draw_table(const struct scene *s, struct canvas *c, const struct what
 
 static void draw_header_bar(const struct scene *s, struct canvas *c, const struct whatif *w)
 {
-	struct buf left = {0}, right = {0};
+	scoped(buf) left = {0}, right = {0};
 	unsigned version = s->w->cfg.etcd_version;
 
 	buf_puts(&left, "etcdscope  what if a fault of ");
@@ -298,8 +296,6 @@ static void draw_header_bar(const struct scene *s, struct canvas *c, const struc
 	canvas_fill(c, (struct rect){0, 0, c->columns, 1}, STYLE_HEADER, ' ');
 	int x = canvas_puts_right(c, c->columns - 1, 0, STYLE_HEADER, buf_str(&right));
 	draw_text(c, 1, 0, x - 2, STYLE_HEADER, &left);
-	buf_free(&left);
-	buf_free(&right);
 }
 
 static void draw_frame_title(struct canvas *c, int y, const char *name, const char *text)
@@ -336,7 +332,7 @@ static void put_subject(struct buf *out, const struct whatif *w)
  * each move down by one row. */
 static int draw_heading(const struct scene *s, struct canvas *c, const struct whatif *w)
 {
-	struct buf fault = {0}, subject = {0};
+	scoped(buf) fault = {0}, subject = {0};
 	int y = 1;
 
 	put_subject(&subject, w);
@@ -349,8 +345,6 @@ static int draw_heading(const struct scene *s, struct canvas *c, const struct wh
 		draw_header_bar(s, c, w);
 		draw_frame_title(c, y, "WHAT IF", buf_str(&subject));
 	}
-	buf_free(&fault);
-	buf_free(&subject);
 	return y + 1;
 }
 
@@ -371,7 +365,7 @@ static int story_rows(const struct canvas *c, const struct whatif *w, int width)
 static void draw_commands(struct canvas *c, const struct whatif *w, const struct whatif_run *run,
 			  struct rect r)
 {
-	struct buf script = {0}, text = {0};
+	scoped(buf) script = {0}, text = {0};
 	struct bytes rest, line;
 
 	whatif_put_script(&script, w, run);
@@ -381,8 +375,6 @@ static void draw_commands(struct canvas *c, const struct whatif *w, const struct
 	}
 	if (text_rows(c, buf_str(&text), r.w) <= r.h)
 		draw_block(c, r, STYLE_HINT, 0, buf_str(&text), "");
-	buf_free(&script);
-	buf_free(&text);
 }
 
 /* In a demo, the step's own text replaces the conclusion.  The next question follows it, with its
@@ -424,7 +416,7 @@ static void draw_story(const struct scene *s, struct canvas *c, const struct wha
 static void draw_framed(const struct scene *s, struct canvas *c, const struct whatif *w, int bottom)
 {
 	int width = c->columns - 2 * MARGIN, text_width = min_int(width, TEXT_COLUMNS_MAX);
-	struct buf position = {0}, closing = {0};
+	scoped(buf) position = {0}, closing = {0};
 
 	draw_frame(c, (struct rect){0, 1, c->columns, bottom - 1}, STYLE_RULE);
 	int top = draw_heading(s, c, w), inside = bottom - top - 2; /* without two rules */
@@ -445,15 +437,13 @@ static void draw_framed(const struct scene *s, struct canvas *c, const struct wh
 	canvas_puts_right(c, c->columns - MARGIN, y, STYLE_ACCENT_TEXT, buf_str(&position));
 	draw_story(s, c, w, buf_str(&closing),
 		   (struct rect){MARGIN, y + 1, text_width, bottom - y - 2});
-	buf_free(&position);
-	buf_free(&closing);
 }
 
 void draw_whatif(const struct scene *s, struct canvas *c)
 {
 	const struct whatif *w = player_whatif(s->p);
 	int bottom = s->l.hint >= 0 && s->l.hint < s->l.prompt ? s->l.hint : s->l.prompt;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	if (bottom >= FRAMED_ROWS_MIN) {
 		draw_framed(s, c, w, bottom);
@@ -461,5 +451,4 @@ void draw_whatif(const struct scene *s, struct canvas *c)
 	}
 	draw_header_bar(s, c, w);
 	draw_table(s, c, w, (struct rect){0, 1, c->columns, bottom - 1}, &ignored);
-	buf_free(&ignored);
 }

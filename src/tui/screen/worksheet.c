@@ -55,7 +55,7 @@ static void put_panes(const struct worksheet *w)
 {
 	struct view v = {0};
 	struct scene s;
-	struct canvas c;
+	scoped(canvas) c = {0};
 
 	for (int i = 0; i < PANE_COUNT; i++)
 		v.place[i].follow = true;
@@ -67,13 +67,12 @@ static void put_panes(const struct worksheet *w)
 	scene_draw_stage(&s, &c);
 	c.rows = s.l.title[PANE_STORY];
 	export_canvas(&c, &w->theme, "svg", w->out);
-	canvas_free(&c);
 }
 
 static void put_legend(const struct worksheet *w)
 {
 	int rows = (legend_count + 1) / 2;
-	struct canvas c;
+	scoped(canvas) c = {0};
 
 	canvas_init(&c, 2 * (LEGEND_COLUMNS + 1), rows, false);
 	legend_draw(&c, 0, (struct rect){1, 0, LEGEND_COLUMNS, rows});
@@ -81,7 +80,6 @@ static void put_legend(const struct worksheet *w)
 	buf_puts(w->out, "<section>\n<h2>Legend</h2>\n");
 	export_canvas(&c, &w->theme, "svg", w->out);
 	buf_puts(w->out, "</section>\n");
-	canvas_free(&c);
 }
 
 static void put_introduction(const struct worksheet *w)

@@ -19,13 +19,8 @@ static struct bytes cut(struct bytes *s, char c)
 	const char *at = s->n ? memchr(s->p, c, s->n) : NULL;
 	struct bytes head = {s->p, at ? (size_t)(at - s->p) : s->n};
 
-	*s = (struct bytes){s->p + head.n, s->n - head.n};
+	*s = bytes_from(*s, head.n);
 	return head;
-}
-
-static struct bytes from(struct bytes s, size_t i)
-{
-	return (struct bytes){s.p + i, s.n - i};
 }
 
 /* Length of the scheme in front of the first colon; 0: there is none. */
@@ -74,11 +69,11 @@ static bool check_host(struct bytes host, struct buf *why)
 		return false;
 	}
 	struct bytes port =
-	    mark ? from(host, (size_t)(mark - host.p) + literal) : (struct bytes){0};
+	    mark ? bytes_from(host, (size_t)(mark - host.p) + literal) : (struct bytes){0};
 	if (!is_port(port))
 		return say(why, "invalid port ", port, " after host");
 	for (size_t i = 0; i < host.n; i++) {
-		struct bytes rest = from(host, i);
+		struct bytes rest = bytes_from(host, i);
 		if (host.p[i] == '%' && !is_escape(rest))
 			return say(why, "invalid URL escape ",
 				   (struct bytes){rest.p, rest.n < 3 ? rest.n : 3}, "");
@@ -100,7 +95,7 @@ static bool parse(struct bytes in, struct url *u, struct buf *why)
 		buf_puts(why, "missing protocol scheme");
 		return false;
 	}
-	rest = from(rest, n ? n + 1 : 0);
+	rest = bytes_from(rest, n ? n + 1 : 0);
 	rest = cut(&rest, '?');
 	if (!bytes_starts(rest, BYTES("/"))) {
 		struct bytes first = cut(&rest, '/');
@@ -110,11 +105,11 @@ static bool parse(struct bytes in, struct url *u, struct buf *why)
 		return false;
 	}
 	if (bytes_starts(rest, BYTES("//"))) {
-		rest = from(rest, 2);
+		rest = bytes_from(rest, 2);
 		u->host = cut(&rest, '/');
 		const char *at = bytes_last(u->host, '@');
 		if (at)
-			u->host = from(u->host, (size_t)(at + 1 - u->host.p));
+			u->host = bytes_from(u->host, (size_t)(at + 1 - u->host.p));
 	}
 	u->path = rest;
 	return check_host(u->host, why);
@@ -179,6 +174,6 @@ bool peer_urls_are_good(struct shell *s, struct job *j, struct bytes urls)
 		}
 		if (!urls.n)
 			return true;
-		urls = from(urls, 1);
+		urls = bytes_from(urls, 1);
 	}
 }

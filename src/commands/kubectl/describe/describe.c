@@ -73,14 +73,13 @@ static void put_events(const struct sheet *s)
 void describe_put(struct buf *out, const cJSON *object, const cJSON *others, int64_t now_us)
 {
 	const struct row *row = row_of(strategy_builtin_kind(object));
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	const struct sheet s = {&text, object, others, now_us};
 
 	row->put(&s);
 	if (strstr(row->needs, "Event") && tree_get(others, "Event"))
 		put_events(&s);
 	describe_align(out, buf_bytes(&text));
-	buf_free(&text);
 }
 
 void describe_put_template(struct buf *out, const cJSON *template)

@@ -88,7 +88,7 @@ static cell_function *filter_named(struct bytes name)
 /* `field` is PATH[:FILTER][|TEXT] up to a closing brace.  False: there is no value. */
 static bool put_field(const struct sheet *s, const cJSON *node, const char *field)
 {
-	struct buf path = {0}, value = {0};
+	scoped(buf) path = {0}, value = {0};
 
 	buf_add(&path, field, strcspn(field, ":|}"));
 	field += path.n + (field[path.n] == ':');
@@ -98,8 +98,6 @@ static bool put_field(const struct sheet *s, const cJSON *node, const char *fiel
 	bool found = value.n;
 	buf_put_bytes(s->out,
 		      found ? buf_bytes(&value) : (struct bytes){field, strcspn(field, "}")});
-	buf_free(&path);
-	buf_free(&value);
 	return found;
 }
 

@@ -393,7 +393,7 @@ static bool is_default_class(const cJSON *object)
 void columns_put_cells(struct buf *rows, const cJSON *object, const char *name, bool wide,
 		       int64_t now_us)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (const struct column *c = columns_of(strategy_builtin_kind(object)); c->header; c++) {
 		if (c->wide && !wide)
@@ -406,14 +406,12 @@ void columns_put_cells(struct buf *rows, const cJSON *object, const char *name, 
 				   is_default_class(object) ? " (default)" : "");
 		table_cell(rows, !text.n && c->empty ? c->empty : buf_str(&text));
 	}
-	buf_free(&text);
 }
 
 void columns_put_labels(struct buf *rows, const cJSON *object)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	cell_labels(&(struct cell){.out = &text, .object = object, .path = "metadata.labels"});
 	table_cell(rows, text.n ? text.p : NONE);
-	buf_free(&text);
 }

@@ -49,14 +49,12 @@ static const cJSON *indexed(const cJSON *value, struct buf *err)
 
 static int64_t length_of(const cJSON *value, struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!cJSON_IsString(value) && !cJSON_IsArray(value) && !cJSON_IsObject(value))
 		buf_puts(err, "len takes a text, a list or a map");
 	tree_put_bytes(&text, tree_text(value, ""));
-	int64_t n = tree_count(value, "") + (int64_t)text.n;
-	buf_free(&text);
-	return n;
+	return tree_count(value, "") + (int64_t)text.n;
 }
 
 /* `and` gives its first false argument, `or` its first true one, and both else their last. */
@@ -97,7 +95,7 @@ static bool compare(struct bytes name, const cJSON *a, struct buf *err)
 static void put_formatted(struct buf *out, const char *format, const cJSON *value, struct buf *err)
 {
 	enum { WIDEST = 200 };
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	char *verb;
 
 	for (; *format; format++) {
@@ -124,7 +122,6 @@ static void put_formatted(struct buf *out, const char *format, const cJSON *valu
 		value = value ? value->next : NULL;
 		format = verb;
 	}
-	buf_free(&text);
 }
 
 static void put_printed(struct buf *out, const cJSON *value, bool as_line)
@@ -140,7 +137,7 @@ static void put_printed(struct buf *out, const cJSON *value, bool as_line)
 
 static cJSON *text_of(struct bytes name, const cJSON *first, struct buf *err)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (bytes_is(name, "printf"))
 		put_formatted(&text, tree_text(first, ""), first ? first->next : NULL, err);
@@ -152,9 +149,7 @@ static cJSON *text_of(struct bytes name, const cJSON *first, struct buf *err)
 	else if (!utf8_valid(buf_bytes(&text)))
 		buf_puts(err, "base64decode of what is not UTF-8 is not simulated: -o jsonpath "
 			      "with `| base64 -d` gives the bytes");
-	cJSON *result = err->n ? NULL : tree_new_text(buf_bytes(&text));
-	buf_free(&text);
-	return result;
+	return err->n ? NULL : tree_new_text(buf_bytes(&text));
 }
 
 cJSON *go_template_call(struct bytes name, const cJSON *arguments, struct buf *err)

@@ -81,7 +81,7 @@ static struct bytes read_name(struct run *r)
 
 	while (in_name(*r->at))
 		r->at++;
-	return (struct bytes){start, (size_t)(r->at - start)};
+	return bytes_between(start, r->at);
 }
 
 /* Its place among r->variables. */
@@ -99,7 +99,7 @@ static size_t find_variable(struct run *r, struct bytes name)
 
 static const cJSON *read_literal(struct run *r)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	cJSON *value = NULL;
 	size_t used = 0;
 	int64_t number;
@@ -114,7 +114,6 @@ static const cJSON *read_literal(struct run *r)
 	r->at += value ? used : 0;
 	if (*r->at == '.')
 		fail(r, "a number with a fraction is not simulated");
-	buf_free(&text);
 	return made(r, value);
 }
 
@@ -124,7 +123,7 @@ static const cJSON *read_pipeline(struct run *r, const cJSON *dot);
 static const cJSON *read_operand(struct run *r, const cJSON *dot)
 {
 	const cJSON *value = dot;
-	struct buf key = {0};
+	scoped(buf) key = {0};
 
 	if (accept(r, "(")) {
 		value = read_pipeline(r, dot);
@@ -145,7 +144,6 @@ static const cJSON *read_operand(struct run *r, const cJSON *dot)
 		buf_put_bytes(&key, read_name(r));
 		value = key.n ? tree_entry(value, key.p) : value;
 	}
-	buf_free(&key);
 	return value;
 }
 

@@ -69,7 +69,7 @@ static void add_descendants(jsonpath_nodes *to, const cJSON *node)
 
 static void add_field(jsonpath_nodes *to, const cJSON *node, struct bytes name)
 {
-	struct buf key = {0};
+	scoped(buf) key = {0};
 
 	for (size_t i = 0; i < name.n; i++)
 		if (name.p[i] != '\\')
@@ -80,7 +80,6 @@ static void add_field(jsonpath_nodes *to, const cJSON *node, struct bytes name)
 	else if (bytes_is(name, "*"))
 		tree_each (child, node, "")
 			vec_push(to, child);
-	buf_free(&key);
 }
 
 static bool is_number(const cJSON *node)
@@ -100,7 +99,7 @@ static bool parse_real(const char *text, double *real)
 static int compare(const cJSON *node, const struct buf *operand)
 {
 	struct bytes literal = buf_bytes(operand);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	int64_t number;
 	double real;
 
@@ -109,10 +108,8 @@ static int compare(const cJSON *node, const struct buf *operand)
 	if (is_number(node) && parse_real(buf_str(operand), &real))
 		return (tree_number(node, "") > real) - (tree_number(node, "") < real);
 	json_put_go_value(&text, node);
-	int order = bytes_cmp(buf_bytes(&text),
-			      is_quoted(literal) ? slice(literal, 1, literal.n - 1) : literal);
-	buf_free(&text);
-	return order;
+	return bytes_cmp(buf_bytes(&text),
+			 is_quoted(literal) ? slice(literal, 1, literal.n - 1) : literal);
 }
 
 static bool is_path(struct bytes operand)
@@ -191,7 +188,7 @@ static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes tes
 {
 	size_t at = until(test, "=!<>"), end = at;
 	jsonpath_nodes found = {0};
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	while (end < test.n && strchr("=!<>", test.p[end]))
 		end++;
@@ -213,7 +210,6 @@ static bool add_filtered(jsonpath_nodes *to, const cJSON *list, struct bytes tes
 			vec_push(to, e);
 	}
 	vec_free(&found);
-	buf_free(&value);
 	return !err->n;
 }
 
@@ -323,12 +319,11 @@ bool jsonpath_find(jsonpath_nodes *found, struct bytes path, const cJSON *tree, 
 
 static void put_literal(struct buf *out, struct bytes quoted)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	size_t used;
 
 	buf_printf(&text, "\"%.*s\"", (int)quoted.n - 2, quoted.p + 1);
 	go_unquote(buf_bytes(&text), &used, out);
-	buf_free(&text);
 }
 
 static void put_nodes(struct buf *out, const jsonpath_nodes *nodes)

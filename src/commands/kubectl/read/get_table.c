@@ -41,8 +41,7 @@ static void put_custom_cell(struct kubectl *k, struct buf *rows, const char *col
 	if (!jsonpath_find(&found, bytes_of(colon + 1), object, text))
 		kubectl_fail(k, "%s", text->p);
 	if (!found.n)
-		buf_put_bytes(text, object ? BYTES("<none>")
-					   : (struct bytes){column, (size_t)(colon - column)});
+		buf_put_bytes(text, object ? BYTES("<none>") : bytes_between(column, colon));
 	for (size_t i = 0; i < found.n; i++) {
 		buf_puts(text, i ? "," : "");
 		json_put_go_value(text, found.v[i]);

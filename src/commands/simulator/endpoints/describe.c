@@ -118,7 +118,7 @@ static int put_cell(struct buf *out, void (*put)(struct buf *, struct bytes), st
 	size_t start = out->n;
 
 	put(out, text);
-	int columns = text_columns((struct bytes){buf_str(out) + start, out->n - start});
+	int columns = text_columns(bytes_from(buf_bytes(out), start));
 
 	buf_printf(out, "%*s  ", columns < width ? width - columns : 0, "");
 	return columns > width && columns <= WIDEST_COLUMN ? columns : width;

@@ -27,7 +27,7 @@ static void split_list(const struct world *w, struct bytes list, struct endpoint
 struct endpoint_targets endpoint_targets_read(struct shell *s, const struct parsed *p)
 {
 	struct endpoint_targets t = {.rest = *p};
-	struct buf others = {0};
+	scoped(buf) others = {0};
 
 	t.rest.args.v = heap_alloc(s->w->heap, p->args.n * sizeof *p->args.v);
 	t.rest.args.n = 0;
@@ -38,7 +38,6 @@ struct endpoint_targets endpoint_targets_read(struct shell *s, const struct pars
 			t.rest.args.v[t.rest.args.n++] =
 			    command_keep(s, (struct bytes){others.p, others.n - 1});
 	}
-	buf_free(&others);
 	return t;
 }
 

@@ -97,8 +97,7 @@ bool narrative_asks_only_for_revision(struct key_range r)
 
 	for (size_t i = 0; !r.end.n && bytes_starts(r.key, root) && resource_at(i); i++)
 		if (resource_at(i)->folder &&
-		    bytes_is((struct bytes){r.key.p + root.n, r.key.n - root.n},
-			     resource_at(i)->folder))
+		    bytes_is(bytes_from(r.key, root.n), resource_at(i)->folder))
 			return true;
 	return false;
 }
@@ -279,7 +278,7 @@ static void tell_results(struct narrator *n)
 static void tell_outcome_and_results(struct narrator *n)
 {
 	const struct command_account *own = &n->account->command;
-	struct buf outcome = {0};
+	scoped(buf) outcome = {0};
 
 	tell_own_outcome(n);
 	narrator_accept(n);
@@ -304,7 +303,6 @@ static void tell_outcome_and_results(struct narrator *n)
 	n->accepted = n->told;
 	tell_cluster_changes(n);
 	narrator_offer(n);
-	buf_free(&outcome);
 }
 
 /* `why` tells the last error itself, and leaves a success to STORY. */
@@ -324,7 +322,7 @@ static void tell_results_for_why(struct narrator *n)
 static struct told narrate(struct buf *out, const struct shell *sh,
 			   const struct narrative_display *display, bool is_for_why)
 {
-	struct buf draft = {0};
+	scoped(buf) draft = {0};
 	struct narrator n = {.sh = sh,
 			     .w = sh->w,
 			     .account = &sh->account,
@@ -339,7 +337,6 @@ static struct told narrate(struct buf *out, const struct shell *sh,
 	tell_details(&n);
 	buf_put_bytes(out, buf_bytes(&n.text));
 	buf_free(&n.text);
-	buf_free(&draft);
 	return n.told;
 }
 

@@ -76,13 +76,12 @@ struct contender lock_contender(const struct member *m, struct bytes name, const
 static struct row_list keys_under(const struct member *m, struct bytes name)
 {
 	struct row_list keys = {0};
-	struct buf end = {0};
+	scoped(buf) end = {0};
 
 	buf_put_bytes(&end, name);
 	buf_putc(&end, '/' + 1);
 	mvcc_range(&m->store, (struct key_range){{name.p, name.n + 1}, buf_bytes(&end)}, 0, 0,
 		   &keys);
-	buf_free(&end);
 	return keys;
 }
 

@@ -211,7 +211,7 @@ static cJSON *new_replica_set(const struct rollout *r, const char *name, const c
 /* Its name follows from the template, so a create that is repeated makes no second one. */
 static void create_newest(struct rollout *r)
 {
-	struct buf hash = {0};
+	scoped(buf) hash = {0};
 
 	strategy_template_hash(&hash, tree_get(r->body, "spec.template"),
 			       tree_get(r->body, "status.collisionCount"));
@@ -228,7 +228,6 @@ static void create_newest(struct rollout *r)
 		step->request.reason = "wants a ReplicaSet, sees none: create";
 		step->then = created;
 	}
-	buf_free(&hash);
 }
 
 /* After a rollback or a crash the revisions are not yet right.  True: a write is planned. */

@@ -57,15 +57,12 @@ static void listed(struct sync *s, const struct step *list, const struct answer 
 static const char *list_remaining(const struct sync *s, const char *topic, const char *verb)
 {
 	const struct map *tallies = note_get(s->p, topic, s->key);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (const struct tally *t = map_after(tallies, ""); t; t = map_after(tallies, t->name))
 		buf_printf(&text, "%s%s %s %d resource instances", text.n ? ", " : "", t->name,
 			   verb, t->count);
-	const char *list = text.n ? plane_text(s->p, "%s", text.p) : NULL;
-
-	buf_free(&text);
-	return list;
+	return text.n ? plane_text(s->p, "%s", text.p) : NULL;
 }
 
 /* Plans the namespace's conditions.  A list is NULL if nothing of its kind is reported. */

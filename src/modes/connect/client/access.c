@@ -93,13 +93,11 @@ bool hides_value(const struct connect_options *o, struct bytes key)
 const struct row *mask_row(struct heap *heap, const struct row *row, bool has_value)
 {
 	struct row_head head = row_head(row);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, "(hidden, ");
 	if (has_value)
 		buf_printf(&text, "%zu B, ", row_value(row).n);
 	buf_printf(&text, "mod %" PRId64 ")", row->main);
-	const struct row *masked = row_copy(heap, &head, row_key(row), buf_bytes(&text));
-	buf_free(&text);
-	return masked;
+	return row_copy(heap, &head, row_key(row), buf_bytes(&text));
 }

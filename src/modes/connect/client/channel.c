@@ -96,13 +96,12 @@ static void put_percent_decoded(struct buf *out, struct bytes text)
 /* A proxy responds with 502, 503 or 504 if it cannot reach the member. */
 static void reject_http_status(struct channel_stream *s, struct bytes status)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "HTTP status %.*s: %s", (int)status.n, status.p,
 		   bytes_starts(status, BYTES("5")) ? "a proxy got no response from etcd"
 						    : "expected etcd's client port");
 	abort_stream(s, RPC_UNAVAILABLE, text.p);
-	buf_free(&text);
 }
 
 static int on_header(nghttp2_session *session, const nghttp2_frame *frame,
@@ -379,13 +378,12 @@ void channel_stream_send(struct channel_stream *s, struct bytes message)
 
 bool channel_stream_receive(struct channel_stream *s, struct bytes *message)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	fifo_take(&s->in, s->delivered);
 	enum rpc_code code = rpc_frame_read(fifo_bytes(&s->in), CHANNEL_MESSAGE_MAX, message, &why);
 	if (code != RPC_OK)
 		abort_stream(s, code, buf_str(&why));
-	buf_free(&why);
 	s->delivered = message->p ? RPC_PREFIX + message->n : 0;
 	return message->p != NULL;
 }

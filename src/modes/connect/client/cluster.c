@@ -394,13 +394,10 @@ const char *remote_why_no_login(const struct remote *r, const char *otherwise)
 	for (const struct remote_member *m = r->members; m < r->members + r->nmembers; m++) {
 		if (m->channel != r->login.channel)
 			continue;
-		struct buf text = {0};
+		scoped(buf) text = {0};
 
 		buf_printf(&text, "the login got no response from %s", m->channel->dialer.url.text);
-		const char *reason = heap_dup_bytes(r->heap, text.p, text.n);
-
-		buf_free(&text);
-		return reason;
+		return heap_dup_bytes(r->heap, text.p, text.n);
 	}
 	return otherwise;
 }

@@ -185,10 +185,9 @@ static struct response *stream_failure(struct remote *r, struct remote_call *cal
 const char *remote_call_token(struct remote *r, const struct remote_call *call)
 {
 	struct word_answer answer;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool valid = rpc_decode(&schema_word_answer, call->message, &answer, r->heap, &why);
 
-	buf_free(&why);
 	return valid && answer.word.n ? heap_dup_bytes(r->heap, answer.word.p, answer.word.n) : "";
 }
 
@@ -280,7 +279,7 @@ struct channel_stream *remote_send(const struct remote *r, struct channel *chann
 {
 	const struct rpc_method *method =
 	    request ? method_for(request->kind) : rpc_method_at_route(BYTES("watch"), r->version);
-	struct buf message = {0};
+	scoped(buf) message = {0};
 
 	if (access_needed_for_call(method, request) > r->options->allow ||
 	    is_unsafe_read(r, request))
@@ -289,10 +288,7 @@ struct channel_stream *remote_send(const struct remote *r, struct channel *chann
 		schema_encode(&message, schema_request(request->kind), request);
 	else
 		schema_encode(&message, &schema_watch_request, watch);
-	struct channel_stream *stream =
-	    channel_call(channel, method, metadata, buf_bytes(&message));
-	buf_free(&message);
-	return stream;
+	return channel_call(channel, method, metadata, buf_bytes(&message));
 }
 
 /* Returns a refusal, or NULL if the request was sent or must wait. */

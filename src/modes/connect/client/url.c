@@ -57,7 +57,7 @@ bool url_parse(struct url *url, struct bytes text, bool tls)
 	    port > UINT16_MAX)
 		return false;
 	snprintf(url->port, sizeof url->port, "%u", (unsigned)(uint16_t)port);
-	return parse_host(url, (struct bytes){host, (size_t)(colon - host)});
+	return parse_host(url, bytes_between(host, colon));
 }
 
 bool url_matches(const struct url *url, struct bytes text)

@@ -47,12 +47,11 @@ bool remote_has_safe_progress(const struct remote_member *m)
 
 void remote_watch_request_progress(struct remote_watch *w)
 {
-	struct buf message = {0};
+	scoped(buf) message = {0};
 
 	schema_encode(&message, &schema_watch_request, &(struct watch_request){.progress = ""});
 	if (w->stream)
 		channel_stream_send(w->stream, buf_bytes(&message));
-	buf_free(&message);
 }
 
 /* A frozen, stalled or isolated member keeps the stream open and sends nothing. */
@@ -65,7 +64,7 @@ static bool should_move(struct remote *r, const struct remote_watch *w)
 
 static void decode(struct remote *r, struct bytes message, struct watch_answer *answer)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool valid = rpc_decode(&schema_watch_answer, message, answer, r->heap, &why);
 
 	for (size_t i = 0; valid && i < answer->nevents; i++)
@@ -73,7 +72,6 @@ static void decode(struct remote *r, struct bytes message, struct watch_answer *
 	if (!valid || answer->header.revision == INT64_MAX)
 		*answer =
 		    (struct watch_answer){.canceled = true, .cancel_reason = "invalid response"};
-	buf_free(&why);
 }
 
 static size_t event_bytes(const struct event *e)

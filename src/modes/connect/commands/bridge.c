@@ -273,7 +273,7 @@ static void note_undialed(struct bridge *b, const struct command_line *l)
 /* Puts the program's --command-timeout first, so that the line's own has priority. */
 static struct command_line with_timeout(struct remote *r, struct command_line l)
 {
-	struct buf flag = {0};
+	scoped(buf) flag = {0};
 
 	if (!r->options->command_timeout_ms || l.row->group != GROUP_ETCDCTL)
 		return l;
@@ -285,7 +285,6 @@ static struct command_line with_timeout(struct remote *r, struct command_line l)
 		args[i + 1] = l.args[i];
 	l.args = args;
 	l.nargs++;
-	buf_free(&flag);
 	return l;
 }
 

@@ -153,7 +153,7 @@ int64_t confirm_describe(struct buf *out, struct remote *r, const struct command
 			 bool (*wait)(void *arg), void *arg)
 {
 	struct dry_run d = {.heap = r->heap, .remote = r};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	int64_t keys = 0;
 
 	dry_run_check(&d, l, ACCESS_ADMIN, &ignored);
@@ -170,6 +170,5 @@ int64_t confirm_describe(struct buf *out, struct remote *r, const struct command
 	else
 		buf_puts(out, consequence_of(d.last.kind));
 	vec_free(&d.deletes);
-	buf_free(&ignored);
 	return keys;
 }

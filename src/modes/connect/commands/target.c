@@ -51,17 +51,15 @@ static bool check_flags(const struct parsed *p, const struct connect_options *o,
 bool target_check(const struct command_line *l, const struct connect_options *o,
 		  const struct remote *r, struct buf *err)
 {
-	struct buf ignored = {0}; /* the command reports invalid flags when it runs */
+	scoped(buf) ignored = {0}; /* the command reports invalid flags when it runs */
 	bool ok = true;
 
 	if (l->row->group != GROUP_ETCDCTL)
 		return true;
 	for (unsigned version = ETCD_OLDEST; ok && version <= ETCD_NEWEST; version++) {
-		struct parsed p = {.etcd_version = version};
+		scoped(parsed) p = {.etcd_version = version};
 		ok = !parse_flags(&p, l->row, l->args, l->nargs, &ignored) ||
 		     check_flags(&p, o, r, err);
-		parsed_free(&p);
 	}
-	buf_free(&ignored);
 	return ok;
 }

@@ -105,7 +105,7 @@ static bool is_unchanged(const struct mirror *m)
 static void replace_store(struct mirror *m, int64_t revision)
 {
 	struct observation *o = &m->story->now;
-	struct buf keys = {0};
+	scoped(buf) keys = {0};
 
 	clear_store(m, revision, m->count);
 	if ((int64_t)m->listed.n == m->count)
@@ -119,7 +119,6 @@ static void replace_store(struct mirror *m, int64_t revision)
 	observation_put_keys(&keys, o, m->count);
 	story_add(m->story, "%s %s at revision %" PRId64 ".",
 		  o->store.live_keys == m->count ? "Loaded" : "Counted", keys.p, revision);
-	buf_free(&keys);
 }
 
 static void start_watching(struct mirror *m)

@@ -155,7 +155,7 @@ static void put_response(struct buf *out, enum conflict_kind kind, const struct 
 
 static void report(struct story *story, const struct remote *r, const struct conflict *c)
 {
-	struct buf summary = {0}, facts = {0};
+	scoped(buf) summary = {0}, facts = {0};
 
 	put_summary(&summary, c);
 	put_response(&facts, c->kind, c->a, c->earlier);
@@ -165,8 +165,6 @@ static void report(struct story *story, const struct remote *r, const struct con
 		story_add(story, "%s Type `why`.", facts.p);
 	story->now.conflict = heap_dup_bytes(story->heap, summary.p, summary.n);
 	story->now.conflict_facts = heap_dup_bytes(story->heap, facts.p, facts.n);
-	buf_free(&summary);
-	buf_free(&facts);
 }
 
 void split_check_turn(struct split_check *check, const struct remote *r, struct story *story)

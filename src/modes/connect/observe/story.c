@@ -5,7 +5,7 @@
 const char *story_add(struct story *s, const char *format, ...)
 {
 	const char **lines = s->now.story;
-	struct buf text = {0}, line = {0};
+	scoped(buf) text = {0}, line = {0};
 	va_list arguments;
 
 	va_start(arguments, format);
@@ -18,8 +18,6 @@ const char *story_add(struct story *s, const char *format, ...)
 	lines[0] = heap_dup_bytes(s->heap, line.p, line.n);
 	if (s->log)
 		buf_printf(s->log, "%s\n", line.p);
-	buf_free(&text);
-	buf_free(&line);
 	return lines[0] + start;
 }
 

@@ -261,7 +261,7 @@ static struct divergence find_groups(struct query *q, const diverged_pairs diver
 {
 	unsigned groups[SOURCES_MAX] = {0}; /* a bit for each member */
 	struct divergence d = {0};
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	static_assert((int)SOURCES_MAX <= DIVERGENCE_MEMBERS_MAX, "a divergence holds all sources");
 	for (size_t i = 0; i < q->in->n; i++) {
@@ -279,14 +279,13 @@ static struct divergence find_groups(struct query *q, const diverged_pairs diver
 							.revision = s->index.revision,
 							.group = group});
 	}
-	buf_free(&name);
 	return d;
 }
 
 static void print_divergence(struct query *q, const diverged_pairs diverged, uint64_t cluster)
 {
 	struct divergence d = find_groups(q, diverged, cluster);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(q->out, "\nDIVERGED: ");
 	divergence_put_groups(q->out, &d);
@@ -296,7 +295,6 @@ static void print_divergence(struct query *q, const diverged_pairs diverged, uin
 	say_wrapped(q->out, text.p, 0);
 	buf_printf(q->out, "Before a repair, read `etcdscope why %s`\n",
 		   topic_name(TOPIC_RECONCILE));
-	buf_free(&text);
 }
 
 /* Returns whether they are members of one cluster that have diverged. */

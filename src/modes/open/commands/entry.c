@@ -160,7 +160,7 @@ void entries_put_details(struct buf *out, const struct inspector *in, uint64_t i
 void entries_report(struct buf *out, const struct inspector *in, uint64_t index)
 {
 	variants list = variants_at(in, index);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (size_t k = 0; k < list.n; k++) {
 		const struct variant *v = &list.v[k];
@@ -176,7 +176,6 @@ void entries_report(struct buf *out, const struct inspector *in, uint64_t index)
 				    v->of[i] ? entry_standing(in->sources[i], v->of[i]) : NULL);
 		buf_puts(out, "]}");
 	}
-	buf_free(&text);
 	vec_free(&list);
 }
 

@@ -29,7 +29,7 @@ static void put_notes(struct query *q, size_t source)
 	}
 	for (const char *at = buf_str(&notes->text), *end; (end = strchr(at, '\n')); at = end + 1)
 		if (q->json)
-			report_bytes(q->out, NULL, (struct bytes){at, (size_t)(end - at)});
+			report_bytes(q->out, NULL, bytes_between(at, end));
 		else
 			buf_printf(q->out, "note       %.*s\n", (int)(end - at), at);
 	buf_puts(q->out, q->json ? "]" : "");
@@ -146,7 +146,7 @@ static void note_v2_keys(struct source *s)
 static void run_status(struct query *q)
 {
 	struct source *s = q->source;
-	struct buf kind = {0};
+	scoped(buf) kind = {0};
 
 	source_put_kind(&kind, s);
 	note_v2_keys(s);
@@ -166,19 +166,17 @@ static void run_status(struct query *q)
 	}
 	put_notes(q, q->in->shown);
 	buf_puts(q->out, q->json ? "}\n" : "");
-	buf_free(&kind);
 }
 
 /* ---- verify ---- */
 
 static void note_if_unusable(struct source *s)
 {
-	struct buf warnings = {0};
+	scoped(buf) warnings = {0};
 
 	verify_usable(&s->backend.image, &warnings);
 	for (struct bytes rest = buf_bytes(&warnings), line; bytes_split(&rest, '\n', &line);)
 		notes_add(&s->notes, "%.*s", (int)line.n, line.p);
-	buf_free(&warnings);
 }
 
 static bool is_checkable(const struct key_value *kv)
@@ -203,7 +201,7 @@ static void note_corrupt_objects(struct query *q, size_t source)
 	struct notes *notes = &q->in->sources[source]->notes;
 	struct store store = inspector_store(q->in, source);
 	change_list live = {0};
-	struct buf keys = {0};
+	scoped(buf) keys = {0};
 	struct key_value kv;
 	size_t checked = 0, corrupt = 0;
 
@@ -229,7 +227,6 @@ static void note_corrupt_objects(struct query *q, size_t source)
 			  "%zu of %zu Kubernetes objects were not decoded; `verify --all-objects` "
 			  "decodes them",
 			  live.n - checked, live.n);
-	buf_free(&keys);
 	vec_free(&live);
 }
 

@@ -125,7 +125,7 @@ static bool find_by_file_name(const struct inspector *in, struct bytes name, siz
 
 bool inspector_find(const struct inspector *in, struct bytes name, size_t *source)
 {
-	struct buf own = {0};
+	scoped(buf) own = {0};
 
 	for (*source = 0; *source < in->n; ++*source) {
 		buf_clear(&own);
@@ -133,7 +133,6 @@ bool inspector_find(const struct inspector *in, struct bytes name, size_t *sourc
 		if (bytes_eq(name, buf_bytes(&own)) || bytes_is(name, in->sources[*source]->path))
 			break;
 	}
-	buf_free(&own);
 	return *source < in->n || find_by_file_name(in, name, source);
 }
 

@@ -201,16 +201,14 @@ static void run_get(struct query *q)
 /* In a line of text an object of Kubernetes stands as its kind and size. */
 static const struct row *event_row(struct query *q, const struct index_row *r)
 {
-	struct buf summary = {0};
+	scoped(buf) summary = {0};
 	struct key_value kv;
 
 	if (q->json || !r->kind || !index_fetch(q->index, r, &kv))
 		return read_row(q, r, false);
 	value_put_short(&summary, kv.value);
 	kv.value = buf_bytes(&summary);
-	const struct row *row = key_value_row(&kv, q->heap);
-	buf_free(&summary);
-	return row;
+	return key_value_row(&kv, q->heap);
 }
 
 static void print_events(struct query *q, const struct watch_options *o)

@@ -34,7 +34,7 @@ static bool find_objects(void *query, const struct kube_request *r, cJSON *found
 {
 	struct query *q = query;
 	const struct index *x = q->index;
-	struct buf note = {0};
+	scoped(buf) note = {0};
 	size_t unread = 0;
 
 	for (size_t i = 0; i < x->keys.ends.n; i++) {
@@ -48,7 +48,6 @@ static bool find_objects(void *query, const struct kube_request *r, cJSON *found
 	}
 	if (unread > 1)
 		buf_printf(err, "; %zu more cannot be read", unread - 1);
-	buf_free(&note);
 	return !unread;
 }
 

@@ -10,7 +10,7 @@
 static void begin_log(struct query *q, int widths[SOURCES_MAX])
 {
 	enum { NARROWEST = sizeof "overwritten" - 1 };
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	buf_puts(q->out, q->json ? "{\"members\":[" : "   index  term  ");
 	for (size_t i = 0; i < q->in->n; i++) {
@@ -24,7 +24,6 @@ static void begin_log(struct query *q, int widths[SOURCES_MAX])
 			buf_printf(q->out, "%s%*s ", name.p, widths[i] - columns, "");
 	}
 	buf_puts(q->out, q->json ? "],\"entries\":[" : "request\n");
-	buf_free(&name);
 }
 
 static bool may_write(const struct request *r, size_t n, struct bytes key)
@@ -124,7 +123,7 @@ static void put_record(struct buf *out, const struct log_record *r, struct log_f
 static void report_record(struct buf *out, const struct log_record *r, struct log_fields f)
 {
 	const struct record_form *form = &forms[r->type];
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	report_open(out, NULL, '{');
 	report_uint(out, "offset", r->at);
@@ -138,7 +137,6 @@ static void report_record(struct buf *out, const struct log_record *r, struct lo
 		report_text(out, "request", buf_str(&text));
 	}
 	buf_putc(out, '}');
-	buf_free(&text);
 }
 
 static void run_wal(struct query *q)

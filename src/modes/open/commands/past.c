@@ -35,7 +35,7 @@ static void run_deleted(struct query *q)
 	struct store store = query_store_with_wal(q, q->in->shown);
 	struct history_call call = call_on(q, &store);
 	struct flag_value since = query_flag(q, "since");
-	struct buf repeated = {0}; /* the listing has already warned of a late time */
+	scoped(buf) repeated = {0}; /* the listing has already warned of a late time */
 	int64_t from = 0;
 
 	if (history_list_deletions(&call) &&
@@ -44,7 +44,6 @@ static void run_deleted(struct query *q)
 					    q->message);
 	else
 		q->result = INSPECT_REFUSED;
-	buf_free(&repeated);
 }
 
 /* The newest state of an open file.  False: the command has failed. */
@@ -60,7 +59,7 @@ static bool read_file_side(struct query *q, size_t source, struct store *store, 
 /* A revision of the shown store, or else the end of another one.  False: the command has failed. */
 static bool read_side(struct query *q, struct bytes word, struct store *store, int64_t *revision)
 {
-	struct buf said = {0};
+	scoped(buf) said = {0};
 	size_t source;
 	bool ok = store_parse_revision(store, word, revision, &said);
 
@@ -71,7 +70,6 @@ static bool read_side(struct query *q, struct bytes word, struct store *store, i
 	else
 		query_refuse(q, "%s%s", buf_str(&said),
 			     q->in->n > 1 ? "; the path of an open file is accepted too" : "");
-	buf_free(&said);
 	return ok;
 }
 

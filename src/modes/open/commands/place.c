@@ -100,7 +100,7 @@ static void run_back(struct query *q)
 static void run_use(struct query *q)
 {
 	struct bytes word = q->p.args.v[0];
-	struct buf names = {0};
+	scoped(buf) names = {0};
 	bool found = false;
 
 	for (size_t i = 0; !found && i < q->in->n; i++) {
@@ -115,7 +115,6 @@ static void run_use(struct query *q)
 	if (!found)
 		query_refuse(q, "%.*s is not open; expected one of: %s", (int)word.n, word.p,
 			     names.p);
-	buf_free(&names);
 }
 
 static void run_reload(struct query *q)

@@ -76,7 +76,7 @@ void query_flush(struct query *q)
 
 static bool need_store(struct query *q, struct source *s)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	if (s->has_store)
 		return true;
@@ -86,7 +86,6 @@ static bool need_store(struct query *q, struct source *s)
 			     "%s has no database, and the WAL cannot rebuild it: %s; `log` shows "
 			     "its entries",
 			     s->path, buf_str(&why));
-	buf_free(&why);
 	return s->has_store;
 }
 

@@ -8,7 +8,7 @@ static bool split_redirection(struct bytes *line, struct buf *path)
 {
 	const char *sign = bytes_last(*line, '>');
 	struct words command = {0}, target = {0};
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	if (!sign || sign == line->p || sign[-1] != ' ' || line->p[0] == '#')
 		return false;
@@ -24,7 +24,6 @@ static bool split_redirection(struct bytes *line, struct buf *path)
 	}
 	words_free(&command);
 	words_free(&target);
-	buf_free(&ignored);
 	return found;
 }
 

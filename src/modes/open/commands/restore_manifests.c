@@ -71,7 +71,7 @@ static const char *find_deleting_policies(struct bytes key, const cJSON *object)
 static void retain(struct restore_plan *plan, struct bytes key, cJSON *object)
 {
 	const char *policies = find_deleting_policies(key, object);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!policies)
 		return;
@@ -79,7 +79,6 @@ static void retain(struct restore_plan *plan, struct bytes key, cJSON *object)
 	buf_printf(&text, "restoring it sets %s to Retain, so that Kubernetes keeps the data",
 		   policies);
 	restore_plan_warn(plan, key, text.p);
-	buf_free(&text);
 }
 
 /* ---- what an object needs ---- */
@@ -101,7 +100,7 @@ static bool require(struct manifests *m, struct bytes key)
 static void require_namespace_and_definition(struct manifests *m, struct bytes key)
 {
 	struct key_path p = key_path_of(key);
-	struct buf needed = {0};
+	scoped(buf) needed = {0};
 
 	if (p.ns.n) {
 		restore_put_namespace_key(&needed, key);
@@ -113,14 +112,13 @@ static void require_namespace_and_definition(struct manifests *m, struct bytes k
 			   (int)p.plural.n, p.plural.p, (int)p.group.n, p.group.p);
 		require(m, buf_bytes(&needed));
 	}
-	buf_free(&needed);
 }
 
 /* A Released volume still has the UID of its deleted claim.  The patch tests the phase, because the
  * file may be outdated, and a live claim would lose its volume. */
 static void require_volume(struct manifests *m, struct bytes claim, const char *volume)
 {
-	struct buf key = {0}, name = {0}, text = {0};
+	scoped(buf) key = {0}, name = {0}, text = {0};
 
 	buf_put_bytes(&key, key_path_of(claim).root);
 	buf_printf(&key, "persistentvolumes/%s", volume);
@@ -135,9 +133,6 @@ static void require_volume(struct manifests *m, struct bytes claim, const char *
 				"{\"op\":\"remove\",\"path\":\"/spec/claimRef/uid\"}]'`");
 		restore_plan_warn(m->plan, claim, text.p);
 	}
-	buf_free(&key);
-	buf_free(&name);
-	buf_free(&text);
 }
 
 /* Does what only a new object needs, and one that `kubectl replace` rolls back does not. */
@@ -194,7 +189,7 @@ static void put_manifest(struct buf *out, struct manifests *m, const struct rest
 
 static void put_item(struct buf *out, struct manifests *m, const struct restore_item *item)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (item->generated) {
 		buf_puts(out, "# left to its controller: ");
@@ -209,7 +204,6 @@ static void put_item(struct buf *out, struct manifests *m, const struct restore_
 	} else {
 		restore_plan_put_comment(out, m->plan, item);
 	}
-	buf_free(&text);
 }
 
 static void report_counts(struct buf *out, const struct manifests *m)

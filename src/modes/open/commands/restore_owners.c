@@ -77,7 +77,7 @@ static void add_templates(struct claims *claims, struct restore_item *owner,
 {
 	const struct store *s = claims->owners->plan->store;
 	struct key_path p = key_path_of(s->ops->head(s, set).key);
-	struct buf stem = {0};
+	scoped(buf) stem = {0};
 	struct key_value kv;
 
 	if (!store_read(s, set, &kv))
@@ -100,7 +100,6 @@ static void add_templates(struct claims *claims, struct restore_item *owner,
 			vec_push(&claims->templates, (template_list){0});
 		vec_push(&claims->templates.v[number], t);
 	}
-	buf_free(&stem);
 	cJSON_Delete(object);
 }
 
@@ -181,7 +180,7 @@ static void check_sets_of_claim(const struct claims *claims, struct change_head 
 	while (stem.n && stem.p[stem.n - 1] != '-')
 		stem.n--;
 	if (!names_find(&claims->stems, stem, &number) ||
-	    !go_parse_uint((struct bytes){c.key.p + stem.n, c.key.n - stem.n}, 10, &ordinal, NULL))
+	    !go_parse_uint(bytes_from(c.key, stem.n), 10, &ordinal, NULL))
 		return;
 	const template_list *list = &claims->templates.v[number];
 	for (size_t i = 0; i < list->n; i++)

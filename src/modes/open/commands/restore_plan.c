@@ -74,13 +74,12 @@ void restore_put_namespace_key(struct buf *out, struct bytes key)
 /* The first terminating version of the namespace, if it was terminating at this change; else NULL. */
 static const struct change *find_termination(const struct store *s, struct change_head last)
 {
-	struct buf key = {0};
+	scoped(buf) key = {0};
 
 	if (!key_path_of(last.key).ns.n)
 		return NULL;
 	restore_put_namespace_key(&key, last.key);
 	const struct change *ns = s->ops->newest(s, buf_bytes(&key), last.rev.main);
-	buf_free(&key);
 	if (ns && s->ops->head(s, ns).deleted)
 		ns = last.deleted ? s->ops->before(s, ns) : NULL;
 	return restore_is_terminating(s, ns) ? first_terminating(s, ns) : NULL;
@@ -171,7 +170,7 @@ static void describe_object(struct restore_item *item, const cJSON *object)
 
 static void read_item(const struct store *s, struct restore_item *item)
 {
-	struct buf note = {0};
+	scoped(buf) note = {0};
 	struct key_value kv;
 
 	if (!item->value || !store_read(s, item->value, &kv)) {
@@ -193,7 +192,6 @@ static void read_item(const struct store *s, struct restore_item *item)
 	if (object)
 		describe_object(item, object);
 	cJSON_Delete(object);
-	buf_free(&note);
 }
 
 static void warn_of_late_version(struct restore_plan *plan, const struct restore_item *item)
@@ -265,7 +263,7 @@ void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct r
 {
 	const struct store *s = plan->store;
 	const struct change *first = item->value;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	while (s->ops->before(s, first))
 		first = s->ops->before(s, first);
@@ -277,7 +275,6 @@ void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct r
 	buf_puts(&text, "this copy was created after a deletion, and may be empty; ");
 	put_way_to_copy(&text, s, &copy);
 	restore_plan_warn(plan, item->last.key, text.p);
-	buf_free(&text);
 	restore_plan_warn_of_new_claim(plan, deletion);
 }
 
@@ -285,7 +282,7 @@ void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct chan
 {
 	const struct store *s = plan->store, *target = plan->target;
 	struct bytes key = s->ops->head(s, c).key;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!restore_is_claim(key) || !store_has_key(target, key))
 		return;
@@ -303,14 +300,13 @@ void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct chan
 	}
 	cJSON_Delete(old);
 	cJSON_Delete(live);
-	buf_free(&text);
 }
 
 static void warn_of_assumed(struct restore_plan *plan, const struct change *value)
 {
 	const struct store *s = plan->store;
 	const struct change *earlier = s->ops->before(s, value);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, "its value is from a request in the WAL that may have failed; ");
 	if (earlier) {
@@ -323,13 +319,12 @@ static void warn_of_assumed(struct restore_plan *plan, const struct change *valu
 		buf_puts(&text, "only an older backup may have an earlier value");
 	}
 	restore_plan_warn(plan, s->ops->head(s, value).key, text.p);
-	buf_free(&text);
 }
 
 static void warn_of_rival(struct restore_plan *plan, const struct restore_item *item)
 {
 	uint64_t entry = file_store_rival_entry(plan->store, item->last.key, item->value);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!entry)
 		return;
@@ -339,7 +334,6 @@ static void warn_of_rival(struct restore_plan *plan, const struct restore_item *
 		   "`entry %" PRIu64 "` shows it",
 		   item->value ? "a later" : "left out: the", entry, entry);
 	restore_plan_warn(plan, item->last.key, text.p);
-	buf_free(&text);
 }
 
 void restore_plan_put_comment(struct buf *out, struct restore_plan *plan,

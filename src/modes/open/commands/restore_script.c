@@ -149,7 +149,7 @@ static void name_objects(struct buf *out, const struct restore_plan *plan)
 size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 {
 	struct transaction t = {0};
-	struct buf body = {0};
+	scoped(buf) body = {0};
 	size_t written = 0;
 
 	change_begin_script(out, plan->store,
@@ -164,7 +164,6 @@ size_t restore_put_script(struct buf *out, struct restore_plan *plan)
 	buf_printf(out, "}\n%s", script_functions);
 	change_put_connection_test(out);
 	buf_puts(out, script_main);
-	buf_free(&body);
 	if (plan->other_keys.n)
 		name_objects(out, plan);
 	if (plan->warnings.n) /* for whoever runs the script */

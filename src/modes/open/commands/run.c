@@ -165,7 +165,7 @@ static void explain(struct query *q, struct bytes name)
 
 static void run_help(struct query *q)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	for (size_t i = 0; i < q->p.args.n; i++) {
 		buf_puts(&name, i ? " " : "");
@@ -175,7 +175,6 @@ static void run_help(struct query *q)
 		explain(q, buf_bytes(&name));
 	else
 		list_commands(q->out);
-	buf_free(&name);
 }
 
 /* ---- running ---- */
@@ -214,8 +213,8 @@ static size_t take_narrowing(struct query *q, struct bytes *words, size_t n)
 	static const struct flag_row flags[] = {SELECTION_FLAGS};
 	static const struct command_row row = {.group = GROUP_LOOKING, FLAGS(flags)};
 	VEC(struct bytes) taken = {0};
-	struct buf ignored = {0};
-	struct parsed p = {0};
+	scoped(buf) ignored = {0};
+	scoped(parsed) p = {0};
 
 	for (size_t i = 0; i < n && !bytes_is(words[i], "--");) {
 		size_t width = flag_width(&row, words + i, n - i);
@@ -231,8 +230,6 @@ static size_t take_narrowing(struct query *q, struct bytes *words, size_t n)
 	}
 	parse_flags(&p, &row, taken.v, taken.n, &ignored);
 	q->narrowing = selection_read(q->shell, &p, 0);
-	parsed_free(&p);
-	buf_free(&ignored);
 	vec_free(&taken);
 	return n;
 }
@@ -306,8 +303,8 @@ static void run_words(struct query *q, struct words *line)
 static enum inspect_result run_command(struct inspector *in, struct bytes text,
 				       struct inspector_output output, struct buf *messages)
 {
-	struct words line = {0};
-	struct buf message = {0};
+	scoped(words) line = {0};
+	scoped(buf) message = {0};
 	struct query q = {.in = in,
 			  .source = inspector_source(in),
 			  .index = &inspector_source(in)->index,
@@ -330,9 +327,7 @@ static enum inspect_result run_command(struct inspector *in, struct bytes text,
 		buf_put_bytes(messages, one);
 		buf_putc(messages, '\n');
 	}
-	buf_free(&message);
 	parsed_free(&q.p);
-	words_free(&line);
 	heap_free(q.heap);
 	return q.result;
 }

@@ -91,7 +91,7 @@ static bool check_revision(struct query *q)
 static bool save(struct query *q, const char *path)
 {
 	struct store_image image;
-	struct buf file = {0};
+	scoped(buf) file = {0};
 
 	if (!rescue_image(&image, q->source, q->heap, q->message))
 		return false;
@@ -101,7 +101,6 @@ static bool save(struct query *q, const char *path)
 	image.file_size = 0;
 	snapshot_write(&file, &image, image.membership.version);
 	bool saved = new_file(path, buf_bytes(&file), q->message);
-	buf_free(&file);
 	if (saved)
 		report_saved(q, path, keys, image.store.current_rev);
 	return saved;

@@ -327,7 +327,7 @@ static void ask_for_since(struct query *q, struct undelete *u)
 
 static void write_plan(struct query *q, struct undelete *u)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!as_yaml(u) && u->plan.other_keys.n) {
 		buf_printf(
@@ -351,7 +351,6 @@ static void write_plan(struct query *q, struct undelete *u)
 		tell_what_is_missing(q, u);
 	}
 	tell_what_is_skipped(q, u);
-	buf_free(&text);
 }
 
 static void run_undelete(struct query *q)

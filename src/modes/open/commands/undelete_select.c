@@ -43,13 +43,12 @@ static void warn_of_assumed_deletion(struct undelete *u, struct bytes key)
 {
 	const struct store *s = &u->store;
 	struct change_head last = s->ops->head(s, s->ops->newest(s, key, u->rev));
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!last.deleted || !last.assumed || u->rev <= s->revision)
 		return;
 	change_put_origin(&text, "it is included, although it is deleted in ", &last);
 	restore_plan_warn(&u->plan, key, text.p);
-	buf_free(&text);
 }
 
 static void warn_of_new_claim(struct undelete *u, const struct change *c)

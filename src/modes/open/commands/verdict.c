@@ -190,7 +190,7 @@ static void put_section(struct buf *out, const char *name, const char *text, boo
 
 void verdict_put(struct buf *out, const struct source *s, bool json)
 {
-	struct buf checks = {0}, steps = {0};
+	scoped(buf) checks = {0}, steps = {0};
 
 	if (json)
 		report_text(out, "result", result_name(s));
@@ -203,6 +203,4 @@ void verdict_put(struct buf *out, const struct source *s, bool json)
 	put_section(out, "starts", will_start(s, json), json);
 	put_section(out, "restores", will_restore(s, json), json);
 	put_section(out, "next", buf_str(&steps), json);
-	buf_free(&checks);
-	buf_free(&steps);
 }

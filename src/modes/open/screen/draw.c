@@ -10,7 +10,7 @@ enum { COLUMNS_MIN = 40, ROWS_MIN = 12 };
 static void draw_header(const struct browser *b, struct canvas *c)
 {
 	const struct source *s = inspector_source(b->in);
-	struct buf path = {0}, text = {0};
+	scoped(buf) path = {0}, text = {0};
 	bool damaged = browser_sees_damage(b);
 
 	text_safe(&path, bytes_of(s->path), false);
@@ -27,8 +27,6 @@ static void draw_header(const struct browser *b, struct canvas *c)
 			  damaged	     ? " DAMAGED "
 			  : s->backend.moves ? " in use "
 					     : " read only ");
-	buf_free(&path);
-	buf_free(&text);
 }
 
 /* ---- the bar ---- */
@@ -62,7 +60,7 @@ static void draw_change(const struct browser *b, struct canvas *c, int64_t rev)
 {
 	const struct index *x = shown_index(b);
 	size_t first = index_rows_from(x, rev), n = index_rows_from(x, rev + 1) - first;
-	struct buf command = {0}, text = {0};
+	scoped(buf) command = {0}, text = {0};
 
 	if (!n) {
 		canvas_puts(c, 1, ROW_CHANGE, STYLE_HINT,
@@ -77,8 +75,6 @@ static void draw_change(const struct browser *b, struct canvas *c, int64_t rev)
 			buf_str(&text));
 	if (n > 1)
 		canvas_printf(c, end, ROW_CHANGE, STYLE_HINT, "  and %zu more", n - 1);
-	buf_free(&command);
-	buf_free(&text);
 }
 
 static void draw_revisions(struct browser *b, struct canvas *c)
@@ -87,7 +83,7 @@ static void draw_revisions(struct browser *b, struct canvas *c)
 	const struct index_row *chosen = list_row(b, list_chosen(b));
 	int64_t rev = inspector_revision(b->in);
 	struct scale scale = draw_bar(b, c, index_oldest(x), x->revision);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (size_t i = 0; chosen && i < index_versions(x, chosen->key); i++) {
 		const struct index_row *r = index_version(x, chosen->key, i);
@@ -102,13 +98,12 @@ static void draw_revisions(struct browser *b, struct canvas *c)
 		draw_change(b, c, rev);
 	}
 	canvas_text(c, 1, ROW_PLACE, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
-	buf_free(&text);
 }
 
 static void draw_entries(struct browser *b, struct canvas *c)
 {
 	uint64_t first, last, at = inspector_entry(b->in);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	inspector_entries(b->in, &first, &last);
 	struct scale scale = draw_bar(b, c, (int64_t)(first < last ? first : last), (int64_t)last);
@@ -130,7 +125,6 @@ static void draw_entries(struct browser *b, struct canvas *c)
 	canvas_text(c, 1, ROW_PLACE, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
 	canvas_puts(c, 1, ROW_CHANGE, STYLE_HINT,
 		    "[term] committed   (term) maybe uncommitted   ×term replaced   ! logs differ");
-	buf_free(&text);
 }
 
 /* ---- the middle ---- */
@@ -159,7 +153,7 @@ static void draw_progress(const struct browser *b, struct canvas *c, struct rect
 	const struct backend *backend = &inspector_source(b->in)->backend;
 	struct index *x = shown_index(b);
 	size_t shown = x->rows.n < (size_t)r.h ? x->rows.n : (size_t)r.h;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (x->build)
 		canvas_printf(c, 1, ROW_CHANGE, STYLE_HINT, "Reading the keys: %d%%, %zu so far",
@@ -176,7 +170,6 @@ static void draw_progress(const struct browser *b, struct canvas *c, struct rect
 		text_safe(&text, index_key(x, row), false);
 		canvas_puts(c, 1, r.y + (int)i, STYLE_HINT, buf_str(&text));
 	}
-	buf_free(&text);
 }
 
 static void draw_body(struct browser *b, struct canvas *c, struct rect r)
@@ -207,7 +200,7 @@ static void draw_body(struct browser *b, struct canvas *c, struct rect r)
 static int draw_notice(const struct browser *b, struct canvas *c, int below)
 {
 	bool completes = b->typing && b->candidates[0];
-	struct page p = {0};
+	scoped(page) p = {0};
 
 	page_set(&p, BYTES(""), completes ? bytes_of(b->candidates) : buf_bytes(&b->notice));
 	for (char *end = p.text.p; completes && (end = strchr(end, '\n'));)
@@ -220,7 +213,6 @@ static int draw_notice(const struct browser *b, struct canvas *c, int below)
 	if (p.lines.n > NOTICE_LINES && !completes)
 		canvas_puts_right(c, c->columns, below - 1, STYLE_HINT,
 				  " … tab 5 lists all notes ");
-	page_free(&p);
 	return below - n;
 }
 

@@ -74,7 +74,7 @@ static void draw_entry(struct canvas *c, struct rect cell, const struct source *
 /* Returns the column after the name. */
 static int draw_name(const struct inspector *in, struct canvas *c, struct rect r, size_t source)
 {
-	struct buf own = {0}, text = {0};
+	scoped(buf) own = {0}, text = {0};
 
 	inspector_put_name(&own, in, source);
 	struct member_name name = {.text = buf_bytes(&own)};
@@ -85,18 +85,14 @@ static int draw_name(const struct inspector *in, struct canvas *c, struct rect r
 		buf_clear(&text);
 	}
 	member_name_put(c, &text, name, r.w);
-	int x = canvas_text(c, r.x, r.y, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
-
-	buf_free(&own);
-	buf_free(&text);
-	return x;
+	return canvas_text(c, r.x, r.y, STYLE_NORMAL, ATTR_BOLD, buf_bytes(&text));
 }
 
 static void draw_label(const struct browser *b, struct canvas *c, struct rect r, size_t source)
 {
 	const struct source *s = b->in->sources[source];
 	struct rect clip = canvas_clip(c, r);
-	struct buf name = {0};
+	scoped(buf) name = {0};
 	int term_columns = (int)strlen("  t") + digits(s->log.state.term);
 	int x = draw_name(b->in, c, (struct rect){1, r.y, r.w - 1 - term_columns, 1}, source);
 
@@ -113,12 +109,11 @@ static void draw_label(const struct browser *b, struct canvas *c, struct rect r,
 	canvas_clip(c, clip);
 	if (!source_has_log(s)) /* its lane is empty, so the text may extend into it */
 		canvas_puts(c, x, r.y, STYLE_HINT, "  no log");
-	buf_free(&name);
 }
 
 static void draw_details(struct browser *b, struct canvas *c, struct rect r)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "ENTRY %" PRIu64, b->in->entry);
 	page_draw_rule(c, r.y, buf_bytes(&text), "");
@@ -129,7 +124,6 @@ static void draw_details(struct browser *b, struct canvas *c, struct rect r)
 	}
 	entries_put_details(&text, b->in, b->in->entry, false);
 	page_draw_text(c, (struct rect){r.x, r.y + 1, r.w, r.h - 1}, buf_bytes(&text));
-	buf_free(&text);
 }
 
 void browser_draw_lanes(struct browser *b, struct canvas *c, struct rect r)

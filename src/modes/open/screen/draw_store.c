@@ -47,7 +47,7 @@ static void put_clock_cell(struct table_cell *cell, const void *item)
 	const int64_t day = INT64_C(86400000000);
 	const struct line *l = item;
 	struct index *x = shown_index(l->b);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!l->row || !x->dates.renewals.n)
 		return;
@@ -58,7 +58,6 @@ static void put_clock_cell(struct table_cell *cell, const void *item)
 	date_put(&text, date); /* ~2026-01-01T12:00:03Z */
 	buf_printf(cell->text, "%c%.8s", text.p[0], text.p + (same_day ? 12 : 3));
 	cell->style = STYLE_HINT;
-	buf_free(&text);
 }
 
 static void put_key_cell(struct table_cell *cell, const void *item)
@@ -75,7 +74,7 @@ static void put_key_cell(struct table_cell *cell, const void *item)
 static void put_value_cell(struct table_cell *cell, const void *item)
 {
 	const struct line *l = item;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!l->row)
 		buf_printf(&text, "%5" PRId64 " key%s", l->node->live,
@@ -87,7 +86,6 @@ static void put_value_cell(struct table_cell *cell, const void *item)
 	else
 		browser_put_row(&text, l->b, change_put_short_value, l->value);
 	buf_put_bytes(cell->text, buf_bytes(&text));
-	buf_free(&text);
 }
 
 static void put_size_cell(struct table_cell *cell, const void *item)
@@ -150,7 +148,7 @@ static void add_line(struct table *t, struct browser *b, const struct canvas *c,
 /* The heading of the keys also names the filter. */
 static void draw_titles(const struct browser *b, struct canvas *c, const struct table *t, int y)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	table_draw_headings(t, c, y);
 	buf_puts(&text, b->filter.n ? "key with " : "key");
@@ -159,7 +157,6 @@ static void draw_titles(const struct browser *b, struct canvas *c, const struct 
 	buf_put_bytes(&text, buf_bytes(&b->filter));
 	draw_bytes(c, t->x[COLUMN_KEY], y, t->width[COLUMN_KEY],
 		   b->filter.n ? STYLE_CHANGED : STYLE_HINT, buf_bytes(&text), false);
-	buf_free(&text);
 }
 
 /* The list scrolls no further than it must to show the choice and to fill its lines. */
@@ -217,7 +214,7 @@ static void draw_chosen_value(struct browser *b, struct canvas *c, struct rect r
 	struct index *x = shown_index(b);
 	const struct index_row *before = index_before(x, row);
 	bool is_patch = b->tab == TAB_CHANGES && before && !row->deleted;
-	struct buf title = {0}, remark = {0}, text = {0};
+	scoped(buf) title = {0}, remark = {0}, text = {0};
 	struct key_value kv;
 
 	text_safe(&title, index_key(x, row), false);
@@ -241,9 +238,6 @@ static void draw_chosen_value(struct browser *b, struct canvas *c, struct rect r
 	page_draw_rule(c, r.y, buf_bytes(&title), buf_str(&remark));
 	page_draw_text(c, (struct rect){r.x, r.y + 1, r.w, r.h - 1},
 		       text.n ? buf_bytes(&text) : BYTES("The value is the same."));
-	buf_free(&title);
-	buf_free(&remark);
-	buf_free(&text);
 }
 
 void browser_draw_store(struct browser *b, struct canvas *c, struct rect r)

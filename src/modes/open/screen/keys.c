@@ -159,11 +159,10 @@ static void close_page_or_quit(struct browser *b, int)
 
 static void show_help(struct browser *b, int)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	browser_put_key_help(&text);
 	page_set(&b->overlay, BYTES("Keys"), buf_bytes(&text));
-	buf_free(&text);
 }
 
 /* ---- what is chosen ---- */
@@ -174,7 +173,7 @@ static void show_row(struct browser *b, const struct index_row *r, enum detail d
 {
 	struct index *x = shown_index(b);
 	const struct index_row *before = index_before(x, r), *value = r->deleted ? before : r;
-	struct buf title = {0}, text = {0};
+	scoped(buf) title = {0}, text = {0};
 
 	if (!value) {
 		say(b, "A compaction has removed the last value.");
@@ -190,8 +189,6 @@ static void show_row(struct browser *b, const struct index_row *r, enum detail d
 	}
 	page_set(&b->overlay, buf_bytes(&title),
 		 text.n ? buf_bytes(&text) : BYTES("The value is the same."));
-	buf_free(&title);
-	buf_free(&text);
 }
 
 static void run_on_key(struct browser *b, const struct index_row *r, enum detail detail)
@@ -200,7 +197,7 @@ static void run_on_key(struct browser *b, const struct index_row *r, enum detail
 	const struct index_row *value = r->deleted ? index_before(x, r) : r;
 	int64_t last_seen = r->main - r->deleted;
 	struct bytes key = index_key(x, r);
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	buf_puts(&line, detail == DETAIL_HISTORY ? "history " : "undelete ");
 	if (detail != DETAIL_HISTORY && value)
@@ -213,12 +210,11 @@ static void run_on_key(struct browser *b, const struct index_row *r, enum detail
 	browser_query(b, buf_bytes(&line));
 	if (detail == DETAIL_UNDELETE && !b->notice.n)
 		say(b, "W writes this script to a new file in the current directory.");
-	buf_free(&line);
 }
 
 static void run_on_prefix(struct browser *b, size_t place, enum detail detail)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (detail == DETAIL_VALUE) {
 		key_tree_toggle(&b->tree, shown_index(b), place);
@@ -233,7 +229,6 @@ static void run_on_prefix(struct browser *b, size_t place, enum detail detail)
 	buf_puts(&line, "-- ");
 	spelling_put_word(&line, list_prefix(b, place)->path);
 	browser_query(b, buf_bytes(&line));
-	buf_free(&line);
 }
 
 static void show_detail(struct browser *b, int detail)
@@ -322,19 +317,18 @@ static void run_command(struct browser *b, const struct screen_command *c, const
 static const struct screen_command *find_command(struct words *cut, struct bytes line)
 {
 	const struct screen_command *found = NULL;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	if (words_cut(cut, line, &ignored) && cut->words.n)
 		for (size_t i = 0; i < COMMANDS; i++)
 			if (bytes_is(cut->words.v[0], commands[i].row.name))
 				found = &commands[i];
-	buf_free(&ignored);
 	return found;
 }
 
 void browser_run(struct browser *b, struct bytes line)
 {
-	struct words cut = {0};
+	scoped(words) cut = {0};
 	const struct screen_command *found = find_command(&cut, line);
 
 	buf_clear(&b->notice);
@@ -342,13 +336,12 @@ void browser_run(struct browser *b, struct bytes line)
 		run_command(b, found, cut.words.v + 1, cut.words.n - 1);
 	else
 		browser_query(b, line);
-	words_free(&cut);
 }
 
 void browser_run_more(struct browser *b, struct bytes line)
 {
 	struct page page = b->overlay;
-	struct buf notice = b->notice;
+	scoped(buf) notice = b->notice;
 
 	b->overlay = (struct page){0};
 	b->notice = (struct buf){0};
@@ -360,7 +353,6 @@ void browser_run_more(struct browser *b, struct bytes line)
 	}
 	buf_put_bytes(&b->notice, buf_bytes(&notice));
 	page_free(&page);
-	buf_free(&notice);
 }
 
 void browser_complete(struct browser *b, struct bytes line, size_t cursor, size_t *start,

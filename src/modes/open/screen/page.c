@@ -43,7 +43,7 @@ void page_fold(struct page *p, const struct canvas *c, int width)
 	p->width = width;
 	p->lines.n = 0;
 	for (size_t at = 0; at < p->text.n;) {
-		size_t n = first_line(c, (struct bytes){p->text.p + at, p->text.n - at}, width);
+		size_t n = first_line(c, bytes_from(buf_bytes(&p->text), at), width);
 		vec_push(&p->lines, (struct bytes){p->text.p + at, n});
 		at += n + (p->text.p[at + n] == '\n');
 	}
@@ -90,18 +90,17 @@ void page_draw(struct page *p, struct canvas *c, struct rect r)
 void page_draw_text(struct canvas *c, struct rect r, struct bytes text)
 {
 	enum { MORE_THAN_A_SCREEN = 64 << 10 };
-	struct page p = {0};
+	scoped(page) p = {0};
 
 	text.n = text.n < MORE_THAN_A_SCREEN ? text.n : MORE_THAN_A_SCREEN;
 	page_set(&p, BYTES(""), text);
 	page_draw(&p, c, r);
-	page_free(&p);
 }
 
 void page_draw_rule(struct canvas *c, int y, struct bytes title, const char *remark)
 {
 	int width = canvas_width(c, bytes_of(remark)), right = c->columns - 1;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	canvas_fill(c, (struct rect){0, y, c->columns, 1}, STYLE_TITLE, 0x2500);
 	if (width && width < c->columns * 2 / 3) {
@@ -114,5 +113,4 @@ void page_draw_rule(struct canvas *c, int y, struct bytes title, const char *rem
 		buf_putc(&text, ' ');
 		canvas_text(c, 1, y, STYLE_TITLE, ATTR_BOLD, buf_bytes(&text));
 	}
-	buf_free(&text);
 }

@@ -51,7 +51,7 @@ void activity_add(struct activity *a, enum activity_kind kind, struct activity_s
 		  const char *format, ...)
 {
 	struct activity_line line = {.kind = kind, .ms = a->now_ms, .count = 1};
-	struct buf raw = {0};
+	scoped(buf) raw = {0};
 	va_list ap;
 
 	if (kind == ACTIVITY_ROUTINE && !activity_is_verbose(a))
@@ -80,7 +80,6 @@ void activity_add(struct activity *a, enum activity_kind kind, struct activity_s
 		keep(a, line);
 	else
 		free_line(&line);
-	buf_free(&raw);
 }
 
 const struct activity_line *activity_newest(const struct activity *a, size_t n)

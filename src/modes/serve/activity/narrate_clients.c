@@ -61,7 +61,7 @@ void narrate_response(const struct exchange *x, const struct answer *a)
 	bool renews = !r->error && r->kind == REQ_LEASE_KEEP_ALIVE;
 	bool failed = r->error || (renews && !r->keep_alive.ttl);
 	struct activity_subject about = {.client = x->from.name};
-	struct buf outcome = {0};
+	scoped(buf) outcome = {0};
 
 	if (!failed && !activity_is_verbose(log))
 		return;
@@ -78,7 +78,6 @@ void narrate_response(const struct exchange *x, const struct answer *a)
 		    x->brief.n ? x->brief.p : rpc_method_name(x->stream->method), outcome.p);
 	if (r->error)
 		buf_clear(&log->failure); /* the simulator's `why` has the details */
-	buf_free(&outcome);
 }
 
 void narrate_abandoned(const struct exchange *x)
@@ -148,7 +147,7 @@ static struct ended_watcher *find_predecessor(const struct subscription *w,
 void narrate_watch(const struct subscription *w, const struct watch_create *create)
 {
 	struct ended_watcher *before = find_predecessor(w, create);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	rpc_put_watch(&text, create);
 	if (before) {
@@ -156,7 +155,6 @@ void narrate_watch(const struct subscription *w, const struct watch_create *crea
 		before->number = 0;
 	}
 	add_watcher_line(w, before ? ACTIVITY_NOTABLE : ACTIVITY_ROUTINE, create->range, text.p);
-	buf_free(&text);
 }
 
 void narrate_unwatch(const struct subscription *w)
@@ -174,7 +172,7 @@ void narrate_unwatch(const struct subscription *w)
 static void narrate_note(const struct subscription *w, const struct watch_note *note)
 {
 	struct key_range keys = watcher_of(w)->range;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (note->kind == NOTE_EVENT) {
 		const struct row *row = note->event.row;
@@ -193,7 +191,6 @@ static void narrate_note(const struct subscription *w, const struct watch_note *
 		add_watcher_line(w,
 				 note->kind == NOTE_CANCELED ? ACTIVITY_FAILURE : ACTIVITY_ROUTINE,
 				 keys, text.p);
-	buf_free(&text);
 }
 
 void narrate_watch_notes(const struct subscription *w, const struct watch_note *notes, size_t n)

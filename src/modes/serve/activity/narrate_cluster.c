@@ -11,7 +11,7 @@ static const struct activity_subject everybody;
 static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 {
 	const struct lease_use *use = lease_uses_find(&sv->leases, r->lease.id);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "lease %" PRIx64 "%s%s expired", (uint64_t)r->lease.id, use ? " of " : "",
 		   use ? use->client : "");
@@ -23,7 +23,6 @@ static void narrate_expiry(struct serving *sv, const struct trace_record *r)
 	}
 	activity_add(&sv->activity, ACTIVITY_EXPIRY,
 		     (struct activity_subject){.client = use ? use->client : NULL}, "%s", text.p);
-	buf_free(&text);
 }
 
 /* Each side of a partition gets one line.  The caption's rank cannot decide that: it would also hide a
@@ -35,12 +34,11 @@ static bool repeats_side(const struct trace_record *r)
 
 static void narrate_caption(struct serving *sv, const struct trace *t, uint64_t record)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	caption_write(&text, t, record);
 	if (text.n)
 		activity_add(&sv->activity, ACTIVITY_NOTABLE, everybody, "%s", text.p);
-	buf_free(&text);
 }
 
 /* Scripts read the member from the first word of its fault's line.  Returns false if the record's
@@ -60,7 +58,7 @@ static bool narrate_member_fault(struct activity *log, const struct trace_record
 	    [FAULT_CUT] = "was cut off from",
 	    [FAULT_ONE_WAY_CUT] = "can no longer send to"};
 	enum fault_kind kind = r->fault.kind;
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (!r->member || !predicates[kind])
 		return false;
@@ -72,7 +70,6 @@ static bool narrate_member_fault(struct activity *log, const struct trace_record
 	else if (fault_row(kind)->cuts)
 		buf_puts(&line, " the clients");
 	activity_add(log, ACTIVITY_NOTABLE, everybody, "%s", line.p);
-	buf_free(&line);
 	return true;
 }
 
@@ -101,11 +98,10 @@ static void narrate_lock(struct activity *log, const struct lock_change *change)
 	bool follows_loser = loser && client_is_named(loser, buf_bytes(&log->filter));
 	struct activity_subject about = {follows_loser ? loser : change->to.owner,
 					 {.key = {change->to.name.p, change->to.name.n + 1}}};
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	print_lock_change(&text, change);
 	activity_add(log, ACTIVITY_NOTABLE, about, "%s", text.p);
-	buf_free(&text);
 }
 
 static void narrate_locks_of(struct serving *sv, const struct member *m, int64_t last_revision)

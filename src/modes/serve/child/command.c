@@ -83,7 +83,7 @@ static void remove_etcdctl_variables(void)
 
 static bool set_environment(const struct serving *sv, const char *socket)
 {
-	struct buf endpoints = {0};
+	scoped(buf) endpoints = {0};
 	char *absolute = *socket == '/' ? NULL : realpath(socket, NULL);
 
 	if (absolute && fits_socket(strlen(absolute)))
@@ -93,7 +93,6 @@ static bool set_environment(const struct serving *sv, const char *socket)
 	bool ok = setenv("ETCDCTL_ENDPOINTS", endpoints.p, true) == 0 &&
 		  setenv("ETCDSCOPE_CONTROL", socket, true) == 0;
 
-	buf_free(&endpoints);
 	free(absolute);
 	return ok;
 }

@@ -66,21 +66,20 @@ static bool round_trip(int fd, struct bytes request, struct buf *response)
 		ssize_t n = write(fd, request.p, request.n);
 		if (n < 0)
 			return false;
-		request = (struct bytes){request.p + n, request.n - (size_t)n};
+		request = bytes_from(request, (size_t)n);
 	}
 	return shutdown(fd, SHUT_WR) == 0 && buf_read_fd(response, fd) == 0;
 }
 
 static void print(FILE *file, struct bytes text)
 {
-	struct buf shown = {0};
+	scoped(buf) shown = {0};
 
 	if (isatty(fileno(file)))
 		text_safe(&shown, text, true);
 	else
 		buf_put_bytes(&shown, text);
 	fwrite(buf_str(&shown), 1, shown.n, file);
-	buf_free(&shown);
 }
 
 /* Returns the command's status, or -1 if the response is incomplete. */
@@ -102,7 +101,7 @@ static int print_response(const struct buf *response)
 
 int ctl_send(const struct ctl_options *o, char **words, int n)
 {
-	struct buf request = {0}, response = {0};
+	scoped(buf) request = {0}, response = {0};
 	int fd = connect_within(o->path, o->wait_ms);
 
 	if (fd < 0) {
@@ -119,7 +118,5 @@ int ctl_send(const struct ctl_options *o, char **words, int n)
 		message_printf(
 		    "the server ended without a response: the command may or may not have run");
 	close(fd);
-	buf_free(&request);
-	buf_free(&response);
 	return status < 0 ? CTL_UNREACHABLE : status;
 }

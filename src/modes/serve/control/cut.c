@@ -7,13 +7,12 @@
 
 static void announce(struct serving *sv, const char *client, const char *what)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "%s %s", client, what);
 	activity_add(&sv->activity, ACTIVITY_NOTABLE, (struct activity_subject){.client = client},
 		     "%s", text.p);
 	recording_comment(&sv->feed.recording, text.p);
-	buf_free(&text);
 }
 
 static void cut_connection(struct serving *sv, struct connection *c)

@@ -45,7 +45,7 @@ static bool is_effect(const struct activity_line *line, const struct command_lin
 static void put_effects(const struct activity *a, uint64_t since, const struct command_line *l,
 			struct buf *out)
 {
-	struct buf effects = {0};
+	scoped(buf) effects = {0};
 
 	for (uint64_t i = since; i < a->total; i++)
 		if (is_effect(&a->ring[i % ACTIVITY_KEPT], l) && a->total - i <= ACTIVITY_KEPT)
@@ -55,7 +55,6 @@ static void put_effects(const struct activity *a, uint64_t since, const struct c
 		pipes_filter_all(&effects, NULL, 0, &l->cut);
 	}
 	buf_put_bytes(out, buf_bytes(&effects));
-	buf_free(&effects);
 }
 
 static void report_pending(struct result *r)
@@ -112,7 +111,7 @@ static void run_line(struct serving *sv, const struct line_reader *reader, struc
 /* The text means what it does at the prompt and in a replay, but a result has only one status. */
 static void run_text(struct serving *sv, struct bytes text, struct result *r)
 {
-	struct line_reader reader = {.is_typed = true};
+	scoped(line_reader) reader = {.is_typed = true};
 	bool is_valid = line_reader_read(&reader, text, BYTES(""), false, &r->err);
 
 	if (is_valid && reader.count > 1)
@@ -127,7 +126,6 @@ static void run_text(struct serving *sv, struct bytes text, struct result *r)
 		buf_puts(&r->err, "quit takes no status in ctl");
 	else
 		run_line(sv, &reader, r);
-	line_reader_free(&reader);
 }
 
 static void convert_to_json(const struct serving *sv, struct result *r)
@@ -156,9 +154,7 @@ bool control_execute(struct serving *sv, struct bytes request, struct buf *respo
 		    "invalid request: expected a command of at most %d MiB from `etcdscope ctl`",
 		    CONTROL_REQUEST_MAX / MIB);
 	else
-		run_text(sv,
-			 (struct bytes){newline + 1, (size_t)(request.p + request.n - newline - 1)},
-			 &r);
+		run_text(sv, bytes_between(newline + 1, request.p + request.n), &r);
 	if (r.err.n && r.err.p[r.err.n - 1] != '\n')
 		buf_putc(&r.err, '\n');
 	if (bytes_starts(request, BYTES("json\n")))

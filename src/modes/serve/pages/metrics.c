@@ -54,7 +54,7 @@ static void put_calls(struct buf *out, const struct rpc_counters *calls, unsigne
 	    {"grpc_server_handled_total", "counter", "Calls ended, by status.", put_handled},
 	    {"grpc_server_handling_seconds", "histogram", "Real duration of calls.", put_handling},
 	};
-	struct buf labels = {0};
+	scoped(buf) labels = {0};
 
 	for (size_t f = 0; f < sizeof families / sizeof *families; f++) {
 		prometheus_put_family(out, families[f].name, families[f].type, families[f].help);
@@ -66,7 +66,6 @@ static void put_calls(struct buf *out, const struct rpc_counters *calls, unsigne
 						&calls->methods[i]);
 		}
 	}
-	buf_free(&labels);
 }
 
 static int64_t open_watch_streams(const struct rpc_counters *calls)

@@ -134,7 +134,7 @@ static const struct route *find_route(struct page *p, struct bytes path)
 		    (r->is_probe && !etcd_has(p->version, ETCD_LIVEZ_READYZ)))
 			continue;
 		if (r->is_probe && path.n > n && path.p[n] == '/')
-			p->check = (struct bytes){path.p + n + 1, path.n - n - 1};
+			p->check = bytes_from(path, n + 1);
 		return path.n == n || p->check.n ? r : NULL;
 	}
 	return NULL;

@@ -130,7 +130,7 @@ static void reject_malformed(struct connection *c)
 {
 	struct http1 *h = c->http1;
 	struct stream *s = h->stream;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	if (!s || s->content_type) {
 		c->closing = true;
@@ -141,7 +141,6 @@ static void reject_malformed(struct connection *c)
 		   too_large ? "headers too large" : llhttp_get_error_reason(&h->parser));
 	s->last = true;
 	stream_reject(s, too_large ? HTTP_HEADERS_TOO_LARGE : HTTP_BAD_REQUEST, why.p);
-	buf_free(&why);
 }
 
 /* Parses a part of `in`, and returns its size.  Like etcd, it accepts header lines that end without

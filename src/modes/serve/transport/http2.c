@@ -210,12 +210,11 @@ static void resume(struct stream *s)
 
 static void report_goaway(struct connection *c, const nghttp2_goaway *goaway)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	buf_printf(&why, "GOAWAY %s ", nghttp2_http2_strerror(goaway->error_code));
 	buf_add(&why, goaway->opaque_data, goaway->opaque_data_len);
 	connection_report(c, "connection", why.p);
-	buf_free(&why);
 }
 
 /* grpc-go closes with a GOAWAY that names its own last stream.  nghttp2 rejects that frame, but the

@@ -55,7 +55,7 @@ static void take_metadata(struct request_head *h, struct bytes name, struct byte
 	struct bytes prefix = BYTES("grpc-metadata-");
 
 	if (bytes_starts(name, prefix))
-		name = (struct bytes){name.p + prefix.n, name.n - prefix.n};
+		name = bytes_from(name, prefix.n);
 	if (bytes_is(name, "hasleader"))
 		h->needs_leader = bytes_is(value, "true");
 	else if (bytes_is(name, "token") || (bytes_is(name, "authorization") && !h->token[0]))
@@ -121,7 +121,7 @@ static void route_grpc(struct stream *s, struct bytes path)
 {
 	unsigned version = s->traffic->etcd_version;
 	const struct request_head *h = &s->head;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	const struct rpc_method *method = rpc_method_at(path, version, &why);
 
 	s->format = STREAM_GRPC;
@@ -142,7 +142,6 @@ static void route_grpc(struct stream *s, struct bytes path)
 		stream_end(s, RPC_UNIMPLEMENTED, buf_str(&why));
 	else
 		begin_call(s, method);
-	buf_free(&why);
 }
 
 static void route_gateway(struct stream *s, struct bytes route)
@@ -173,7 +172,7 @@ static void route_http(struct stream *s, const char *target)
 
 	if (bytes_starts(path, BYTES("/v3/")) || bytes_starts(path, BYTES("/v3beta/"))) {
 		size_t prefix = strcspn(target + 1, "/") + 2;
-		route_gateway(s, (struct bytes){path.p + prefix, path.n - prefix});
+		route_gateway(s, bytes_from(path, prefix));
 	} else if (!hooks->page(hooks->arg, s, path, query)) {
 		stream_reject(s, HTTP_NOT_FOUND, "404 page not found");
 	}

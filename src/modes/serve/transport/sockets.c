@@ -37,11 +37,10 @@ static void close_cleanly(struct sockets *n, struct connection *c)
 
 static void report_tls_error(const struct connection *c)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	tls_put_error(c->tls, &why);
 	connection_report(c, c->protocol ? "TLS" : "TLS handshake", why.p);
-	buf_free(&why);
 }
 
 /* Returns the number of bytes read. */
@@ -79,12 +78,11 @@ static void read_connection(void *connection)
 
 static void begin_tls(struct sockets *n, struct connection *c)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 
 	if (!tls_server_load(&n->tls, &why))
 		connection_report(c, "certificate reload", why.p);
 	c->tls = tls_server_accept(&n->tls, c->socket.fd);
-	buf_free(&why);
 }
 
 /* A cut connection is not read, so it remains after its client has given up and dialed again. */

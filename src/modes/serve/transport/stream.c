@@ -132,14 +132,13 @@ void stream_send_page(struct stream *s, enum http_status status, const char *typ
 
 void stream_reject(struct stream *s, enum http_status status, const char *text)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 
 	if (!stream_is_open(s))
 		return;
 	report(s, text);
 	buf_printf(&line, "%s\n", text);
 	stream_send_page(s, status, TYPE_TEXT, buf_bytes(&line));
-	buf_free(&line);
 }
 
 static void put_json_error(struct stream *s, struct rpc_status status)

@@ -16,7 +16,7 @@ enum {
 
 static void convert_value(struct stream *s, struct bytes json)
 {
-	struct buf message = {0}, why = {0};
+	scoped(buf) message = {0}, why = {0};
 
 	if (json_to_protobuf(&message, rpc_request_schema(s->method), json,
 			     s->traffic->etcd_version, &why)) {
@@ -26,8 +26,6 @@ static void convert_value(struct stream *s, struct bytes json)
 	} else {
 		stream_end(s, RPC_INVALID_ARGUMENT, buf_str(&why));
 	}
-	buf_free(&message);
-	buf_free(&why);
 }
 
 /* Text after a method's only request is ignored, and an empty body means {}. */
@@ -59,14 +57,13 @@ static void convert_json(struct stream *s, bool last)
 static struct bytes first_frame(struct stream *s)
 {
 	struct bytes in = fifo_bytes(&s->in), payload;
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	enum rpc_code code = rpc_frame_read(in, s->traffic->message_max, &payload, &why);
 
 	if (code)
 		stream_end(s, code, buf_str(&why));
 	else if (!payload.p && in.n && s->client_done)
 		stream_end(s, RPC_UNKNOWN, "unexpected EOF");
-	buf_free(&why);
 	return payload;
 }
 

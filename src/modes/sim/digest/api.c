@@ -8,11 +8,10 @@
 /* What the message says, by its bytes. */
 static void digest_encoded(struct digest *d, const struct schema *s, const void *from)
 {
-	struct buf b = {0};
+	scoped(buf) b = {0};
 
 	schema_encode(&b, s, from);
 	digest_bytes(d, buf_bytes(&b));
-	buf_free(&b);
 }
 
 static void request(struct digest *d, const struct request *q)

@@ -71,8 +71,7 @@ static void read_variable(struct left_journal *l, struct bytes rest)
 	r->name = bytes_take(&rest, ' ');
 	r->exported = bytes_is(bytes_take(&rest, ' '), JOURNAL_EXPORTED);
 	r->unset = !rest.n || !go_unquote(rest, &used, &r->text);
-	r->is_inherited =
-	    !r->unset && bytes_is((struct bytes){rest.p + used, rest.n - used}, JOURNAL_INHERITED);
+	r->is_inherited = !r->unset && bytes_is(bytes_from(rest, used), JOURNAL_INHERITED);
 }
 
 /* Applies a line that continues or qualifies the record `last`. */
@@ -107,8 +106,7 @@ static void amend_record(struct record *last, char mark, struct bytes rest)
 static void read_record(struct left_journal *l, struct bytes line, size_t number)
 {
 	bool has_mark = line.n < 2 || line.p[1] == ' ' || line.p[0] == '#';
-	struct bytes rest =
-	    line.n > 2 ? (struct bytes){line.p + 2, line.n - 2} : (struct bytes){"", 0};
+	struct bytes rest = line.n > 2 ? bytes_from(line, 2) : (struct bytes){"", 0};
 
 	switch (has_mark ? line.p[0] : 0) {
 	case '=':
@@ -317,7 +315,7 @@ static void choose(struct left_journal *best, struct left_journal *l, found_list
 static void tell_names(const char *name, struct buf *err)
 {
 	struct left_journal l;
-	struct buf none = {0};
+	scoped(buf) none = {0};
 
 	buf_printf(err, "cannot restore %s: no such journal; ", name);
 	if (journal_find(&l, NULL, &none))
@@ -326,7 +324,6 @@ static void tell_names(const char *name, struct buf *err)
 	else
 		buf_puts(err, "no interrupted session was found");
 	journal_forget(&l);
-	buf_free(&none);
 }
 
 static void explain_failure(const char *name, const struct buf *rejected, bool unreadable,
@@ -344,7 +341,7 @@ static void explain_failure(const char *name, const struct buf *rejected, bool u
 /* only_typed: a journal in which a script was only viewed is passed over. */
 static bool find(struct left_journal *best, const char *name, bool only_typed, struct buf *err)
 {
-	struct buf folder = {0}, rejected = {0};
+	scoped(buf) folder = {0}, rejected = {0};
 	DIR *d = files_state(&folder) ? opendir(buf_str(&folder)) : NULL;
 	struct left_journal l;
 	found_list found = {0};
@@ -371,10 +368,8 @@ static bool find(struct left_journal *best, const char *name, bool only_typed, s
 		buf_printf(&best->stamps, "%s %lld.%09ld\n", found.v[i].name,
 			   (long long)found.v[i].changed.tv_sec, found.v[i].changed.tv_nsec);
 	vec_free(&found);
-	buf_free(&folder);
 	if (!best->path.n)
 		explain_failure(name, &rejected, unreadable, err);
-	buf_free(&rejected);
 	return best->path.n > 0;
 }
 
@@ -403,19 +398,18 @@ void journal_forget(struct left_journal *l)
 static bool is_newest(const struct left_journal *l)
 {
 	struct left_journal other;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 	bool newest =
 	    !journal_find(&other, NULL, &ignored) || files_later(l->changed, other.changed);
 
 	journal_forget(&other);
-	buf_free(&ignored);
 	return newest;
 }
 
 /* Whether one of the journals is not yet in the file `reported`, which then gets them all. */
 static bool take_news(struct bytes stamps)
 {
-	struct buf path = {0}, reported = {0};
+	scoped(buf) path = {0}, reported = {0};
 	struct bytes rest = stamps, line;
 	bool is_new = false;
 
@@ -432,15 +426,13 @@ static bool take_news(struct bytes stamps)
 		(void)!pwrite(fd, stamps.p, stamps.n, 0);
 	if (fd >= 0)
 		close(fd);
-	buf_free(&path);
-	buf_free(&reported);
 	return is_new;
 }
 
 void journal_offer(struct buf *out)
 {
 	struct left_journal l;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	if (find(&l, NULL, true, &ignored) && take_news(buf_bytes(&l.stamps))) {
 		size_t n = held(&l);
@@ -456,5 +448,4 @@ void journal_offer(struct buf *out)
 				   buf_str(&l.others));
 	}
 	journal_forget(&l);
-	buf_free(&ignored);
 }

@@ -14,12 +14,10 @@ bool backup_read(struct buf *text, const char *path)
 
 static bool has_same_script(const char *path, struct bytes text)
 {
-	struct buf file = {0};
-	bool same = backup_read(&file, path) && script_includes(buf_bytes(&file), text) &&
-		    script_includes(text, buf_bytes(&file));
+	scoped(buf) file = {0};
 
-	buf_free(&file);
-	return same;
+	return backup_read(&file, path) && script_includes(buf_bytes(&file), text) &&
+	       script_includes(text, buf_bytes(&file));
 }
 
 /* Sets `copy` to the first numbered name that is free, and returns true.  Returns false if a name

@@ -87,7 +87,7 @@ static struct to_write what_to_write(const struct typed *t)
 		else if (bytes_is(a, "--animate") && t->l->row == &cmd_export)
 			w.animated = true;
 		else if (bytes_starts(a, BYTES("--size=")) && t->l->row == &cmd_export)
-			w.size = (struct bytes){a.p + strlen("--size="), a.n - strlen("--size=")};
+			w.size = bytes_from(a, strlen("--size="));
 		else if (bytes_is(a, "--size") && i + 1 < t->l->nargs && t->l->row == &cmd_export)
 			w.size = t->l->args[++i];
 		else if (handout_of(a) && !w.handout && t->l->row == &cmd_export)
@@ -144,7 +144,7 @@ static void branch_path(struct buf *out, const char *path, const char *branch)
 static bool save_others(struct session *s, const struct typed *t, const struct to_write *w)
 {
 	enum { NOTICE_BYTES = 5 * 80 };
-	struct buf here = {0}, other = {0};
+	scoped(buf) here = {0}, other = {0};
 	size_t named = 0, unnamed = 0;
 	bool ok = true;
 
@@ -170,8 +170,6 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 	if (unnamed)
 		buf_printf(&s->notice, " and %zu more", unnamed);
 	player_switch(s->player, buf_str(&here));
-	buf_free(&here);
-	buf_free(&other);
 	return ok;
 }
 
@@ -213,7 +211,7 @@ static bool run_save(struct session *s, const struct typed *t)
 
 static void note_recording(struct session *s)
 {
-	struct buf command = {0}, whole = {0};
+	scoped(buf) command = {0}, whole = {0};
 
 	buf_puts(&command, "record ");
 	files_absolute(&whole, buf_str(&s->recording.path));
@@ -222,8 +220,6 @@ static void note_recording(struct session *s)
 	else
 		buf_puts(&command, "off");
 	session_note(s, buf_bytes(&command));
-	buf_free(&command);
-	buf_free(&whole);
 }
 
 static bool end_recording(struct session *s, const struct typed *t)
@@ -286,7 +282,7 @@ static int take_dimension(struct bytes *text)
 	for (int digits = 0; digits < 3 && text->n && text->p[0] >= '0' && text->p[0] <= '9';
 	     digits++) {
 		n = n * 10 + text->p[0] - '0';
-		*text = (struct bytes){text->p + 1, text->n - 1};
+		*text = bytes_from(*text, 1);
 	}
 	return n;
 }
@@ -298,7 +294,7 @@ static bool read_size(struct bytes size, struct export_request *request, struct 
 
 	request->columns = take_dimension(&rest);
 	if (bytes_starts(rest, BYTES("x"))) {
-		rest = (struct bytes){rest.p + 1, rest.n - 1};
+		rest = bytes_from(rest, 1);
 		request->rows = take_dimension(&rest);
 	}
 	if (!rest.n && request->columns >= COLUMNS_MIN && request->columns <= COLUMNS_MAX &&
@@ -327,7 +323,7 @@ static bool export_picture(struct session *s, const struct to_write *w, const ch
 			   struct buf *err)
 {
 	const char *path = w->path;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct export_request request = {
 	    .form = form, .whole = w->whole, .animated = w->animated, .theme = s->theme};
 
@@ -353,7 +349,6 @@ static bool export_picture(struct session *s, const struct to_write *w, const ch
 		buf_printf(&s->notice, "exported %s to %s",
 			   w->whole ? "the whole timeline" : "the screen", path);
 	}
-	buf_free(&text);
 	return ok;
 }
 
@@ -389,7 +384,7 @@ static bool export_worksheet(struct session *s, const struct player *lesson,
 			     const struct to_write *w, struct buf *err)
 {
 	const char *form = w->handout == HANDOUT_KEY ? "answer key" : "worksheet";
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct export_request request = {.form = form, .lesson = lesson};
 	bool ok = s->export && s->export(s->export_arg, &request, &text);
 
@@ -403,7 +398,6 @@ static bool export_worksheet(struct session *s, const struct player *lesson,
 		buf_printf(&s->notice, "exported the %s to %s: print it from a browser", form,
 			   w->path);
 	}
-	buf_free(&text);
 	return ok;
 }
 
@@ -426,7 +420,7 @@ static void tell_of_attempt(struct session *s, const char *path, enum lesson_con
 static bool export_page(struct session *s, struct player *lesson, const char *path,
 			enum lesson_content content, struct buf *err)
 {
-	struct buf page = {0}, text = {0};
+	scoped(buf) page = {0}, text = {0};
 
 	if (player_excerpt_has(s->player, from_is_in)) {
 		buf_puts(err, "a page cannot read the file of `new --from`: use `save FILE`, or "
@@ -446,8 +440,6 @@ static bool export_page(struct session *s, struct player *lesson, const char *pa
 		buf_printf(&s->notice,
 			   "exported a page to %s: a browser opens it, and needs no network", path);
 	}
-	buf_free(&page);
-	buf_free(&text);
 	return ok;
 }
 

@@ -43,7 +43,7 @@ static struct bytes text_after_mark(struct bytes line)
 {
 	size_t mark = scope_line_kind(line) == LINE_NARRATION ? strlen("#") : strlen("#?");
 
-	return without_leading_blanks((struct bytes){line.p + mark, line.n - mark});
+	return without_leading_blanks(bytes_from(line, mark));
 }
 
 /* A loaded script is written with a space after each `#`, `#?` and `#=`, whether or not it had one. */
@@ -109,13 +109,10 @@ bool script_includes(struct bytes whole, struct bytes part)
 
 bool script_includes_authored(struct bytes whole, struct bytes file)
 {
-	struct buf script = {0};
+	scoped(buf) script = {0};
 
 	buf_put_bytes(&script, file);
 	script_decode(&script);
 	migrate_file(&script);
-	bool is_included = includes(whole, buf_bytes(&script), false);
-
-	buf_free(&script);
-	return is_included;
+	return includes(whole, buf_bytes(&script), false);
 }

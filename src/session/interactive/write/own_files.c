@@ -15,21 +15,20 @@
 /* NULL: the session has neither written nor opened it. */
 static struct own_file *find(const struct session *s, const char *path)
 {
-	struct buf whole = {0};
+	scoped(buf) whole = {0};
 	struct own_file *found = NULL;
 
 	files_absolute(&whole, path);
 	for (size_t i = 0; i < s->own_files.n && !found; i++)
 		if (strcmp(s->own_files.v[i].path, buf_str(&whole)) == 0)
 			found = &s->own_files.v[i];
-	buf_free(&whole);
 	return found;
 }
 
 void session_owns(struct session *s, const char *path)
 {
 	struct own_file *own = find(s, path);
-	struct buf whole = {0};
+	scoped(buf) whole = {0};
 
 	if (own) {
 		own->stamp = files_stamp(path);
@@ -39,7 +38,6 @@ void session_owns(struct session *s, const char *path)
 	files_absolute(&whole, path);
 	vec_push(&s->own_files,
 		 (struct own_file){.path = xstrdup(buf_str(&whole)), .stamp = files_stamp(path)});
-	buf_free(&whole);
 }
 
 void session_owns_hand_in(struct session *s, const char *path)
@@ -78,21 +76,20 @@ bool session_may_write(const struct session *s, const char *path, bool is_hand_i
 
 static bool copy_authored(struct session *s, const char *path, struct bytes file, struct buf *err)
 {
-	struct buf copy = {0};
+	scoped(buf) copy = {0};
 	bool ok = backup_write_new(&copy, s->recording.next_backup, path, file, err);
 
 	if (ok) {
 		find(s, path)->is_authored = false;
 		buf_printf(session_warning(s), "the previous %s is kept in %s", path, copy.p);
 	}
-	buf_free(&copy);
 	return ok;
 }
 
 static bool keep_authored(struct session *s, const char *path, struct bytes replacement,
 			  struct buf *err)
 {
-	struct buf file = {0};
+	scoped(buf) file = {0};
 	bool ok = backup_read(&file, path);
 
 	if (!ok)
@@ -101,7 +98,6 @@ static bool keep_authored(struct session *s, const char *path, struct bytes repl
 		ok = copy_authored(s, path, buf_bytes(&file), err);
 	if (!ok)
 		buf_printf(err, "; %s is not replaced without a copy", path);
-	buf_free(&file);
 	return ok;
 }
 
@@ -115,7 +111,7 @@ bool session_replace_file(struct session *s, const char *path, struct bytes text
 bool session_write_branch(struct session *s, const char *path, struct buf *err)
 {
 	uint64_t interrupts = player_interrupts(s->player);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	player_write_all(s->player, &text);
 	release_stamp(&text);
@@ -123,13 +119,12 @@ bool session_write_branch(struct session *s, const char *path, struct buf *err)
 	if (ok && player_interrupts(s->player) != interrupts)
 		buf_printf(session_interruption(s, &s->warning),
 			   "%s has all commands, but not all their output", path);
-	buf_free(&text);
 	return ok;
 }
 
 bool session_has_file_with(const struct session *s, struct bytes text)
 {
-	struct buf content = {0};
+	scoped(buf) content = {0};
 	bool has = false;
 
 	for (size_t i = 0; i < s->own_files.n && !has; i++) {
@@ -139,7 +134,6 @@ bool session_has_file_with(const struct session *s, struct bytes text)
 		has = files_stamp(path).size == (int64_t)text.n &&
 		      buf_read_file(&content, path) == 0 && bytes_eq(buf_bytes(&content), text);
 	}
-	buf_free(&content);
 	return has;
 }
 

@@ -26,12 +26,11 @@ enum { HIDDEN = 1, OUTSIDE = 2 };
 
 static unsigned place_of_resolved(const char *path)
 {
-	struct buf here = {0};
+	scoped(buf) here = {0};
 
 	files_absolute(&here, ".");
 	size_t n = here.n > 1 ? here.n : 0;
 	bool inside = strncmp(path, here.p, n) == 0 && path[n] == '/';
-	buf_free(&here);
 	return (inside ? 0 : OUTSIDE) | (strstr(path + (inside ? n : 0), "/.") ? HIDDEN : 0);
 }
 
@@ -39,7 +38,7 @@ static unsigned place_of_resolved(const char *path)
 static unsigned place_of(const char *path)
 {
 	char *copy = xstrdup(path), *target = realpath(path, NULL);
-	struct buf entry = {0};
+	scoped(buf) entry = {0};
 	struct stat st;
 
 	files_absolute(&entry, dirname(copy));
@@ -49,7 +48,6 @@ static unsigned place_of(const char *path)
 		place |= OUTSIDE; /* its other names may be anywhere */
 	free(copy);
 	free(target);
-	buf_free(&entry);
 	return place;
 }
 
@@ -69,18 +67,17 @@ static void put_digest(struct buf *out, struct bytes data)
 
 static bool put_file_digest(struct buf *out, const char *path)
 {
-	struct buf content = {0};
+	scoped(buf) content = {0};
 	struct stat st;
 	bool ok = stat(path, &st) == 0 && S_ISREG(st.st_mode) && buf_read_file(&content, path) == 0;
 
 	put_digest(out, buf_bytes(&content));
-	buf_free(&content);
 	return ok;
 }
 
 static bool put_receipt_path(struct buf *out, const char *path)
 {
-	struct buf whole = {0};
+	scoped(buf) whole = {0};
 
 	if (!files_state(out))
 		return false;
@@ -88,34 +85,26 @@ static bool put_receipt_path(struct buf *out, const char *path)
 	files_make_folder(out->p);
 	files_absolute(&whole, path);
 	put_digest(out, buf_bytes(&whole));
-	buf_free(&whole);
 	return true;
 }
 
 static bool has_receipt(const char *path)
 {
-	struct buf receipt = {0}, then = {0}, now = {0};
-	bool has = put_receipt_path(&receipt, path) && buf_read_file(&then, receipt.p) == 0 &&
-		   put_file_digest(&now, path) && bytes_eq(buf_bytes(&then), buf_bytes(&now));
+	scoped(buf) receipt = {0}, then = {0}, now = {0};
 
-	buf_free(&receipt);
-	buf_free(&then);
-	buf_free(&now);
-	return has;
+	return put_receipt_path(&receipt, path) && buf_read_file(&then, receipt.p) == 0 &&
+	       put_file_digest(&now, path) && bytes_eq(buf_bytes(&then), buf_bytes(&now));
 }
 
 /* A receipt that cannot be written only makes the policy stricter. */
 void session_wrote_file(struct session *s, const char *path)
 {
-	struct buf receipt = {0}, digest = {0}, ignored = {0};
+	scoped(buf) receipt = {0}, digest = {0}, ignored = {0};
 
 	session_owns(s, path);
 	if (s->keeps_work && place_of(path) && put_receipt_path(&receipt, path) &&
 	    put_file_digest(&digest, path))
 		replace_file(receipt.p, buf_bytes(&digest), &ignored);
-	buf_free(&receipt);
-	buf_free(&digest);
-	buf_free(&ignored);
 }
 
 bool script_may_write(const char *path, struct buf *err)

@@ -73,13 +73,11 @@ static bool write_whole(struct session *s, struct buf *err)
 /* Reads the recording into *file.  Returns whether replacing it would lose a command or a comment. */
 static bool file_has_more(const struct session *s, struct buf *file)
 {
-	struct buf branch = {0};
+	scoped(buf) branch = {0};
 
 	player_write(s->player, &branch, false);
-	bool has_more = backup_read(file, s->recording.path.p) &&
-			!script_includes(buf_bytes(&branch), buf_bytes(file));
-	buf_free(&branch);
-	return has_more;
+	return backup_read(file, s->recording.path.p) &&
+	       !script_includes(buf_bytes(&branch), buf_bytes(file));
 }
 
 static enum backup_result back_up(struct session *s, struct bytes text, const char *reason,
@@ -99,17 +97,13 @@ static enum backup_result back_up(struct session *s, struct bytes text, const ch
 static bool lacks_repeated_command(const struct player *p, size_t i)
 {
 	size_t parent = player_branch_line(p, i).parent;
-	struct buf present = {0}, typed = {0};
+	scoped(buf) present = {0}, typed = {0};
 
 	if (parent == SIZE_MAX || !player_lacks_typed_of(p, parent))
 		return false;
 	player_write(p, &present, false);
 	player_write_own(p, parent, &typed);
-	bool lacks = !script_includes(buf_bytes(&present), buf_bytes(&typed));
-
-	buf_free(&present);
-	buf_free(&typed);
-	return lacks;
+	return !script_includes(buf_bytes(&present), buf_bytes(&typed));
 }
 
 static bool left_typed_branch(const struct session *s)
@@ -151,25 +145,22 @@ static enum backup_result back_up_part(struct session *s, struct bytes text, con
 static bool is_in_backup(const struct session *s, struct bytes file)
 {
 	const struct buf *path = &s->recording.backup.path;
-	struct buf copy = {0};
-	bool has_all = path->n && !has_new_branch(s) &&
-		       strcmp(s->recording.branch, player_branch_name(s->player)) == 0 &&
-		       backup_read(&copy, path->p) && script_includes(buf_bytes(&copy), file);
+	scoped(buf) copy = {0};
 
-	buf_free(&copy);
-	return has_all;
+	return path->n && !has_new_branch(s) &&
+	       strcmp(s->recording.branch, player_branch_name(s->player)) == 0 &&
+	       backup_read(&copy, path->p) && script_includes(buf_bytes(&copy), file);
 }
 
 static bool back_up_typed(struct session *s, struct buf *err)
 {
 	const char *reason = "now follows this branch";
 	enum backup_result result = BACKUP_SKIPPED;
-	struct buf file = {0};
+	scoped(buf) file = {0};
 
 	if (file_has_more(s, &file) && !is_in_backup(s, buf_bytes(&file)))
 		result = has_new_branch(s) ? back_up(s, buf_bytes(&file), reason, err)
 					   : back_up_part(s, buf_bytes(&file), reason, err);
-	buf_free(&file);
 	return result != BACKUP_FAILED;
 }
 
@@ -203,13 +194,11 @@ static bool append_text(struct session *s, struct bytes text, struct buf *err)
 static bool append(struct session *s, struct buf *err)
 {
 	struct session_recording *r = &s->recording;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	struct bytes repeated = player_write_from(s->player, r->inputs, s->has_annotations, &text);
 
-	if (repeated.n && !remove_file_suffix(r->path.p, repeated)) {
-		buf_free(&text);
+	if (repeated.n && !remove_file_suffix(r->path.p, repeated))
 		return rewrite(s, err);
-	}
 	if (repeated.n)
 		r->stamp = files_stamp(r->path.p);
 	bool ok = append_text(s, buf_bytes(&text), err);
@@ -219,7 +208,6 @@ static bool append(struct session *s, struct buf *err)
 		for (; r->inputs < player_end(s->player).input; r->inputs++)
 			r->commands += player_input_at(s->player, r->inputs).text != NULL;
 	}
-	buf_free(&text);
 	return ok;
 }
 
@@ -228,7 +216,7 @@ static bool append(struct session *s, struct buf *err)
 void session_record_annotation(struct session *s, struct bytes line)
 {
 	struct session_recording *r = &s->recording;
-	struct buf text = {0}, ignored = {0};
+	scoped(buf) text = {0}, ignored = {0};
 
 	if (!session_recording(s))
 		return;
@@ -237,8 +225,6 @@ void session_record_annotation(struct session *s, struct bytes line)
 	if (!s->keeps_work || s->restoring || r->failed || session_unsaved(s) ||
 	    !files_unchanged(r->path.p, r->stamp) || !append_text(s, buf_bytes(&text), &ignored))
 		r->rewrites = UINT64_MAX; /* the next update rewrites the file, or says why not */
-	buf_free(&text);
-	buf_free(&ignored);
 }
 
 static void put_kept(const struct session *s, struct buf *message)
@@ -258,7 +244,7 @@ static void put_kept(const struct session *s, struct buf *message)
 void session_update_recording(struct session *s)
 {
 	struct session_recording *r = &s->recording;
-	struct buf err = {0};
+	scoped(buf) err = {0};
 
 	/* In the web page, which keeps no work in files, each write would be a download. */
 	if (!s->keeps_work || r->failed || !session_unsaved(s))
@@ -270,7 +256,6 @@ void session_update_recording(struct session *s)
 		put_kept(s, &err);
 		buf_printf(session_warning(s), "%s; `record FILE` continues elsewhere", err.p);
 	}
-	buf_free(&err);
 }
 
 void session_warn_of_difference(struct session *s, const char *path)
@@ -322,7 +307,7 @@ bool session_copy_recording(struct session *s, struct buf *err)
 {
 	const char *path = session_recording(s);
 	bool has_typed = player_has_typed(s->player) || s->has_annotations;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!path || s->restoring || !s->keeps_work || !has_typed || session_is_authored(s, path))
 		return true;
@@ -331,7 +316,6 @@ bool session_copy_recording(struct session *s, struct buf *err)
 	bool ok = back_up_part(s, buf_bytes(&text), "starts again", err) != BACKUP_FAILED;
 	if (!ok)
 		buf_printf(err, "; loading would replace %s: type `record off` first", path);
-	buf_free(&text);
 	return ok;
 }
 
@@ -393,7 +377,7 @@ void session_annotate(struct session *s, struct bytes line)
 
 bool session_remove_annotation(struct session *s, struct buf *out)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 	bool is_removed = player_remove_annotation(s->player, &line);
 
 	if (is_removed) {
@@ -402,6 +386,5 @@ bool session_remove_annotation(struct session *s, struct buf *out)
 	}
 	if (is_removed && out)
 		buf_printf(out, "Deleted: %s", line.p);
-	buf_free(&line);
 	return is_removed;
 }

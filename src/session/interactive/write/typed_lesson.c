@@ -10,16 +10,11 @@
 
 static bool has_questions(const struct player *p)
 {
-	struct buf script = {0}, ignored = {0};
-	struct scope scope;
+	scoped(buf) script = {0}, ignored = {0};
+	scoped(scope) scope = {0};
 
 	player_write(p, &script, false);
-	bool has = scope_parse(&scope, "", buf_bytes(&script), &ignored) && scope.has_questions;
-
-	scope_free(&scope);
-	buf_free(&script);
-	buf_free(&ignored);
-	return has;
+	return scope_parse(&scope, "", buf_bytes(&script), &ignored) && scope.has_questions;
 }
 
 bool typed_lesson_exists(const struct player *p)
@@ -32,7 +27,7 @@ bool typed_lesson_exists(const struct player *p)
 static void put_title(struct buf *out, const struct player *p, const char *path)
 {
 	const char *name = base_name(path), *extension = strrchr(name, '.');
-	struct buf script = {0};
+	scoped(buf) script = {0};
 	struct demo d = {0};
 
 	player_write(p, &script, false);
@@ -42,13 +37,12 @@ static void put_title(struct buf *out, const struct player *p, const char *path)
 	else
 		buf_printf(out, "%.*s.scope",
 			   (int)(extension ? (size_t)(extension - name) : strlen(name)), name);
-	buf_free(&script);
 }
 
 struct player *typed_lesson_open(const struct player *p, const char *path)
 {
 	struct player *lesson = player_copy_script(p);
-	struct buf title = {0};
+	scoped(buf) title = {0};
 
 	if (!lesson || player_interrupts(lesson)) {
 		player_free(lesson);
@@ -56,6 +50,5 @@ struct player *typed_lesson_open(const struct player *p, const char *path)
 	}
 	put_title(&title, p, path);
 	player_set_title(lesson, buf_str(&title));
-	buf_free(&title);
 	return lesson;
 }

@@ -139,7 +139,7 @@ static bool is_first_of_its_name(struct command_table table, size_t at)
 
 static void put_rare(struct command_table table, struct buf *out)
 {
-	struct buf names = {0};
+	scoped(buf) names = {0};
 
 	for (size_t i = 0; i < table.n; i++) {
 		struct bytes name = rare_name(table.rows[i]);
@@ -152,7 +152,6 @@ static void put_rare(struct command_table table, struct buf *out)
 		say_wrapped(out, names.p, 2);
 		buf_putc(out, '\n');
 	}
-	buf_free(&names);
 }
 
 void help_all(struct command_table table, struct buf *out)

@@ -88,7 +88,7 @@ static bool is_searchable(struct bytes text)
 
 bool help_search(struct command_table table, struct bytes text, struct buf *out)
 {
-	struct buf list = {0};
+	scoped(buf) list = {0};
 	struct search s = {.text = text, .out = &list};
 
 	for (; is_searchable(text) && s.rank < NOWHERE; s.rank++)
@@ -99,6 +99,5 @@ bool help_search(struct command_table table, struct bytes text, struct buf *out)
 	}
 	if (s.hits > HITS_SHOWN)
 		buf_printf(out, "  and %zu more\n", s.hits - HITS_SHOWN);
-	buf_free(&list);
 	return s.hits > 0;
 }

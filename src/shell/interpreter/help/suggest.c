@@ -117,7 +117,7 @@ static void put_advice(struct buf *out, const char *advice, struct bytes argumen
 void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
 		     struct buf *err)
 {
-	struct buf lower = {0};
+	scoped(buf) lower = {0};
 
 	for (size_t i = 0; i < word.n; i++)
 		buf_putc(&lower, (char)tolower((unsigned char)word.p[i]));
@@ -131,5 +131,4 @@ void command_suggest(struct command_table table, struct bytes word, struct bytes
 		buf_printf(err, "did you mean %.*s?", (int)similar.n, similar.p);
 	else
 		buf_puts(err, "`help` lists the commands");
-	buf_free(&lower);
 }

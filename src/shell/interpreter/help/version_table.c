@@ -141,7 +141,7 @@ static void put_flags(struct buf *out, const char *command, const struct flag_ro
 
 static void put_command(struct buf *out, const struct command_row *row)
 {
-	struct buf name = {0};
+	scoped(buf) name = {0};
 
 	if (!is_in_every_version(row->since, row->removed)) {
 		put_availability(out, row->since, row->removed);
@@ -149,7 +149,6 @@ static void put_command(struct buf *out, const struct command_row *row)
 	}
 	buf_printf(&name, "%s%s", row->removed ? "etcdutl " : "", row->name);
 	put_flags(out, buf_str(&name), row->flags, row->nflags);
-	buf_free(&name);
 }
 
 void version_table_put(struct buf *out)

@@ -87,12 +87,11 @@ static bool put_setting_error(struct buf *out, struct shell *s, const struct par
 
 static void reject_flag(struct shell *s, struct job *j, const struct parsed *p)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!put_setting_error(&text, s, p))
 		usage_put_flag_error(&text, p);
 	command_fail_own(s, j, STATUS_ERROR, "%s", buf_str(&text));
-	buf_free(&text);
 }
 
 bool command_parse(struct shell *s, struct job *j, const struct command_line *l, struct parsed *p)

@@ -15,7 +15,7 @@ static bool read_auger(struct pipe *p, const struct bytes *w, size_t n, struct b
 		if (n == 3 && bytes_eq(w[1], flag))
 			form = w[2];
 		if (n == 2 && bytes_starts(w[1], flag))
-			form = (struct bytes){w[1].p + flag.n, w[1].n - flag.n};
+			form = bytes_from(w[1], flag.n);
 	}
 	p->kind = bytes_is(form, "json") ? PIPE_JSON : PIPE_YAML;
 	p->sees_only_value = true;
@@ -34,7 +34,7 @@ static bool read_line_count(struct pipe *p, const struct bytes *w, size_t n, str
 	if (n == 1 && number.n > 1 && number.p[0] == '-') {
 		size_t flag = number.p[1] == 'n' ? 2 : 1;
 
-		number = (struct bytes){number.p + flag, number.n - flag};
+		number = bytes_from(number, flag);
 	}
 	if (go_parse_uint(number, 10, &p->count, NULL))
 		return true;

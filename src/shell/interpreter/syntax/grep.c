@@ -32,7 +32,7 @@ static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes p
 	enum regexp_syntax syntax = g->fixed	  ? REGEXP_FIXED
 				    : g->extended ? REGEXP_EXTENDED
 						  : REGEXP_BASIC;
-	struct buf reason = {0};
+	scoped(buf) reason = {0};
 
 	*m = (struct matcher){.literal = pattern.n ? pattern : BYTES("")};
 	if (memchr(m->literal.p, '\n', pattern.n))
@@ -43,7 +43,6 @@ static bool matcher_init(struct matcher *m, const struct grep *g, struct bytes p
 
 	if (!is_valid)
 		buf_printf(err, "grep: %s%s", reason.p, g->fixed ? "" : "; -F takes literal text");
-	buf_free(&reason);
 	return is_valid;
 }
 
@@ -68,9 +67,8 @@ static size_t parse_flag_word(struct grep *g, const struct bytes *words, size_t 
 		if (flag == 'e')
 			return !rest.n && n > 1 ? 2 : 0;
 		if (!flag || !strchr("vicaoEFABC", flag)) {
-			struct bytes name = isalpha((unsigned char)flag)
-						? (struct bytes){&flag, 1}
-						: (struct bytes){words->p + 1, words->n - 1};
+			struct bytes name = isalpha((unsigned char)flag) ? (struct bytes){&flag, 1}
+									 : bytes_from(*words, 1);
 
 			buf_printf(err, "grep: -%.*s is not supported: expected " USAGE,
 				   (int)name.n, name.p);
@@ -158,8 +156,7 @@ static void put_matches(struct buf *out, struct matcher *m, struct bytes line)
 	if (m->regexp)
 		regexp_search(m->regexp, line, lengths);
 	for (size_t at = 0; at < line.n; at += lengths[at] ? lengths[at] : 1) {
-		if (!m->regexp &&
-		    bytes_starts((struct bytes){line.p + at, line.n - at}, m->literal))
+		if (!m->regexp && bytes_starts(bytes_from(line, at), m->literal))
 			lengths[at] = m->literal.n;
 		if (lengths[at]) {
 			buf_add(out, line.p + at, lengths[at]);

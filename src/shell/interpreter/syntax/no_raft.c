@@ -67,15 +67,12 @@ static const char *member_setting_named(struct bytes name)
 
 static bool is_default(const struct config *cfg, const char *name)
 {
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	if (strcmp(name, "snapshot-count") == 0) /* its default depends on the version */
 		return cfg->snapshot_count == etcd_release(cfg->etcd_version)->snapshot_count;
 	config_get(cfg, name, &value);
-	bool same =
-	    strcmp(buf_str(&value), config_setting((size_t)config_find(name))->fallback) == 0;
-	buf_free(&value);
-	return same;
+	return strcmp(buf_str(&value), config_setting((size_t)config_find(name))->fallback) == 0;
 }
 
 bool settings_fit_store(const struct config *cfg, struct buf *message)

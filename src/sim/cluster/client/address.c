@@ -32,7 +32,7 @@ static struct bytes without_scheme(struct bytes url)
 {
 	size_t n = bytes_starts(url, BYTES("http://")) ? strlen("http://") : 0;
 
-	return n ? (struct bytes){url.p + n, url.n - n} : url;
+	return n ? bytes_from(url, n) : url;
 }
 
 unsigned address_of_endpoint(struct bytes name)

@@ -154,7 +154,7 @@ void endpoint_wake(struct world *w, unsigned address)
 void endpoint_log(struct world *w, unsigned address, enum endpoint_news news, const char *format,
 		  ...)
 {
-	struct buf line = {0};
+	scoped(buf) line = {0};
 	va_list ap;
 
 	if (!trace_wants(w->trace, TRACE_STORY))
@@ -167,7 +167,6 @@ void endpoint_log(struct world *w, unsigned address, enum endpoint_news news, co
 						   .endpoint_news = news,
 						   .endpoint = (uint8_t)address,
 						   .log_line = heap_dup(w->heap, line.p, line.n)});
-	buf_free(&line);
 }
 
 void endpoint_wrote(struct world *w, uint64_t call, const struct request *req)

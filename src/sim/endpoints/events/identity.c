@@ -32,7 +32,7 @@ static const struct alarm *own_alarms(struct heap *heap, const struct alarm *v, 
 static const char *own_status_error(struct heap *heap, const char *error)
 {
 	const char *alarm = strstr(error, " alarm:");
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!alarm)
 		return error;
@@ -40,7 +40,6 @@ static const char *own_status_error(struct heap *heap, const char *error)
 	buf_put_u64(&text, E1_MEMBER_ID);
 	buf_puts(&text, alarm);
 	error = heap_dup(heap, text.p, text.n);
-	buf_free(&text);
 	return error;
 }
 

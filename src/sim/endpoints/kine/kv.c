@@ -115,7 +115,7 @@ static struct response remove_key(struct world *w, const struct call *c)
 static struct response claim_compaction(struct world *w, const struct call *c)
 {
 	const struct txn_request *t = &c->req->txn;
-	struct buf value = {0};
+	scoped(buf) value = {0};
 
 	if (!compare_holds(t->compares, current(w, COMPACT_KEY_STORED)))
 		return conflict(w, COMPACT_KEY);
@@ -123,7 +123,6 @@ static struct response claim_compaction(struct world *w, const struct call *c)
 	buf_put_bytes(&value, t->success->put.value);
 	kine_put(w, c,
 		 &(struct put_request){.key = COMPACT_KEY_STORED, .value = buf_bytes(&value)});
-	buf_free(&value);
 	return (struct response){.txn.succeeded = true};
 }
 

@@ -84,7 +84,7 @@ const struct request *namespace_request(struct key_namespace ns, const struct re
 
 static struct bytes stripped(struct key_namespace ns, struct bytes key)
 {
-	return (struct bytes){key.p + ns.prefix.n, key.n - ns.prefix.n};
+	return bytes_from(key, ns.prefix.n);
 }
 
 const struct row *namespace_strip_row(struct key_namespace ns, const struct row *row)

@@ -78,7 +78,7 @@ enum caption_rank caption_write(struct buf *out, const struct trace *t, uint64_t
 enum caption_rank caption_highest_rank(const struct trace *t, uint64_t first, uint64_t end)
 {
 	enum caption_rank highest = CAPTION_NONE;
-	struct buf ignored = {0};
+	scoped(buf) ignored = {0};
 
 	for (uint64_t i = max_u64(first, t->first); i < end && highest < CAPTION_STOP; i++) {
 		enum caption_rank rank = caption_write(&ignored, t, i);
@@ -87,7 +87,6 @@ enum caption_rank caption_highest_rank(const struct trace *t, uint64_t first, ui
 			highest = rank;
 		buf_clear(&ignored);
 	}
-	buf_free(&ignored);
 	return highest;
 }
 
@@ -95,7 +94,7 @@ enum caption_rank caption_write_event(struct buf *out, const struct trace *t, ui
 				      uint64_t end)
 {
 	enum caption_rank rank = caption_highest_rank(t, first, end);
-	struct buf sentence = {0};
+	scoped(buf) sentence = {0};
 	const char *rule = NULL;
 	unsigned count = 0;
 
@@ -114,6 +113,5 @@ enum caption_rank caption_write_event(struct buf *out, const struct trace *t, ui
 		buf_printf(out, " %s", rule);
 	if (count > SENTENCES_MAX)
 		buf_printf(out, " `show trace` has %u more.", count - SENTENCES_MAX);
-	buf_free(&sentence);
 	return rank;
 }

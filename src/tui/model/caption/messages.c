@@ -239,12 +239,11 @@ static void write_message(struct caption *c, const char *to)
 enum caption_rank caption_send(struct caption *c)
 {
 	struct record_group copies = caption_group(c, is_copy);
-	struct buf receivers = {0};
+	scoped(buf) receivers = {0};
 
 	put_member_list(&receivers, copies.peers);
 	buf_printf(c->out, "S%u ", c->r->member);
 	write_message(c, buf_str(&receivers));
-	buf_free(&receivers);
 	return copies.first == c->r ? rank_of_message(c) : CAPTION_NONE;
 }
 

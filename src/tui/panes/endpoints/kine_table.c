@@ -87,7 +87,7 @@ void draw_kine_table(const struct scene *s, struct canvas *c, struct pane pane, 
 	int y = r.y + (r.h > 1);
 	uint64_t count = kine_row_count(s->w), room = (uint64_t)(r.y + r.h - y);
 	uint64_t shown = count < room ? count : room, first = scroll_to_selection(s, count - shown);
-	struct buf hidden = {0};
+	scoped(buf) hidden = {0};
 	struct table t;
 
 	table_init(&t, columns, sizeof columns / sizeof *columns);
@@ -110,5 +110,4 @@ void draw_kine_table(const struct scene *s, struct canvas *c, struct pane pane, 
 		buf_printf(&hidden, MARK_OMITTED " %" PRIu64 " more: show K1", count - shown);
 	pane.title = "STORE";
 	draw_title(s, c, &pane, r.x, r.w, "of K1  one SQL table", buf_str(&hidden));
-	buf_free(&hidden);
 }

@@ -94,7 +94,7 @@ static void add_hints(struct reader *r)
 /* The lines have the values of the set-up that the student sees.  Equal ones are shown once. */
 static void add_rival(struct reader *r)
 {
-	struct buf line = {0}, previous = {0};
+	scoped(buf) line = {0}, previous = {0};
 
 	for (size_t i = 0; i < r->e->rivals.n; i++) {
 		buf_clear(&line);
@@ -105,8 +105,6 @@ static void add_rival(struct reader *r)
 		buf_clear(&previous);
 		buf_put_bytes(&previous, buf_bytes(&line));
 	}
-	buf_free(&line);
-	buf_free(&previous);
 }
 
 static void add_rules(struct reader *r)

@@ -79,7 +79,7 @@ static void draw_goals_title(const struct scene *s, struct canvas *c, struct rec
 	const struct attempt *a = player_attempt(s->p);
 	int room = title_room(c, &goals_pane, buf_str(&g->status));
 	const char *next = s->v->typing ? "ESC D next" : "D next";
-	struct buf right = {0}, count = {0};
+	scoped(buf) right = {0}, count = {0};
 
 	if (a->exercise && e->kind != EXERCISE_PREDICT)
 		exercise_put_count(&count, e, a->commands);
@@ -93,8 +93,6 @@ static void draw_goals_title(const struct scene *s, struct canvas *c, struct rec
 			       (struct rect){end - (int)g->status.n - 2, s->l.title[PANE_STORY],
 					     (int)g->status.n + 2, 1},
 			       STYLE_LEADER, 0);
-	buf_free(&right);
-	buf_free(&count);
 }
 
 static int all_rows(const struct goal_items *g, int columns)
@@ -107,7 +105,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 {
 	struct rect before = canvas_clip(c, r), inside = {r.x + 1, r.y, r.w - 2, r.h};
 	bool has_focus = s->v->focus == PANE_STORY;
-	struct goal_items g;
+	scoped(goal_items) g = {0};
 
 	goal_items_read(&g, s);
 	if (has_focus) {
@@ -119,17 +117,14 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	canvas_clip(c, before);
 	if (titled)
 		draw_goals_title(s, c, r, &g);
-	goal_items_free(&g);
 }
 
 static size_t lines(const struct scene *s, struct rect body)
 {
-	struct goal_items g;
+	scoped(goal_items) g = {0};
 
 	goal_items_read(&g, s);
-	size_t n = lines_to_scroll(all_rows(&g, body.w - 2), body.h);
-	goal_items_free(&g);
-	return n;
+	return lines_to_scroll(all_rows(&g, body.w - 2), body.h);
 }
 
 /* The task stays until it is solved; the explanation of a command gives way first. */
@@ -137,7 +132,7 @@ void goals_measure(const struct scene *s, int columns, struct layout_wants *w)
 {
 	enum { USUAL_ROWS = 5, TASK_ROWS_MAX = 8 };
 	struct row_claim *claim = &w->rows[PART_STORY];
-	struct goal_items g;
+	scoped(goal_items) g = {0};
 
 	goal_items_read(&g, s);
 	if (player_attempt(s->p)->exercise)
@@ -147,7 +142,6 @@ void goals_measure(const struct scene *s, int columns, struct layout_wants *w)
 	claim->most = count_rows(&g, columns - 2, RANK_CONTEXT);
 	if (s->is_free_play) /* an exercise is read, so its text comes before a timeline */
 		w->subject = s->v->subject ? w->subject : PART_STORY;
-	goal_items_free(&g);
 }
 
 const struct pane goals_pane = {

@@ -47,7 +47,7 @@ static struct listed_line fit_line(const struct canvas *c, struct bytes command,
 				   struct bytes output, int columns, bool may_wrap)
 {
 	struct listed_line l = {.command_rows = 1};
-	struct buf safe = {0};
+	scoped(buf) safe = {0};
 
 	text_safe(&safe, command, true);
 	condense_command(&l.command, buf_bytes(&safe), may_wrap ? INT_MAX : columns);
@@ -63,7 +63,6 @@ static struct listed_line fit_line(const struct canvas *c, struct bytes command,
 		condense(&l.reply, NULL, reply, columns);
 	if (may_wrap)
 		l.command_rows = text_rows(c, buf_str(&l.command), columns);
-	buf_free(&safe);
 	return l;
 }
 

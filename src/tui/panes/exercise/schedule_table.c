@@ -56,7 +56,7 @@ static void draw_request(struct canvas *c, struct rect r, const struct schedule_
 {
 	int reply_width = row->reply.n ? ARROW + width_of(c, &row->reply) : 0;
 	int room = r.w - min_int(reply_width, max_int(r.w / 3, ARROW + (int)strlen("SUCCESS OK")));
-	struct buf command = {0}, reply = {0};
+	scoped(buf) command = {0}, reply = {0};
 
 	condense_command(&command, buf_bytes(&row->text), room);
 	int x = draw_bytes(c, r.x, r.y, room, st, buf_bytes(&command), false);
@@ -71,8 +71,6 @@ static void draw_request(struct canvas *c, struct rect r, const struct schedule_
 		draw_bytes(c, x, r.y, r.x + r.w - x, row->failed ? STYLE_ERROR_TEXT : STYLE_HINT,
 			   buf_bytes(&reply), false);
 	}
-	buf_free(&command);
-	buf_free(&reply);
 }
 
 /* r is the table's row, and B's column begins at rival_x, which may lie beyond it. */

@@ -56,13 +56,12 @@ static bool place(struct lanes *l, bool overlap)
 
 static void measure(struct lanes *l, const struct canvas *c)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (int i = 0; i < l->writers.ncells; i++) {
 		put_cell(&text, c, &l->writers.cells[i]);
 		l->width[i] = canvas_width(c, buf_bytes(&text));
 	}
-	buf_free(&text);
 }
 
 /* To make room, cells overlap; then equal ones are joined; then the oldest go. */
@@ -133,7 +132,7 @@ static void draw_lane(const struct lanes *l, struct canvas *c, int x, int index)
 
 static void draw_cells(const struct lanes *l, struct canvas *c)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (int i = l->first; i < l->writers.ncells; i++) {
 		const struct writer_cell *cell = &l->writers.cells[i];
@@ -145,13 +144,12 @@ static void draw_cells(const struct lanes *l, struct canvas *c)
 	}
 	if (l->first)
 		canvas_puts(c, l->r.x - 1, l->r.y - 1, STYLE_HINT, MARK_OMITTED);
-	buf_free(&text);
 }
 
 /* The time of each cell's first write, in tenths of a second, where it changes and has room. */
 static void draw_clock(const struct lanes *l, struct canvas *c, const struct world *w, int y)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 	int64_t shown = -1;
 	int free_from = 0;
 
@@ -168,7 +166,6 @@ static void draw_clock(const struct lanes *l, struct canvas *c, const struct wor
 		time_put_clock(&text, shown = ms);
 		free_from = canvas_puts(c, l->x[i] + 1, y, STYLE_HINT, text.p) + 1;
 	}
-	buf_free(&text);
 }
 
 void draw_writer_lanes(const struct scene *s, struct canvas *c, struct rect r)

@@ -111,7 +111,7 @@ static void draw_nodes(const struct scene *s, struct canvas *c, struct rect r)
 static void draw_fan_out(const struct scene *s, struct canvas *c, const struct pane *pane)
 {
 	size_t upstream = 0, served = 0, leases = lessor_in_charge(s->w)->leases.n;
-	struct buf left = {0}, right = {0};
+	scoped(buf) left = {0}, right = {0};
 	struct kube_actor_view a;
 
 	for (size_t i = 0; kube_actor_at(s->w, i, &a); i++) {
@@ -129,8 +129,6 @@ static void draw_fan_out(const struct scene *s, struct canvas *c, const struct p
 	if (leases)
 		title_add(&right, room, "%zu lease%s", leases, leases == 1 ? "" : "s");
 	draw_title(s, c, pane, 0, c->columns, buf_str(&left), buf_str(&right));
-	buf_free(&left);
-	buf_free(&right);
 }
 
 void draw_kube_watches(const struct scene *s, struct canvas *c, const struct pane *pane,

@@ -41,7 +41,7 @@ bool members_share_a_row(const struct scene *s)
 void draw_shared_log(const struct scene *s, struct canvas *c, int y)
 {
 	const struct member *leader = world_member(s->w, world_counters_member(s->w));
-	struct buf revision = {0};
+	scoped(buf) revision = {0};
 	int x = 1, cells = s->l.log.x[0];
 
 	for (unsigned i = 1; i <= s->w->nmembers; i++) {
@@ -54,6 +54,5 @@ void draw_shared_log(const struct scene *s, struct canvas *c, int y)
 	if (revision.n)
 		hide_numbers(s, revision.p);
 	canvas_puts(c, x, y, STYLE_NORMAL, buf_str(&revision));
-	buf_free(&revision);
 	sheet_member(s, c, y, leader);
 }

@@ -101,8 +101,7 @@ static void add_item(const struct scene *s, struct listing *l, const struct row 
 		return;
 	}
 	if (object_head(row_value(it.live)).form != OBJECT_NONE || kube_kind_of_key(it.name))
-		it.name =
-		    (struct bytes){it.name.p + folder_of(row).n, it.name.n - folder_of(row).n};
+		it.name = bytes_from(it.name, folder_of(row).n);
 	it.maker = writer_at(s, row_create(it.live));
 	it.changer = writer_name(writer_at(s, row->main));
 	if (kube_write_at(s->w, row->main) && kube_write_at(s->w, row->main)->by_etcd)
@@ -401,7 +400,7 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	int gauges = clamp_int(store_gauge_count(s), 0, r.h - 1);
 	struct column fitted[sizeof columns / sizeof *columns];
 	struct listing l = {0};
-	struct table t;
+	scoped(table) t = {0};
 
 	r.h -= gauges;
 	store_draw_gauges(s, c, (struct rect){r.x, r.y + r.h, r.w, gauges});
@@ -431,5 +430,4 @@ void draw_objects(const struct scene *s, struct canvas *c, const struct pane *pa
 	canvas_clip(c, before);
 	if (s->l.title[PANE_STORE] >= 0)
 		draw_headings(s, c, pane, &t, &l);
-	table_free(&t);
 }

@@ -14,7 +14,7 @@ static const enum style health_styles[] = {
 /* The access mode is always drawn.  The verdict has priority over the time, unless the view is paused. */
 void observed_draw_header(const struct observation *o, struct canvas *c, int y)
 {
-	struct buf verdict = {0}, time = {0}, access = {0};
+	scoped(buf) verdict = {0}, time = {0}, access = {0};
 
 	if (y < 0)
 		return;
@@ -35,9 +35,6 @@ void observed_draw_header(const struct observation *o, struct canvas *c, int y)
 	if (o->held || x + (int)time.n <= end)
 		canvas_puts_right(c, end, y, style, time.p);
 	canvas_puts(c, end, y, o->writable ? STYLE_CANDIDATE : STYLE_HEADER, access.p);
-	buf_free(&verdict);
-	buf_free(&time);
-	buf_free(&access);
 }
 
 /* A member that is down counts with its last version, and a removed one does not count. */
@@ -52,7 +49,7 @@ static bool has_other_version(const struct observation *o, const char *version)
 void observed_draw_summary(const struct observation *o, struct canvas *c, int x, int y)
 {
 	const struct observed_member *leader = observed_leader(o), *newest = NULL;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (y < 0)
 		return;
@@ -73,5 +70,4 @@ void observed_draw_summary(const struct observation *o, struct canvas *c, int x,
 	else if (newest && newest->status)
 		buf_printf(&text, "  etcd %s", newest->status->version);
 	observed_draw_row(c, (struct rect){x, y, c->columns - x, 1}, 0, STYLE_NORMAL, text.p);
-	buf_free(&text);
 }

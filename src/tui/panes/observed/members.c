@@ -78,7 +78,7 @@ static void set_right(struct card_line *line, enum style style, struct buf *text
 static void add_status(struct card *card, const struct observed_member *m, int columns)
 {
 	enum { ROOM_FOR_TWO = 26 };
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	print_size(&text, m->status->db_size);
 	struct card_line *line = card_add(card, "%s", text.p);
@@ -101,7 +101,6 @@ static void add_status(struct card *card, const struct observed_member *m, int c
 		line->left_style = STYLE_ERROR_TEXT;
 	buf_puts(&text, columns >= ROOM_FOR_TWO ? m->status->version : "");
 	set_right(line, STYLE_HINT, &text);
-	buf_free(&text);
 }
 
 static void draw_member_card(const struct observation *o, struct canvas *c, struct rect r,
@@ -111,7 +110,7 @@ static void draw_member_card(const struct observation *o, struct canvas *c, stru
 			    .role = roles[m->role].role,
 			    .role_text = state_word(m),
 			    .term = m->role > OBSERVED_SILENT ? m->term : 0};
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (m->id)
 		card_add(&card, "%" PRIx64, m->id)->left_style = STYLE_HINT;
@@ -122,18 +121,16 @@ static void draw_member_card(const struct observation *o, struct canvas *c, stru
 	if (m->role == OBSERVED_SILENT && m->silent_ms >= 0 && m->failure)
 		card_add(&card, "%s", m->failure)->left_style = STYLE_ERROR_TEXT;
 	draw_card(c, r, &card);
-	buf_free(&text);
 }
 
 /* ---- rows ---- */
 
 static void draw_name(struct canvas *c, int x, int y, int columns, struct member_name name)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	member_name_put(c, &text, name, columns);
 	canvas_puts(c, x, y, STYLE_NORMAL, buf_str(&text));
-	buf_free(&text);
 }
 
 /* The newest second is at the right end of the row. */
@@ -151,7 +148,7 @@ static void draw_samples(struct canvas *c, struct rect r, const struct observed_
 static int draw_numbers(const struct observation *o, struct canvas *c, int x, int y,
 			const struct observed_member *m)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (m->id && c->columns >= COLUMNS_STANDARD)
 		canvas_printf(c, x, y, STYLE_HINT, "%" PRIx64, m->id);
@@ -168,13 +165,12 @@ static int draw_numbers(const struct observation *o, struct canvas *c, int x, in
 			buf_printf(&text, "  lag %" PRIu64, m->lag);
 	}
 	draw_bytes(c, x, y, NUMBERS_COLUMNS, STYLE_NORMAL, buf_bytes(&text), false);
-	buf_free(&text);
 	return x + NUMBERS_COLUMNS;
 }
 
 static void draw_details(struct canvas *c, struct rect r, const struct observed_member *m)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "  %s  %s", m->url, m->failure ? m->failure : "");
 	if (m->role > OBSERVED_NO_RAFT)
@@ -185,7 +181,6 @@ static void draw_details(struct canvas *c, struct rect r, const struct observed_
 		buf_printf(&text, " in use  %s", m->status->version);
 	}
 	observed_draw_row(c, r, 1, STYLE_HINT, text.p);
-	buf_free(&text);
 }
 
 /* Below cards, a row has only the URL and the samples. */

@@ -128,7 +128,7 @@ static void draw_key(const struct observation *o, struct canvas *c, struct rect 
 {
 	const struct row *full = with_value(o, row, selected);
 	int x = middle_of(r), end = r.x + r.w;
-	struct buf numbers = {0};
+	scoped(buf) numbers = {0};
 
 	if (r.w >= COLUMNS_STANDARD) {
 		buf_printf(&numbers, "mod %" PRId64 " version %" PRIu32, row->main, row->version);
@@ -139,7 +139,6 @@ static void draw_key(const struct observation *o, struct canvas *c, struct rect 
 		draw_value(c, x, r.y, end - x - 1, observed_row_style(o, row), full);
 	else
 		canvas_puts(c, x, r.y, STYLE_HINT, MARK_OMITTED);
-	buf_free(&numbers);
 }
 
 /* The bar is the prefix's share of all keys. */
@@ -216,7 +215,7 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 {
 	const struct observation *o = observation_of(s->w);
 	bool focused = s->v->focus == PANE_STORE;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	observation_put_keys(&text, o, key_node_listed(o->keys.root));
 	if (focused && s->v->find[0])
@@ -236,7 +235,6 @@ static void draw(const struct scene *s, struct canvas *c, struct rect r, int tit
 	else
 		draw_lines(s, c, r);
 	canvas_clip(c, clip);
-	buf_free(&text);
 }
 
 /* ---- keys ---- */

@@ -34,7 +34,7 @@ static void put_trace(const struct scene *, struct buf *out)
 static int draw_wrapped(const struct scene *s, struct canvas *c, struct rect r,
 			enum pane_number pane, int top)
 {
-	struct buf text = {0}, safe = {0};
+	scoped(buf) text = {0}, safe = {0};
 	struct bytes line;
 	int rows = 0;
 
@@ -56,8 +56,6 @@ static int draw_wrapped(const struct scene *s, struct canvas *c, struct rect r,
 			at += next;
 		} while (next && at < safe.n);
 	}
-	buf_free(&text);
-	buf_free(&safe);
 	return rows;
 }
 

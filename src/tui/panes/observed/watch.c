@@ -15,7 +15,7 @@ static void draw_changes(const struct observation *o, struct canvas *c, struct r
 			 size_t skipped)
 {
 	uint64_t n = count_changes(&o->store), end = mvcc_row_count(&o->store);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!n && !o->store_problem && !o->replay_end)
 		observed_draw_row(c, r, 0, STYLE_HINT, "no changes yet");
@@ -28,7 +28,6 @@ static void draw_changes(const struct observation *o, struct canvas *c, struct r
 				   (uint64_t)observation_deleted_lease(o, row));
 		observed_draw_row(c, r, y, observed_row_style(o, row), text.p);
 	}
-	buf_free(&text);
 }
 
 /* Renewals are not visible, so a lease that is kept alive shows its last measured TTL. */
@@ -59,20 +58,19 @@ static void put_lease(struct buf *out, const struct observation *o,
 
 static void draw_leases(const struct observation *o, struct canvas *c, struct rect r)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (int y = 0; y < (int)o->nleases; y++) {
 		buf_clear(&text);
 		put_lease(&text, o, &o->leases[y]);
 		observed_draw_row(c, r, y, STYLE_NORMAL, text.p);
 	}
-	buf_free(&text);
 }
 
 static void draw_watch_title(const struct scene *s, struct canvas *c, struct rect r)
 {
 	const struct observation *o = observation_of(s->w);
-	struct buf left = {0}, right = {0};
+	scoped(buf) left = {0}, right = {0};
 
 	if (o->gaps)
 		buf_printf(&left, "%u GAP%s  ", o->gaps, o->gaps == 1 ? "" : "S");
@@ -84,8 +82,6 @@ static void draw_watch_title(const struct scene *s, struct canvas *c, struct rec
 		buf_printf(&right, "leases %zu%s", o->total_leases,
 			   o->nleases ? ", ~ estimated" : "");
 	draw_title(s, c, &observed_watch_pane, r.x, r.w, left.p, buf_str(&right));
-	buf_free(&left);
-	buf_free(&right);
 }
 
 static void draw_watch(const struct scene *s, struct canvas *c, struct rect r, int titled)

@@ -78,7 +78,7 @@ static void draw_write(const struct durability *d, int y, uint64_t index, const 
 {
 	enum { VALUE_BYTES = 32 };
 	struct bytes value = row_value(row);
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_puts(&text, row_is_tombstone(row) ? "del " : "");
 	buf_put_bytes(&text, key_last_part(row_key(row)));
@@ -89,7 +89,6 @@ static void draw_write(const struct durability *d, int y, uint64_t index, const 
 	sheet_put_cell(d->c, cell_area(d, y, index), index <= d->file.applied, "", style);
 	draw_bytes(d->c, cell_area(d, y, index).x + 1, y, cell_area(d, y, index).w - 2, style,
 		   buf_bytes(&text), false);
-	buf_free(&text);
 }
 
 static void draw_applied(const struct durability *d, int y, uint64_t index, bool is_new)
@@ -172,7 +171,7 @@ static void draw_pages(const struct durability *d)
 	int64_t pages = d->file.file_size / PAGE_BYTES,
 		used = server_file_size(d->file.store.size) / PAGE_BYTES;
 	int x = 3, y = d->y + ROW_PAGES;
-	struct buf size = {0};
+	scoped(buf) size = {0};
 
 	used = used < pages ? used : pages;
 	for (int i = 0; i < PAGE_BAR_COLUMNS; i++)
@@ -182,7 +181,6 @@ static void draw_pages(const struct durability *d)
 	canvas_printf(d->c, x + 1, y, STYLE_NORMAL,
 		      "about %s: %" PRId64 " pages in use, %" PRId64 " free", buf_str(&size), used,
 		      pages - used);
-	buf_free(&size);
 }
 
 /* The Raft snapshot holds no keys.  It tells from which entry on a restart reads the WAL. */
@@ -200,12 +198,11 @@ static void put_snapshot(struct buf *out, const struct member *m, bool brief)
 
 static void draw_snapshot(const struct durability *d, int x)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	put_snapshot(&text, d->m, false);
 	canvas_puts(d->c, 1, d->y + ROW_SNAPSHOT, STYLE_TITLE, "member/snap/*.snap");
 	canvas_puts(d->c, x, d->y + ROW_SNAPSHOT, STYLE_NORMAL, buf_str(&text));
-	buf_free(&text);
 }
 
 static void draw_labels(const struct durability *d)
@@ -232,7 +229,7 @@ void draw_durability(const struct scene *s, struct canvas *c, struct rect r)
 
 			       .c = c,
 			       .y = r.y};
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "of S%u", m->number);
 	if (r.h <= ROW_SNAPSHOT && r.w >= COLUMNS_STANDARD) {
@@ -254,5 +251,4 @@ void draw_durability(const struct scene *s, struct canvas *c, struct rect r)
 	draw_pages(&d);
 	draw_snapshot(&d, layout_right_column(r.w));
 	canvas_clip(c, before);
-	buf_free(&text);
 }

@@ -91,7 +91,7 @@ static int draw_bar_value(const struct scene *s, struct canvas *c, struct rect r
 static bool draw_bar_lease(struct canvas *c, struct rect bar, int *x, enum style st,
 			   const struct row *row)
 {
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (!row_lease(row))
 		return true;
@@ -101,7 +101,6 @@ static bool draw_bar_lease(struct canvas *c, struct rect bar, int *x, enum style
 
 	if (fits)
 		*x = canvas_puts(c, *x, bar.y, st, buf_str(&text));
-	buf_free(&text);
 	return fits;
 }
 
@@ -261,7 +260,7 @@ static void draw_read(const struct scene *s, struct canvas *c, struct rect keys,
 	int64_t revision = revision_read(s);
 	enum style st = s->touch.rejected ? STYLE_ERROR_TEXT : STYLE_ACCENT_TEXT;
 	int x = marker_x(s, c, revision);
-	struct buf label = {0};
+	scoped(buf) label = {0};
 
 	for (int y = keys.y; y < keys.y + keys.h; y++)
 		mark_cell(c, x, y, GLYPH_DOTTED_LINE, st);
@@ -274,7 +273,6 @@ static void draw_read(const struct scene *s, struct canvas *c, struct rect keys,
 	canvas_puts(c, x, label_y, st, arrow_up(c));
 	canvas_puts(c, x + 2 + (int)label.n <= c->columns ? x + 2 : x - 1 - (int)label.n, label_y,
 		    st, label.p);
-	buf_free(&label);
 }
 
 bool store_has_marker(const struct scene *s)

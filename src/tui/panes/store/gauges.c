@@ -203,7 +203,7 @@ static void describe_backup(const struct scene *s, const struct backup_gap *b, s
 /* The cache of a kind that the demo names, once etcd has compacted. */
 static bool find_named_cache(const struct scene *s, struct kube_cache_view *cache)
 {
-	struct buf key = {0};
+	scoped(buf) key = {0};
 	bool found = false;
 
 	if (!s->keys.n || store_of(s)->compact_rev <= 0 || s->subject != SUBJECT_WATCH)
@@ -213,7 +213,6 @@ static bool find_named_cache(const struct scene *s, struct kube_cache_view *cach
 		buf_printf(&key, "/registry/%s/", cache->folder);
 		found = cache->oldest && subject_names_key(s->keys, buf_bytes(&key));
 	}
-	buf_free(&key);
 	return found;
 }
 

@@ -56,8 +56,7 @@ static void draw_name(const struct scene *s, struct canvas *c, struct rect r,
 	offset = offset < (size_t)r.w / 2 ? 0 : offset;
 	int x = canvas_puts(c, r.x, r.y, st, offset ? MARK_OMITTED : "");
 
-	draw_bytes(c, x, r.y, r.x + r.w - x, st, (struct bytes){name.p + offset, name.n - offset},
-		   false);
+	draw_bytes(c, x, r.y, r.x + r.w - x, st, bytes_from(name, offset), false);
 }
 
 void draw_key_label(const struct scene *s, struct canvas *c, struct rect r,
@@ -68,13 +67,12 @@ void draw_key_label(const struct scene *s, struct canvas *c, struct rect r,
 
 	if (label->names_lease) {
 		int revisions = (int)sizeof " {." + decimal_digits((uint64_t)newest->main);
-		struct buf lease = {0};
+		scoped(buf) lease = {0};
 
 		buf_puts(&lease, "lease ");
 		put_lease_id(&lease, row_lease(newest));
 		end = canvas_puts_right(c, end, r.y, STYLE_HINT, buf_str(&lease)) - 1;
 		name_columns = clamp_int(end - r.x - revisions, 2, name_columns);
-		buf_free(&lease);
 	}
 	int x = r.x + name_columns + 1;
 

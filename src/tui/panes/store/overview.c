@@ -268,7 +268,7 @@ static int draw_mark(struct overview *o, int x, int y, const struct touched_row 
 	enum style st = mark->kind == TOUCH_REMOVED ? STYLE_ERROR_TEXT : STYLE_CHANGED;
 	bool explains = (mark->kind == TOUCH_READ && t->nrows == 1) ||
 			mark->kind == TOUCH_COMPARED || mark->is_late;
-	struct buf note = {0};
+	scoped(buf) note = {0};
 
 	touch_put_note(&note, t, mark, mark->kind == TOUCH_READ && t->nrows > 1);
 	if ((int)note.n > x - 3) {
@@ -280,7 +280,6 @@ static int draw_mark(struct overview *o, int x, int y, const struct touched_row 
 	int first =
 	    (int)note.n <= x - 3 ? canvas_puts_right(o->c, x - 3, y, st, buf_str(&note)) : x - 2;
 	canvas_puts(o->c, x - 2, y, st, mark->kind == TOUCH_REMOVED ? MARK_LOST : "►");
-	buf_free(&note);
 	return first;
 }
 
@@ -288,7 +287,7 @@ static int draw_mark(struct overview *o, int x, int y, const struct touched_row 
 static void draw_other_marked_rows(const struct overview *o, int x, int y, const struct row *drawn)
 {
 	const struct touch *t = &o->s->touch;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	for (size_t i = t->nrows; i-- > 0;) {
 		const struct row *row = t->rows[i].row;
@@ -301,14 +300,13 @@ static void draw_other_marked_rows(const struct overview *o, int x, int y, const
 	}
 	if (x + (int)text.n <= o->c->columns)
 		canvas_puts(o->c, x, y, STYLE_HINT, buf_str(&text));
-	buf_free(&text);
 }
 
 /* "(3,0) web-1 create 2 mod 3 version 2 lease 1" */
 static void draw_row_as_line(const struct overview *o, int x, int y, const struct row *row)
 {
 	enum style st = touch_find(&o->s->touch, row) ? STYLE_ACCENT_TEXT : STYLE_HINT;
-	struct buf fields = {0};
+	scoped(buf) fields = {0};
 
 	store_put_fields(&fields, row);
 	x = canvas_printf(o->c, x, y, st, "(%" PRId64 ",%u) ", row->main, row_sub(row));
@@ -320,7 +318,6 @@ static void draw_row_as_line(const struct overview *o, int x, int y, const struc
 	select_entry_on_click(o->s, (struct rect){0, y, o->c->columns, 1}, row);
 	if (o->rows.n == 1)
 		draw_other_marked_rows(o, x + 2, y, row);
-	buf_free(&fields);
 }
 
 /* Appends those of the rows that are not in the table and that the step has, or has not, removed. */
@@ -344,7 +341,7 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 	uint64_t all = mvcc_row_count(store_of(o->s)) + o->s->touch.removed;
 	uint64_t shown = (uint64_t)(o->rows.n - o->rows.lost);
 	struct store_rows rows;
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	if (all <= shown || o->s->selection.kind)
 		return;
@@ -357,7 +354,6 @@ static void draw_omitted_rows(const struct overview *o, int columns, int y)
 		title_add(&text, columns, MARK_OMITTED " %" PRIu64 " more", all - shown);
 	}
 	canvas_puts(o->c, 1, y, STYLE_HINT, buf_str(&text));
-	buf_free(&text);
 }
 
 /* In free play on a low screen, the heading gives way to a marked row. */
@@ -436,7 +432,7 @@ static void put_revisions(struct buf *out, const struct scene *s, int columns)
 /* The right end has, as far as they fit: hidden keys, the note, removed rows, the keys' prefix. */
 static void draw_overview_title(const struct overview *o, const struct pane *pane, struct rect r)
 {
-	struct buf left = {0}, right = {0}, part = {0};
+	scoped(buf) left = {0}, right = {0}, part = {0};
 
 	put_revisions(&left, o->s, r.w);
 	int room = title_room(o->c, pane, buf_str(&left));
@@ -461,9 +457,6 @@ static void draw_overview_title(const struct overview *o, const struct pane *pan
 			       (struct rect){r.w - 2 - canvas_width(o->c, bytes_of(right.p + note)),
 					     o->s->l.title[PANE_STORE], (int)o->overflow.n, 1},
 			       STYLE_ERROR, 0);
-	buf_free(&left);
-	buf_free(&right);
-	buf_free(&part);
 }
 
 static void select_rows(struct overview *o, int height)

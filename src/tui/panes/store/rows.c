@@ -130,7 +130,7 @@ static void add_key(struct store_rows *keys, const struct row *row)
 static void add_probed_keys(struct store_rows *keys, const struct scene *s, int most)
 {
 	const struct exercise *e = player_exercise(s->p);
-	struct command_line l = {0};
+	scoped(command_line) l = {0};
 
 	for (size_t i = 0; e && i < e->conditions.n && keys->n < most; i++) {
 		const struct exercise_condition *c = &e->conditions.v[i];
@@ -142,7 +142,6 @@ static void add_probed_keys(struct store_rows *keys, const struct scene *s, int 
 		if (newest)
 			add_key(keys, newest);
 	}
-	command_line_free(&l);
 }
 
 /* The nearest first, so that the arrows scroll the list. */
@@ -215,7 +214,7 @@ struct bytes store_rows_key(const struct store_rows *rows, const struct row *row
 {
 	struct bytes key = row_key(row);
 
-	return (struct bytes){key.p + rows->prefix.n, key.n - rows->prefix.n};
+	return bytes_from(key, rows->prefix.n);
 }
 
 void select_entry_on_click(const struct scene *s, struct rect r, const struct row *row)
@@ -364,7 +363,7 @@ void store_rows_draw(const struct store_rows *rows, const struct scene *s, struc
 		     struct rect r)
 {
 	enum { WIDEST = 72 };
-	struct table t;
+	scoped(table) t = {0};
 
 	table_init(&t, columns, sizeof columns / sizeof *columns);
 	for (int i = 0; i < rows->n; i++) {
@@ -385,5 +384,4 @@ void store_rows_draw(const struct store_rows *rows, const struct scene *s, struc
 			select_entry_on_click(s, (struct rect){r.x, r.y + 1 + i, r.w, 1},
 					      rows->v[i]);
 	}
-	table_free(&t);
 }

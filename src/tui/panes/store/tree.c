@@ -44,13 +44,12 @@ static size_t folder_length(struct bytes key, unsigned depth)
 static struct node folder_of(const struct scene *s, struct bytes key, size_t length)
 {
 	struct node f = {.path = {key.p, length}, .folder = true};
-	struct buf behind = {0};
+	scoped(buf) behind = {0};
 
 	buf_add(&behind, key.p, length - 1);
 	buf_putc(&behind, '/' + 1);
 	f.first = scene_key_rank(s, f.path);
 	f.end = scene_key_rank(s, buf_bytes(&behind));
-	buf_free(&behind);
 	return f;
 }
 
@@ -219,7 +218,7 @@ void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 	int below = r.h >= 10 && s->selection.kind == SELECT_KEY ? r.h / 4 : 0;
 	int top = r.y + 1, rows = max_int(r.h - 2 - below, 1);
 	uint64_t chosen = chosen_place(s);
-	struct buf numbers = {0};
+	scoped(buf) numbers = {0};
 	node_list l = {0};
 
 	store_put_numbers(&numbers, store_of(s), r.w);
@@ -238,7 +237,6 @@ void store_draw_tree(const struct scene *s, struct canvas *c, struct rect r)
 				     n->path);
 	}
 	draw_counts(s, c, r.x + INDENT, top + rows, &l);
-	buf_free(&numbers);
 	vec_free(&l);
 }
 

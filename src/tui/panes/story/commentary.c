@@ -19,7 +19,7 @@
 
 bool commentary_put_failure(const struct scene *s, struct buf *out)
 {
-	struct buf why = {0};
+	scoped(buf) why = {0};
 	bool failed = !s->v->asks &&
 		      player_shell(s->p)->account.command.start_event >= s->mark.events &&
 		      shell_explain_command(player_shell(s->p), &why);
@@ -28,7 +28,6 @@ bool commentary_put_failure(const struct scene *s, struct buf *out)
 		buf_puts(out, "! ");
 		text_safe(out, buf_bytes(&why), false);
 	}
-	buf_free(&why);
 	return failed;
 }
 
@@ -54,7 +53,7 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 {
 	int64_t lease = (int64_t)s->strip.id;
 	struct lease_life life;
-	struct buf skew = {0};
+	scoped(buf) skew = {0};
 
 	if (s->strip.kind != STRIP_LEASE || player_command_row(s->p) == &cmd_lease_timetolive ||
 	    why_lease_is_renewed(player_shell(s->p), lease) ||
@@ -68,7 +67,6 @@ static bool put_lease_hint(const struct scene *s, struct buf *out)
 	if (is_skewed)
 		buf_printf(out, "Lease %" PRIx64 " has %" PRId64 " s left%s.", (uint64_t)lease,
 			   lease_life_seconds_at(&life, s->w->now_ms), buf_str(&skew));
-	buf_free(&skew);
 	return is_skewed;
 }
 
@@ -131,17 +129,14 @@ static bool write_narrative(const struct scene *s, struct buf *out)
 {
 	struct scene without_keys = *s;
 	struct view view = *s->v;
-	struct buf hint = {0};
+	scoped(buf) hint = {0};
 
 	view.live = false;
 	without_keys.v = &view;
 	if (!player_shell(s->p)->account.command.error.text.n)
 		put_hint(&without_keys, &hint, true);
 	narrative_put_separate_clusters(&hint, s->w);
-	bool has_narrative = story_write_narrative(s, out, buf_str(&hint));
-
-	buf_free(&hint);
-	return has_narrative;
+	return story_write_narrative(s, out, buf_str(&hint));
 }
 
 /* After a timeout, if it fits beside the explanation. */
@@ -248,7 +243,7 @@ void commentary_put_standstill(struct player *p, struct buf *out)
 {
 	const struct shell *sh = player_shell(p);
 	bool lacks_quorum = narrative_lacks_quorum(sh->w);
-	struct buf undo = {0};
+	scoped(buf) undo = {0};
 
 	if (lacks_quorum)
 		buf_puts(out, "No member reaches a quorum. ");
@@ -263,5 +258,4 @@ void commentary_put_standstill(struct player *p, struct buf *out)
 		buf_printf(out, "Try %s.", undo.p);
 	else
 		buf_puts(out, "Type a command.");
-	buf_free(&undo);
 }

@@ -229,7 +229,7 @@ static void put_watcher(struct buf *out, const struct scene *s)
 {
 	const struct watch_client *k = world_watch(s->w, (uint32_t)s->selection.id);
 	struct recent_watcher past = recent_watcher(player_recent(s->p), k->number);
-	struct buf range = {0};
+	scoped(buf) range = {0};
 
 	watch_put_range(&range, k);
 	buf_printf(out, "w%" PRIu32 " watches %s", k->number,
@@ -254,7 +254,6 @@ static void put_watcher(struct buf *out, const struct scene *s)
 		buf_printf(out, "It left S%u", past.moved_from);
 		put_time(out, " at ", past.moved_ms, ". ");
 	}
-	buf_free(&range);
 }
 
 /* ---- leases ---- */

@@ -15,12 +15,11 @@ static bool fits(const void *context, const char *narrative)
 {
 	const struct story_room *room = context;
 	struct canvas measure = {.ascii = false};
-	struct buf text = {0};
+	scoped(buf) text = {0};
 
 	buf_printf(&text, "%s%s%s", room->before, narrative, room->after);
 	int rows = text_rows(&measure, buf_str(&text), room->columns - MARGIN_COLUMNS);
 
-	buf_free(&text);
 	return rows <= room->rows;
 }
 
