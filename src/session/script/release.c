@@ -48,6 +48,11 @@ bool release_is_lenient(struct bytes version)
 	return version.n && !release_is_after(version, BYTES("1.0.23"));
 }
 
+bool release_is_up_to_1_0_24(struct bytes version)
+{
+	return version.n && !release_is_after(version, BYTES("1.0.24"));
+}
+
 bool release_is_old(struct bytes text, bool if_unnamed)
 {
 	struct bytes version = release_of(text);

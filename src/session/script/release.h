@@ -24,6 +24,9 @@ struct bytes release_of(struct bytes text);
 /* Returns true for the versions up to 1.0.23.  They accepted doubtful syntax in files (migrate.h), and a
  * container during a fault in recordings and demos (container.h).  An empty version is not lenient. */
 bool release_is_lenient(struct bytes version);
+/* Returns true for the versions up to 1.0.24.  Their scripts ran on etcd 3.4 unless they named a version, and
+ * could have lines that a shell runs differently.  An empty version is none of them. */
+bool release_is_up_to_1_0_24(struct bytes version);
 /* Returns true if the text's last release line names 1.0.20 or earlier, and `if_unnamed` if it has none. */
 bool release_is_old(struct bytes text, bool if_unnamed);
 /* Removes all release lines from a script and appends this program's. */
