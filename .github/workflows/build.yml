@@ -1,4 +1,5 @@
-# Runs the README's two commands with GCC, with clang and on macOS, builds the files of a release for main and for tags, and publishes main's site.
+# Runs the README's two commands with GCC, with clang and on macOS, builds and tests the files of a release for main and for tags, and publishes main's site.
+# A tag also runs the tests that only a release needs.
 # The job `site` fails until Settings > Pages has the source "GitHub Actions", which a workflow's token cannot set.
 # src/tools/README.md lists the steps.
 name: build
@@ -59,7 +60,7 @@ jobs:
     container: debian:12
     env:
       CC: clang-22
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make clang-22 libclang-rt-22-dev llvm-22
       - uses: actions/setup-node@v7
@@ -69,7 +70,9 @@ jobs:
         with:
           fetch-depth: 0 # the package's change log
       - run: git config --global --add safe.directory "$PWD"
-      - run: make dist
+      - run: make check-release
+        if: github.ref_type == 'tag'
+      - run: make distcheck
       - uses: actions/upload-artifact@v7
         with:
           name: etcdscope-${{ github.run_number }}
