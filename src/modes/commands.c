@@ -1,4 +1,4 @@
-/* All commands, in the order of `help`.  The language (cmd/) knows none of them: it looks them up
+/* All commands, in the order of `help`.  The interpreter (shell/) knows none of them: it looks them up
  * here, so a new command is its file, its name in its folder's rows.h, and its line below.
  * The commands of faults come from faults.def; sim/cluster/README.md says what else a new fault takes.
  */
