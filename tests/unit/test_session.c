@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include <dirent.h>
+#include <glob.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <sys/resource.h>
@@ -937,6 +938,18 @@ static void a_deleted_journal_is_reported(void **)
 	buf_free(&out);
 }
 
+static rlim_t size_of_only_journal(void)
+{
+	glob_t found;
+	struct stat st;
+
+	assert_int_equal(glob(".local/state/etcdscope/journal-*", 0, NULL, &found), 0);
+	assert_int_equal(found.gl_pathc, 1);
+	assert_int_equal(stat(found.gl_pathv[0], &st), 0);
+	globfree(&found);
+	return (rlim_t)st.st_size;
+}
+
 /* The limit cuts each record of the second command at every byte. */
 static void the_journal_resumes_after_a_full_disk(void **)
 {
@@ -947,12 +960,10 @@ static void the_journal_resumes_after_a_full_disk(void **)
 	signal(SIGXFSZ, SIG_IGN);
 	for (rlim_t room = 0; room < strlen("> put b 2\n.\n"); room++) {
 		struct session *s = begin_quietly();
-		struct stat st;
 
 		assert_exec(s, "put a 1", "OK\n");
-		assert_int_equal(stat(journal_path(s->journal), &st), 0);
 		setrlimit(RLIMIT_FSIZE,
-			  &(struct rlimit){(rlim_t)st.st_size + room, usual.rlim_max});
+			  &(struct rlimit){size_of_only_journal() + room, usual.rlim_max});
 		exec(s, "put b 2", &out);
 		exec(s, "put c 3", &out);
 		setrlimit(RLIMIT_FSIZE, &usual);

@@ -329,11 +329,6 @@ bool journal_works(const struct journal *j)
 	return j && !j->error && !j->is_lost;
 }
 
-const char *journal_path(const struct journal *j)
-{
-	return buf_str(&j->path);
-}
-
 void journal_put_recovery(struct journal *j, struct buf *message)
 {
 	if (journal_sync(j))

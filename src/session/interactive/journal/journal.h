@@ -50,7 +50,6 @@ struct journal;
 
 /* Begins a journal in the state folder.  NULL: *err says why; the session goes on without. */
 struct journal *journal_open(struct buf *err);
-const char *journal_path(const struct journal *j);
 /* False: there is none, or it lacks records; a crash would lose something. */
 bool journal_works(const struct journal *j);
 /* Writes any missing records, and waits for the disk.  Returns journal_works, which is false if that has failed. */
