@@ -85,10 +85,13 @@ void revive_served_version(cJSON *object)
 	}
 }
 
-/* Those of single kinds refer to a UID, and a created object gets a new one. */
+/* The fields that a manifest omits.  Most of those of single kinds refer to a UID, and a created object
+ * gets a new one. */
 static const struct {
 	const char *kind, *path; /* kind NULL: every kind */
 } assigned[] = {
+    /* kubectl would store the whole manifest here, and the next apply would remove what its files lack. */
+    {NULL, "metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]"},
     {NULL, "metadata.creationTimestamp"},
     {NULL, "metadata.generation"},
     {NULL, "metadata.managedFields"},
@@ -105,6 +108,7 @@ static const struct {
     {"PersistentVolume", "spec.claimRef.resourceVersion"},
     {"PersistentVolume", "spec.claimRef.uid"},
     {"PersistentVolumeClaim", "metadata.annotations[pv.kubernetes.io/bind-completed]"},
+    {"Pod", "spec.ephemeralContainers"}, /* cannot be set on creation */
     {"Secret", "metadata.annotations[kubernetes.io/service-account.uid]"},
 };
 

@@ -244,6 +244,18 @@ class Script(ObjectCase):
             self.check_manifests(self.advised(self.notes), secret())
         self.assertFalse((self.home / "objects.sh").exists())
 
+    def test_earlier_copies_of_plain_keys_get_one_warning(self):
+        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
+        accident = self.store(good) + 1
+        self.store({"/app/a": "default", "/app/b": "default"})
+        self.store({})
+        self.open("now.db undelete /app/ --prefix --since=%d" % accident)
+        rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
+        self.assertIn("other keys that have an earlier copy: 1\n", self.notes)
+        self.open("now.db undelete /app/ --prefix " + rev)
+        self.assertNotIn("earlier copy", self.notes)
+        self.assertEqual(self.run_script()[-1], good)
+
     def test_plain_keys_alone_get_no_manifests(self):
         self.undelete({"/app/k": "v"}, {}, "/app/k", 2)
         self.assertIn("omit -o yaml\n", self.notes)
@@ -278,6 +290,24 @@ class Manifests(ObjectCase):
                                (set_with_policy("Delete", "Retain"), ["whenDeleted"]), (set_with_policy("Retain", "Delete"), ["whenScaled"])):
             self.assertEqual(set(re.findall(r"(?:whenDeleted|whenScaled|ReclaimPolicy): (.*)", self.undelete(good, {}))), {"Retain"})
             self.assertEqual(re.findall("restoring it sets (.*) to Retain", self.notes), policies)
+            self.assertEqual("policy was Delete, so its disk may be erased" in self.notes, good == volume("Delete"))
+
+    def test_fields_that_harm_a_created_object_are_omitted(self):
+        annotations = {"kubectl.kubernetes.io/last-applied-configuration": "{}", "team": "shop"}
+        spec = {"containers": [{"name": "main"}], "ephemeralContainers": [{"name": "debugger"}]}
+        text = self.undelete(objects(("Pod", "pod", None), metadata={"annotations": annotations}, spec=spec), {})
+        self.assertRegex(text, "(?s)team: shop.*name: main")
+        self.assertNotRegex(text, "last-applied|debugger")
+
+    def test_a_terminating_namespace_needs_a_revision(self):
+        good = {**namespace(), **secret("gone"), **secret("held")}
+        self.store(good)
+        self.put({**namespace(**TERMINATING), **objects(("Secret", "held", None), metadata=TERMINATING)})
+        self.delete_keys(secret("gone"))
+        for flags in "", "--kind=secrets", "--since=1":
+            self.assertEqual(self.open("now.db undelete -n d -o yaml " + flags, 2), "")
+            rev, = re.findall(r"still terminating.* (--rev=\d+)", self.notes)
+        self.check_manifests(self.open("now.db undelete -n d -o yaml " + rev), good)
 
     def test_a_claim_needs_its_volume(self):
         claim, disk = named_claims(0, spec={"volumeName": "pv"}), {VOLUME: next(iter(volume("Retain").values()))}

@@ -334,7 +334,34 @@ def old_backup(case: Case) -> None:
     case.check("the patch", "kubectl patch pv disk" in case.undelete("-n %s --rev=end" % case.ns, "backup.db"), True)
 
 
-STORIES = spoiled_config, new_image, storage_version, scaled_up, shop, wiki, one_secret, old_backup, corrupt_set
+def applied_again(case: Case) -> None:
+    """The namespace is deleted and restored, and its unchanged files are applied again.  It also has a Pod that was debugged."""
+    labels, pod = {"app": "web"}, {"containers": [{"name": "web", "image": "web:1"}], "nodeName": "node"}
+    access, size = {"accessModes": ["ReadWriteOnce"], "storageClassName": "again"}, {"storage": "1Gi"}
+
+    def apply_files():
+        case.apply("v1", "PersistentVolumeClaim", {"name": "data"}, spec={**access, "resources": {"requests": size}})
+        case.apply("v1", "Secret", {"name": "filled"})
+        case.apply("apps/v1", "Deployment", {"name": "web"},
+                   spec={"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}})
+
+    case.apply("v1", "PersistentVolume", {"name": "again"}, spec={**access, "capacity": size, "hostPath": {"path": "/again"}})
+    apply_files()
+    case.kubectl('patch secret filled -p {"stringData":{"p":"later"}}')
+    case.kubectl("scale deployment web --replicas=3")
+    case.apply("v1", "Pod", {"name": "bare"}, spec=pod)
+    case.kubectl("debug bare --image=busybox")
+    wait_for(lambda: case.field("pvc/data", ".status.phase") == "Bound" and case.images().count("web:1") == 4)
+    case.wait_until_idle()
+    check_return(case, 4)
+    case.kubectl("delete --wait=false namespace " + case.ns)
+    wait_for(lambda: not kubectl("get namespace " + case.ns))
+    case.save()
+    case.undelete("-n " + case.ns)
+    apply_files()
+
+
+STORIES = spoiled_config, new_image, storage_version, scaled_up, shop, wiki, one_secret, old_backup, applied_again, corrupt_set
 
 
 def main() -> None:

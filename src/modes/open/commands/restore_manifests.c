@@ -75,9 +75,15 @@ static void retain(struct restore_plan *plan, struct bytes key, cJSON *object)
 
 	if (!policies)
 		return;
+	if (tree_get(object, RECLAIM_POLICY)) {
+		buf_puts(&text, "its reclaim policy was ");
+		text_safe(&text, bytes_of(tree_text(object, RECLAIM_POLICY)), false);
+		buf_puts(&text, ", so its disk may be erased; ");
+	}
+	buf_printf(&text, "restoring it sets %s to Retain", policies);
+	if (bytes_is(key_path_of(key).resource, "statefulsets"))
+		buf_puts(&text, ", so that it deletes no claim");
 	revive_retain(object);
-	buf_printf(&text, "restoring it sets %s to Retain, so that Kubernetes keeps the data",
-		   policies);
 	restore_plan_warn(plan, key, text.p);
 }
 

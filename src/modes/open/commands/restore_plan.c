@@ -259,23 +259,47 @@ static void put_way_to_copy(struct buf *out, const struct store *s, const struct
 		buf_printf(out, "--rev=%" PRId64 " selects the earlier copy", revision);
 }
 
-void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct restore_item *item)
+/* Returns the deletion that ended the key's previous life, or NULL if no value of that life is left. */
+static const struct change *find_earlier_deletion(const struct store *s,
+						  const struct restore_item *item)
 {
-	const struct store *s = plan->store;
 	const struct change *first = item->value;
-	scoped(buf) text = {0};
 
+	if (!first)
+		return NULL;
 	while (s->ops->before(s, first))
 		first = s->ops->before(s, first);
 	const struct change *deletion =
 	    s->ops->newest(s, item->last.key, s->ops->head(s, first).rev.main - 1);
-	if (!deletion || !s->ops->head(s, deletion).deleted || !s->ops->before(s, deletion))
+	return deletion && s->ops->head(s, deletion).deleted && s->ops->before(s, deletion)
+		   ? deletion
+		   : NULL;
+}
+
+void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct restore_item *item)
+{
+	const struct change *deletion = find_earlier_deletion(plan->store, item);
+	scoped(buf) text = {0};
+
+	if (!deletion)
 		return;
 	struct restore_item copy = choose_version(plan, deletion);
 	buf_puts(&text, "this copy was created after a deletion, and may be empty; ");
-	put_way_to_copy(&text, s, &copy);
+	put_way_to_copy(&text, plan->store, &copy);
 	restore_plan_warn(plan, item->last.key, text.p);
 	restore_plan_warn_of_new_claim(plan, deletion);
+}
+
+void restore_plan_warn_of_earlier_copies(struct restore_plan *plan)
+{
+	size_t found = 0;
+
+	for (size_t i = 0; i < plan->items.n; i++)
+		if (find_earlier_deletion(plan->store, &plan->items.v[i]) && found++ == 0)
+			restore_plan_warn_of_earlier_copy(plan, &plan->items.v[i]);
+	if (found > 1)
+		buf_printf(&plan->warnings, "WARNING: other keys that have an earlier copy: %zu\n",
+			   found - 1);
 }
 
 void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct change *c)

@@ -73,6 +73,33 @@ static bool read_options(struct query *q, struct undelete *u)
 	return read_revisions(q, u);
 }
 
+/* A terminating namespace has no deletion yet, nor has an object that a finalizer holds, so only a revision
+ * selects them all.  False: the command is rejected. */
+static bool check_namespace(struct query *q, const struct undelete *u)
+{
+	const struct store *s = &u->store;
+
+	if (!u->selection.ns.n || query_flag(q, "rev").set)
+		return true;
+	const struct change *ns = undelete_find_namespace(u);
+	if (!restore_is_terminating(s, ns))
+		return true;
+	const struct change *start = restore_termination_start(s, ns);
+	int64_t intact = start ? s->ops->head(s, start).rev.main - 1 : 0;
+	query_refuse(
+	    q,
+	    "the namespace is still terminating in this file, so its deletions are incomplete: ");
+	if (start && intact >= s->compacted && intact <= s->revision)
+		buf_printf(q->message,
+			   "select by --rev=%" PRId64
+			   ", and create the objects once the namespace is gone",
+			   intact);
+	else
+		buf_puts(q->message,
+			 "give --rev, or open a file from before or after its termination");
+	return false;
+}
+
 /* ---- replacing ---- */
 
 /* Returns the harm of replacing a live object by the manifest of an earlier version, or NULL.  A claim
@@ -338,6 +365,8 @@ static void write_plan(struct query *q, struct undelete *u)
 		advise_manifests(&u->plan.warnings, q);
 	}
 	restore_plan_order(&u->plan);
+	if (!as_yaml(u))
+		restore_plan_warn_of_earlier_copies(&u->plan);
 	u->written = (as_yaml(u) ? restore_put_manifests : restore_put_script)(&text, &u->plan);
 	leased_keys_put_comments(&u->leased, &text);
 	u->lost = count_lost(&u->plan);
@@ -357,7 +386,7 @@ static void run_undelete(struct query *q)
 {
 	struct undelete u = {.selection = selection_read(q->shell, &q->p, 0)};
 
-	if (!read_options(q, &u) || !check_replacement(q, &u)) {
+	if (!read_options(q, &u) || !check_namespace(q, &u) || !check_replacement(q, &u)) {
 		q->result = INSPECT_REFUSED;
 		return;
 	}

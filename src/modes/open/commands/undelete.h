@@ -27,6 +27,8 @@ struct undelete {
 
 /* Fills u->plan with the keys that the options select, and counts those that it passes over. */
 void undelete_select(struct undelete *u);
+/* Returns the current put of the Namespace object that -n names, or NULL if the selected range has none. */
+const struct change *undelete_find_namespace(const struct undelete *u);
 /* Returns true if the plan has a Kubernetes object to restore, although neither an option nor the
  * deletion of its namespace shows that it was deleted by accident. */
 bool undelete_is_guess(const struct undelete *u);

@@ -170,6 +170,22 @@ void undelete_select(struct undelete *u)
 	restore_plan_follow_owners(&u->plan);
 }
 
+const struct change *undelete_find_namespace(const struct undelete *u)
+{
+	const struct store *s = &u->store;
+	const struct change *found = NULL;
+	change_list live = {0};
+
+	s->ops->list(s, u->selection.range, u->now, &live);
+	for (size_t i = 0; i < live.n && !found; i++) {
+		struct key_path path = key_path_of(s->ops->head(s, live.v[i]).key);
+		if (bytes_is(path.resource, "namespaces") && bytes_eq(path.name, u->selection.ns))
+			found = live.v[i];
+	}
+	vec_free(&live);
+	return found;
+}
+
 bool undelete_is_guess(const struct undelete *u)
 {
 	if (u->rev || u->is_namespace || u->has_since || !u->selection.range.end.n)
