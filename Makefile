@@ -238,7 +238,7 @@ $(B)/etcdscope.bash $(B)/etcdscope.zsh: $(B)/etcdscope.%: $(B)/completion
 	$(Q)$< $* $(notdir $(demos:.scope=)) >$@.$$$$ && mv $@.$$$$ $@
 
 # The Markdown pages and their pictures keep their relative paths.  The man pages are installed elsewhere, so their paths become plain names.
-markdown = README.md $(wildcard NEWS.md .github/CONTRIBUTING.md $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
+markdown = README.md $(wildcard NEWS.md man/upgrading.md .github/CONTRIBUTING.md $(foreach d,src src/* src/*/* src/*/*/* tests tests/* tests/*/*,$(d)/README.md))
 verbatim_docs = LICENSE NOTICE $(wildcard man/*.svg)
 name_man_pages = LC_ALL=C sed -e 's|\[\([^]]*\)]([./]*man/[^)]*\.[1-9])|\1|g' -e 's|man \./man/\([a-z-]*\)\.[1-9]|man \1|g'
 
