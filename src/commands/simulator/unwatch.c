@@ -1,4 +1,5 @@
 /* Commands for a watcher: unwatch ends it, and drop cuts its connection. */
+#include "commands/simulator/rows.h"
 #include "shell/interpreter/command.h"
 
 static void unwatch_run(struct shell *s, struct job *j, const struct parsed *p);
@@ -19,11 +20,15 @@ const struct command_row cmd_drop = {
     .name = "drop",
     .group = GROUP_WATCHERS,
     .subject = SUBJECT_WATCH,
-    .usage = "drop <wN>",
-    .summary = "Disconnects a watcher, to simulate a lost connection",
+    .with_two_members = &cmd_drop_message,
+    .usage = "drop <wN> | <sender> <receiver>",
+    .summary = "Disconnects a watcher, or loses one message between two members",
     .description =
 	"The watcher gets no events until you reconnect it with `resume`. Watchers are named w1, "
-	"w2 and so on in the order of their creation; r2 names a waiting lock's watcher.",
+	"w2 and so on in the order of their creation; r2 names a waiting lock's watcher. "
+	"`drop S1 S2` loses the oldest Raft message in flight from S1 to S2, and names it. Without "
+	"latency, a message is in flight only between two steps: type `stepping on`, a request and "
+	"`step until send` first.",
     .example = "drop w1",
     .offers = {{OFFER_CONNECTED_WATCHER, "@", "cut its connection"}},
     .arguments = "@watcher",

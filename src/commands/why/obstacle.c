@@ -98,6 +98,7 @@ bool why_put_obstacle(struct buf *out, const struct world *w, struct obstacle o,
 	    [OBSTACLE_LINK_CUT] = {"is cut", "was cut"},
 	    [OBSTACLE_LINK_LOSSY] = {"is losing packets", "was losing packets"},
 	    [OBSTACLE_LINK_SLOW] = {"is slow", "was slow"},
+	    [OBSTACLE_LINK_DROP] = {[PAST] = "lost it"},
 	    [OBSTACLE_LINK_RESEND] = {"has yet to resend", "had yet to resend"},
 	};
 

@@ -50,7 +50,7 @@ static bool is_never_allowed(const struct command_line *l)
 	const struct command_row *row = l->row;
 
 	return row->layer != LAYER_SHELL || row->sets || row == &cmd_bug || row == &cmd_grpc ||
-	       names_host_file(l) || block_runs_command(l);
+	       row == &cmd_drop_message || names_host_file(l) || block_runs_command(l);
 }
 
 /* `pause S1` and `resume S1` are faults too: their resolved spellings are those of `for_member`. */

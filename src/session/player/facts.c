@@ -49,13 +49,6 @@ static void read_operation(struct command_facts *f, struct bytes clause)
 			   w.words.n - 1);
 }
 
-/* "S2", "s2,s3" or "leader". */
-static bool is_member_name(struct bytes word)
-{
-	return bytes_is(word, "leader") || (word.n > 1 && (word.p[0] == 'S' || word.p[0] == 's') &&
-					    word.p[1] >= '1' && word.p[1] <= '9');
-}
-
 static void read_arguments(struct command_facts *f, const struct command_line *l)
 {
 	struct bytes rest = l->block, line;
@@ -75,7 +68,7 @@ static void read_arguments(struct command_facts *f, const struct command_line *l
 		read_flags(f, l->row, l->args, l->nargs);
 	}
 	for (size_t i = 0; i < l->nargs && l->row->group == GROUP_FAULTS; i++)
-		f->names_member = f->names_member || is_member_name(l->args[i]);
+		f->names_member = f->names_member || word_names_member(l->args[i]);
 }
 
 struct command_facts command_facts_of(struct bytes text)

@@ -154,6 +154,8 @@ struct command_row {
 	unsigned modes;
 	/* The row that handles the line instead if it has arguments; NULL: this one does. */
 	const struct command_row *with_arguments;
+	/* The same if its arguments are two words, and the first has the form of a member's name. */
+	const struct command_row *with_two_members;
 	/* The command that it is another name for, if its argument is a member; NULL: none. */
 	const char *for_member;
 	bool has_clauses; /* its arguments have several spellings, so patterns do not see them */

@@ -5,6 +5,8 @@
  * makes up for its own messages, so only proposals that a follower forwards are carried so: nobody
  * would make them again, and a client waits.
  */
+#include <inttypes.h>
+
 #include "sim/cluster/private.h"
 #include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
@@ -394,4 +396,53 @@ void net_deliver(struct world *w, size_t flight)
 
 	take(w, flight, &f);
 	deliver(w, &f);
+}
+
+/* Returns its index, or SIZE_MAX if the link carries nothing. */
+static size_t oldest_on_link(const struct world *w, unsigned from, unsigned to)
+{
+	size_t oldest = SIZE_MAX;
+
+	for (size_t i = net_first(w); i < w->net.n; i++) {
+		const struct flight *f = &w->net.v[i];
+		bool has_arrived = stands_still(w, to) && f->due_ms <= w->now_ms;
+
+		if (f->from != from || f->to != to || has_arrived)
+			continue;
+		if (oldest == SIZE_MAX || f->number < w->net.v[oldest].number)
+			oldest = i;
+	}
+	return oldest;
+}
+
+/* "MsgApp with entries 2 to 4" */
+static const char *describe(struct world *w, const struct message *msg)
+{
+	scoped(buf) text = {0};
+
+	buf_puts(&text, message_type_name(msg->type));
+	if (msg->type == MSG_APP && msg->nentries)
+		buf_printf(&text, " with %s %" PRIu64, msg->nentries > 1 ? "entries" : "entry",
+			   msg->index + 1);
+	if (msg->type == MSG_APP && msg->nentries > 1)
+		buf_printf(&text, " to %" PRIu64, msg->index + msg->nentries);
+	return heap_dup(w->heap, text.p, text.n);
+}
+
+const char *sim_drop_message(struct world *w, unsigned from, unsigned to)
+{
+	size_t oldest = oldest_on_link(w, from, to);
+	struct flight f;
+
+	if (oldest == SIZE_MAX)
+		return NULL;
+	take(w, oldest, &f);
+	const char *text = describe(w, &f.m);
+
+	/* The trace omits the loss of a heartbeat. */
+	observe_fault(w, from, to, (struct trace_fault){.kind = FAULT_DROP, .text = text});
+	observe_message(w, TRACE_LOST, from, to, &f.m);
+	if (f.m.type == MSG_PROP)
+		obstacle_note_link_drop(w, &f);
+	return text;
 }

@@ -168,6 +168,9 @@ void sim_partition(struct world *w, const uint8_t group[MEMBERS_MAX]);
 void sim_cut(struct world *w, unsigned from, unsigned to, bool oneway);
 /* Undoes partitions and cuts; what sim_set_link has done stays. */
 void sim_heal(struct world *w);
+/* Loses the oldest message in flight from one member to another, and returns its description, which is in
+ * the world's heap.  Returns NULL if there is none; one that has reached a paused member does not count. */
+const char *sim_drop_message(struct world *w, unsigned from, unsigned to);
 /* Other values for links.  LINK_MEMBERS stands for every member, those added later too. */
 enum { LINK_MEMBERS = LINK_ENDS };
 enum { LINK_DELAY = 1, LINK_LOSS = 2, LINK_DUPLICATE = 4, LINK_REORDER = 8, LINK_ALL = 15 };

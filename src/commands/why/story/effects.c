@@ -206,6 +206,10 @@ static void tell_other_fault(struct narrator *n)
 		put_member_list(n->out, faults->members);
 		buf_printf(n->out, " changed: %s. ", r->fault.text);
 		break;
+	case FAULT_DROP:
+		buf_printf(n->out, "The link from S%u to S%u lost a %s, and still works. ",
+			   r->member, r->peer, r->fault.text);
+		break;
 	case FAULT_NET:
 		buf_printf(n->out, "The network changed: %s. ", r->fault.text);
 		break;

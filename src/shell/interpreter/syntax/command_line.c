@@ -88,6 +88,20 @@ static size_t move_group_behind_flags(struct words *line, size_t at)
 	return flags;
 }
 
+bool word_names_member(struct bytes word)
+{
+	if (bytes_is(word, "leader") || bytes_is(word, "follower"))
+		return true;
+	return word.n > 1 && (word.p[0] == 'S' || word.p[0] == 's') && word.p[1] >= '1' &&
+	       word.p[1] <= '9';
+}
+
+static bool names_two_members(const struct command_line *l)
+{
+	return l->nargs == 2 && !bytes_starts(l->args[1], BYTES("-")) &&
+	       word_names_member(l->args[0]);
+}
+
 /* Finds the row that the line names, and moves flags from in front of the name behind it. */
 static bool find_row(struct command_line *l, struct buf *err)
 {
@@ -119,6 +133,8 @@ static bool find_row(struct command_line *l, struct buf *err)
 	l->nargs = n - used;
 	if (l->nargs && l->row->with_arguments)
 		l->row = l->row->with_arguments;
+	if (l->row->with_two_members && names_two_members(l))
+		l->row = l->row->with_two_members;
 	return true;
 }
 

@@ -35,6 +35,8 @@ void command_line_warn(const struct command_line *l, struct buf *out);
 /* Returns true if an argument begins with `prefix`. */
 bool command_line_has_argument(const struct command_line *l, const char *prefix);
 void command_line_free(struct command_line *l);
+/* Whether the word has a form such as S2, s2,s3 or leader.  That member need not exist. */
+bool word_names_member(struct bytes word);
 
 /* Does a command line open a block: one that ends with `end` (txn without if/then, watch -i), or
  * the line or two of a password (user add, user passwd)? */

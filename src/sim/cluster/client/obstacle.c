@@ -307,6 +307,15 @@ void obstacle_note_forward(struct world *w, unsigned from, unsigned to, const st
 	set_forward(w, msg, o);
 }
 
+void obstacle_note_link_drop(struct world *w, const struct flight *f)
+{
+	set_forward(w, &f->m,
+		    (struct obstacle){.kind = OBSTACLE_LINK_DROP,
+				      .address = f->to,
+				      .from = f->from,
+				      .forward = FORWARD_LOST});
+}
+
 void obstacle_note_drop(struct world *w, unsigned from, unsigned to, const struct message *msg)
 {
 	const struct raft *raft = world_member(w, to)->raft;

@@ -33,6 +33,8 @@ void obstacle_note_forward(struct world *w, unsigned from, unsigned to, const st
 			   enum forward_state state);
 /* Records in the calls of such a MSG_PROP that the receiver's Raft has dropped it, and why. */
 void obstacle_note_drop(struct world *w, unsigned from, unsigned to, const struct message *msg);
+/* Records that `drop` has removed a forwarded proposal from its link. */
+void obstacle_note_link_drop(struct world *w, const struct flight *f);
 /* Returns whether the network carries a proposal of the call with that ID.  It may be that of an earlier
  * attempt, whereas the call records only its latest. */
 bool forward_is_in_flight(const struct world *w, uint64_t call);

@@ -42,6 +42,7 @@ enum obstacle_kind : uint8_t {
 	OBSTACLE_LINK_CUT,
 	OBSTACLE_LINK_LOSSY,
 	OBSTACLE_LINK_SLOW,
+	OBSTACLE_LINK_DROP,  /* lost a forwarded proposal, because of `drop` */
 	OBSTACLE_LINK_RESEND /* works now, but TCP has yet to resend a packet that it lost */
 };
 

@@ -23,6 +23,7 @@ static const struct fault_row rows[] = {
     [FAULT_ONE_WAY_CUT] = {.word = "cut", .cuts = true},
     [FAULT_HEAL] = {.word = "heal", .cuts = true},
     [FAULT_NET] = {.word = "net"},
+    [FAULT_DROP] = {.word = "drop"},
     [FAULT_LOST_REQUEST] = {.word = "request"},
     [FAULT_LOST_REPLY] = {.word = "reply"},
     [FAULT_BROKEN_WATCH] = {.word = "connection of"},

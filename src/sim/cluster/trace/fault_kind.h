@@ -26,6 +26,7 @@ enum fault_kind {
 	FAULT_ONE_WAY_CUT,
 	FAULT_HEAL,
 	FAULT_NET,
+	FAULT_DROP, /* of one message, which the record's text names */
 	FAULT_LOST_REQUEST,
 	FAULT_LOST_REPLY,
 	FAULT_BROKEN_WATCH,

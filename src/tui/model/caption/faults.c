@@ -106,6 +106,9 @@ enum caption_rank caption_fault(struct caption *c)
 		return CAPTION_STOP;
 	case FAULT_NET:
 		return write_text(c, "The network changes (", ")");
+	case FAULT_DROP:
+		buf_printf(c->out, "The link from S%u to S%u", c->r->member, c->r->peer);
+		return write_text(c, " loses a ", "");
 	case FAULT_LOST_REQUEST:
 		return write_of_member(c, " does not get the client's request: the link loses it");
 	case FAULT_LOST_REPLY:
