@@ -9,7 +9,8 @@ static bool has_columns(struct bytes line)
 {
 	while (line.n && line.p[0] == ' ')
 		line = bytes_from(line, 1);
-	return bytes_starts(line, BYTES("+--")) || bytes_find(line, BYTES("  "));
+	return bytes_starts(line, BYTES("+--")) || bytes_starts(line, BYTES("┌──")) ||
+	       bytes_find(line, BYTES("  "));
 }
 
 struct text_size text_table_size(struct bytes text)

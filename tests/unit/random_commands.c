@@ -185,7 +185,7 @@ static void near_miss(struct prng *prng, struct buf *line)
 void random_new_cluster(struct prng *prng, struct buf *line)
 {
 	expand(prng,
-	       BYTES("new --members={1|3|3|5|7} --etcd={3.4|3.5|3.6} --seed=$N"
+	       BYTES("new --members={1|3|3|5|7} --etcd={3.4|3.5|3.6|3.7} --seed=$N"
 		     "{||| --pre-vote=off| --election=random| --snapshot-count=10| --boot=etcd}"),
 	       line);
 }

@@ -63,7 +63,7 @@ static void check_random_table(struct prng *prng)
 		cells[i] = bytes_of(buf_str(&text[i]));
 		put_without_spaces(&given[i % ncolumns], cells[i]);
 	}
-	print_table(&out, cells, n, ncolumns);
+	print_table(&out, TABLE_ASCII, cells, n, ncolumns);
 	for (const char *line = buf_str(&out); *line; line = strchr(line, '\n') + 1)
 		if (*line == '|')
 			read_line(line, out.p, printed);
@@ -90,7 +90,7 @@ static void a_long_title_is_wrapped(void **)
 	const struct bytes cells[] = {BYTES("backup of member one from monday/1.wal"), BYTES("S2")};
 	struct buf out = {0};
 
-	print_table(&out, cells, 2, 1);
+	print_table(&out, TABLE_ASCII, cells, 2, 1);
 	assert_string_equal(buf_str(&out), "+--------------------------------+\n"
 					   "|   backup of member one from    |\n"
 					   "|          monday/1.wal          |\n"

@@ -54,12 +54,12 @@ static void run(struct session *s, const char *format, ...)
 /* Checks the property, which returns false if it is violated, in SESSIONS new sessions. */
 static void check_sessions(bool (*holds)(struct session *))
 {
-	static const char *const versions[] = {"3.4", "3.5", "3.6"};
+	static const char *const versions[] = {"3.4", "3.5", "3.6", "3.7"};
 
 	for (uint64_t n = 0; n < SESSIONS; n++) {
 		struct session s = {.shell = shell_with(3), .random = {test_seed(n)}};
 
-		run(&s, "set etcd %s", versions[n % 3]);
+		run(&s, "set etcd %s", versions[n % (sizeof versions / sizeof *versions)]);
 		if (!holds(&s))
 			fail_msg("the property is violated:\n%s", buf_str(&s.transcript));
 		buf_free(&s.transcript);

@@ -18,7 +18,7 @@ static const struct flag_row flags[DEL_FLAGS] = {
 	{.name = "range",
 	 .type = FLAG_BOOL,
 	 .since = ETCD_3_5,
-	 .help = "delete a range without the warning and the 2 s delay that etcdctl 3.6 adds"},
+	 .help = "delete a range without the warning and the 2 s delay of etcdctl 3.6 and later"},
 };
 
 /* etcdctl warns for each such line, on stderr. */
@@ -114,8 +114,9 @@ const struct command_row cmd_del = {
     .offers = {{OFFER_EXISTING_KEY, "@", "delete it"}},
     .cost = "Adds one log entry. All deleted keys share one new revision. If no key matches, no "
 	    "revision is added.",
-    .versions = "If you give range_end without --range, etcdctl 3.6 prints a warning and waits 2 s "
-		"before deleting the keys.",
+    .versions =
+	"If you give range_end without --range, etcdctl 3.6 and later print a warning and wait 2 s "
+	"before deleting the keys.",
     .arguments = "@key @key",
     .deletes_range = true,
     .flags = flags,

@@ -3,6 +3,10 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/command.h"
 
+#define TARGET_BY_VERSION                                                                          \
+	"New in 3.6. The target is the previous minor version: 3.5 on etcd 3.6, and 3.6 on etcd "  \
+	"3.7."
+
 static void downgrade_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	struct request *req = command_request(s, REQ_DOWNGRADE);
@@ -31,7 +35,7 @@ const struct command_row cmd_downgrade_validate = {
     .example = "downgrade validate 3.5",
     .cost = "No log entry and no revision.",
     .since = ETCD_3_6,
-    .versions = "New in 3.6.",
+    .versions = TARGET_BY_VERSION,
     .run = downgrade_run,
 };
 
@@ -44,7 +48,7 @@ const struct command_row cmd_downgrade_enable = {
     .example = "downgrade enable 3.5",
     .cost = "Adds two log entries and no revision.",
     .since = ETCD_3_6,
-    .versions = "New in 3.6.",
+    .versions = TARGET_BY_VERSION,
     .run = downgrade_run,
 };
 

@@ -49,8 +49,11 @@ static void print_simple_line(struct shell *s, const struct job *j, size_t i, co
 static void print_all(struct shell *s, struct job *j)
 {
 	const char *errors[MEMBERS_MAX];
-	struct endpoint_answers a = {
-	    .n = j->nshown, .names = j->shown, .r = j->results, .took_ms = j->took_ms};
+	struct endpoint_answers a = {.n = j->nshown,
+				     .names = j->shown,
+				     .r = j->results,
+				     .took_ms = j->took_ms,
+				     .version = s->w->cfg.etcd_version};
 	uint64_t failed = 0;
 
 	if (j->print.format == FORMAT_PROTOBUF) {

@@ -97,7 +97,7 @@ const struct command_row cmd_endpoint_status = {
     .summary = "Prints each endpoint's version, database size and Raft state",
     .example = "endpoint status --cluster -w table",
     .cost = "Adds no log entry, because the member responds from its local state.",
-    .versions = "From 3.5 on, --cluster needs a quorum. In etcd 3.6, the output also includes the "
+    .versions = "From 3.5 on, --cluster needs a quorum. From 3.6 on, the output also includes the "
 		"storage version, the size in use, the quota and the downgrade status.",
     .flags = status_flags,
     .nflags = 1,

@@ -21,6 +21,7 @@ enum {
 	GET_VALUE_ONLY,
 	GET_REV,
 	GET_SORT_BY,
+	GET_STREAM,
 	GET_FLAGS
 };
 
@@ -80,6 +81,11 @@ static const struct flag_row flags[GET_FLAGS] = {
 		     .values = "CREATE|KEY|MODIFY|VALUE|VERSION",
 		     .normalize = normal_capitals,
 		     .help = "sort by this field"},
+    [GET_STREAM] =
+	{.name = "stream",
+	 .type = FLAG_BOOL,
+	 .since = ETCD_3_7,
+	 .help = "read with RangeStream, which allows no other order and no revision filter"},
 };
 
 /* Index of a word in a list, whatever its case; -1: it is not there. */
@@ -222,6 +228,7 @@ bool get_operation(struct shell *s, struct job *j, const struct parsed *p, struc
 	range->limit = flag_int(p, GET_LIMIT);
 	range->keys_only = flag_bool(p, GET_KEYS_ONLY);
 	range->count_only = flag_bool(p, GET_COUNT_ONLY);
+	range->streamed = flag_bool(p, GET_STREAM) && !p->own_only; /* a transaction ignores it */
 	if (!read_sort(s, j, p, range) || !read_revisions(s, j, p, range) || !read_output(s, j, p))
 		return false;
 	range->range = prefix	  ? command_prefix(s, p->args.v[0])
@@ -269,6 +276,8 @@ const struct command_row cmd_get = {
     .offers = {{OFFER_KEY, "@", "read it"},
 	       {OFFER_READABLE_REVISION, "--rev=# @", "read at this revision"}},
     .cost = "No log entry and no revision.",
+    .versions = "In etcd 3.7, --keys-only also omits the lease, unless you sort by value. --stream "
+		"is simulated as one ordinary read, without chunks.",
     .arguments = "@key @key",
     .flags = flags,
     .nflags = GET_FLAGS,

@@ -28,10 +28,11 @@ const struct command_row cmd_help = {
     .group = GROUP_SESSION,
     .usage = "help [all | flags | script | shell | words | <command> | <term>]",
     .summary = "Explains a command or a term",
-    .description = "`help all` lists the commands, `help flags` the flags that all etcdctl "
-		   "commands share, `help versions` the differences between etcd 3.4, 3.5 and 3.6, "
-		   "and `help words` the terms. Any other word or --flag is searched for in "
-		   "the descriptions of the commands, terms and settings.",
+    .description =
+	"`help all` lists the commands, `help flags` the flags that all etcdctl "
+	"commands share, `help versions` the differences between the simulated etcd versions, "
+	"and `help words` the terms. Any other word or --flag is searched for in "
+	"the descriptions of the commands, terms and settings.",
     .example = "help put",
     .looks = true,
     .arguments = "@topic",

@@ -280,6 +280,11 @@ void why_refused(struct buf *out, const struct question *q)
 	case ERR_EMPTY_KEY:
 		buf_puts(out, "The key is empty. With --prefix, \"\" means every key.");
 		break;
+	case ERR_STREAM_SORTED:
+	case ERR_STREAM_FILTERED:
+		buf_puts(out, "A streamed read returns all keys of its range in ascending order. "
+			      "To sort them or filter them by revision, omit --stream.");
+		break;
 	case ERR_VALUE_PROVIDED:
 		buf_puts(out, "--ignore-value keeps the old value, so no new one may be given.");
 		break;

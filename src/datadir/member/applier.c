@@ -1,6 +1,7 @@
 #include "datadir/member/applier.h"
 
 #include "base/go/quote.h"
+#include "datadir/member/entry_text.h"
 #include "etcd/api/pb.h"
 #include "etcd/api/schema.h"
 #include "etcd/api/version.h"
@@ -167,7 +168,11 @@ void applier_apply(struct applier *a, const struct log_entry *e)
 	struct entry_header header;
 	scoped(buf) ignored = {0};
 	struct request r;
+	uint32_t version = entry_cluster_version(f.number[0], f.payload);
 
+	/* The log can continue after an upgrade.  A downgrade is logged before any member has it. */
+	if (version > a->member->etcd_version)
+		a->member->etcd_version = version;
 	f.payload.p = heap_dup(h, f.payload.p, f.payload.n); /* the member keeps names */
 	if (!f.number[0] && request_decode(f.payload, &r, &header, h, &ignored)) {
 		use_password_hash(&r, f.payload, h);

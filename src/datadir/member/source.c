@@ -55,11 +55,14 @@ static bool is_later_than(const struct source *s, uint32_t version)
 		 cluster_version_read(bytes_of(s->backend.storage_version)) > version));
 }
 
+uint32_t source_cluster_version(const struct source *s)
+{
+	return s->log.etcd_version ? s->log.etcd_version : s->backend.image.membership.version;
+}
+
 bool source_is_too_new(const struct source *s)
 {
-	enum { ETCD_3_7 = 37 }; /* read, but not simulated */
-
-	return is_later_than(s, ETCD_3_7);
+	return is_later_than(s, ETCD_NEWEST);
 }
 
 /* etcd 3.7 still writes .snap files, but starts from the WAL's snapshot record alone. */

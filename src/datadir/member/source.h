@@ -105,6 +105,8 @@ static inline bool source_has_lost_data(const struct source *s)
 	return s->notes.damage > s->log.torn + s->notes.obstacles;
 }
 
+/* Returns the last cluster version that the log sets, or else the database's; 0: neither has one. */
+uint32_t source_cluster_version(const struct source *s);
 /* Was it written by a later etcd than this program knows? */
 bool source_is_too_new(const struct source *s);
 /* "snapshot of etcd 3.4" */

@@ -150,8 +150,7 @@ static void check_directory(struct source *s)
 /* The files do not record the patch release, so data of 3.5 gets only the note. */
 static void check_record_sizes(struct source *s)
 {
-	uint32_t version =
-	    s->log.etcd_version ? s->log.etcd_version : s->backend.image.membership.version;
+	uint32_t version = source_cluster_version(s);
 
 	if (!s->log.large_segment)
 		return;

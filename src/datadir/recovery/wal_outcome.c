@@ -4,6 +4,8 @@
  * also as hidden.  Whatever depends on an uncertain change is uncertain too. */
 #include "datadir/recovery/wal_reader.h"
 
+#include "etcd/api/version.h"
+
 /* Stands for the lease that a key had before the WAL begins. */
 static const int64_t EARLIER_LEASE = INT64_MIN;
 
@@ -74,6 +76,19 @@ static const struct auth *current_auth(const struct wal_reader *r)
 	return r->auth ? &r->auth->member->auth : &r->h->source->backend.image.auth;
 }
 
+/* Otherwise only the member that responds rejects a transaction for one of its reads. */
+static bool all_check_reads(const struct wal_reader *r)
+{
+	return etcd_has(source_cluster_version(r->h->source), ETCD_ALL_CHECK_TXN_READS);
+}
+
+static enum outcome check_past_read(const struct wal_reader *r, int64_t revision)
+{
+	if (all_check_reads(r) && r->exact && revision > r->revision)
+		return FAILS;
+	return ASSUMED; /* it may be compacted */
+}
+
 /* Depending on etcd's release, a lease can only be used with write permission on all its keys. */
 static enum outcome check_lease_permission(struct wal_reader *r, int64_t id)
 {
@@ -142,7 +157,8 @@ static enum outcome check_requests(struct wal_reader *r, const struct request *r
 		else if (request->kind == REQ_TXN)
 			outcome = outcome_of_both(outcome, check_nested(r, &request->txn));
 		else if (request->kind == REQ_RANGE && request->range.revision > 0)
-			outcome = outcome_of_both(outcome, ASSUMED); /* it may be compacted */
+			outcome =
+			    outcome_of_both(outcome, check_past_read(r, request->range.revision));
 	return outcome;
 }
 
@@ -468,15 +484,17 @@ static enum outcome check_permission(const struct wal_reader *r, const struct re
 	uint64_t index = r->entry->index;
 	bool writes = request->kind == REQ_PUT || request->kind == REQ_DELETE_RANGE ||
 		      request->kind == REQ_TXN;
+	bool checks_reads = all_check_reads(r);
 
 	if (!auth->nusers || !writes)
 		return HOLDS;
 	if (r->auth)
-		return auth_check_keys(auth, request, header.auth_revision, false) ? FAILS : HOLDS;
+		return auth_check_keys(auth, request, header.auth_revision, checks_reads) ? FAILS
+											  : HOLDS;
 	if (bytes_is(header.user, "root"))
 		return HOLDS;
 	if (header.auth_revision == auth->revision && index > r->auth_enabled_at && !s->lost.users)
-		return auth_check_keys(auth, request, auth->revision, false) ? FAILS : HOLDS;
+		return auth_check_keys(auth, request, auth->revision, checks_reads) ? FAILS : HOLDS;
 	if (!header.user.n && auth->enabled && index > r->auth_enabled_at &&
 	    index > r->h->continuous_after && index <= source_applied(s))
 		return FAILS;

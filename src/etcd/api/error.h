@@ -80,7 +80,11 @@
 	X(ERR_UNAVAILABLE_35,                                                                      \
 	  "rpc error: code = Unavailable desc = error reading from server: EOF")                   \
 	X(ERR_MESSAGE_TOO_LARGE, "rpc error: code = ResourceExhausted desc = trying to send "      \
-				 "message larger than max")
+				 "message larger than max")                                        \
+	X(ERR_STREAM_SORTED, "rpc error: code = Unimplemented desc = RangeStream does not "        \
+			     "support custom sort orders")                                         \
+	X(ERR_STREAM_FILTERED,                                                                     \
+	  "rpc error: code = Unimplemented desc = RangeStream does not support revision filters")
 
 #define X(name, text) name,
 enum error { API_ERRORS(X) ERR_COUNT };

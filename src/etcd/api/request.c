@@ -1,5 +1,7 @@
-/* Which requests go through the log, and for whom. */
+/* Properties of requests: which go through the log and for whom, and what a range's options imply. */
 #include "etcd/api/request.h"
+
+#include "etcd/api/version.h"
 
 static bool only_ranges(const struct request *ops, size_t n)
 {
@@ -147,4 +149,23 @@ int64_t request_lease(const struct request *r)
 	default:
 		return lease_of_put(r);
 	}
+}
+
+/* (etcd: v3rpc/key.go, checkRangeStreamRequest) A sort target without an order passes. */
+enum error range_check_stream(const struct range_request *q)
+{
+	bool ascends_by_key = q->sort_order == SORT_ASCEND && q->sort_target == SORT_KEY;
+
+	if (!q->streamed)
+		return ERR_NONE;
+	if (q->sort_order != SORT_NONE && !ascends_by_key)
+		return ERR_STREAM_SORTED;
+	return range_has_revision_filter(q) ? ERR_STREAM_FILTERED : ERR_NONE;
+}
+
+/* A sort by value needs the whole rows. */
+bool range_omits_leases(const struct range_request *q, unsigned etcd_version)
+{
+	return q->keys_only && q->sort_target != SORT_VALUE &&
+	       etcd_has(etcd_version, ETCD_KEYS_ONLY_FROM_INDEX);
 }

@@ -70,8 +70,19 @@ struct range_request {
 	enum sort_order sort_order;
 	enum sort_target sort_target;
 	bool serializable, keys_only, count_only;
+	bool streamed;					  /* sent as RangeStream instead of Range */
 	int64_t min_mod, max_mod, min_create, max_create; /* 0: no bound */
 };
+
+static inline bool range_has_revision_filter(const struct range_request *q)
+{
+	return q->min_mod || q->max_mod || q->min_create || q->max_create;
+}
+
+/* Returns why etcd rejects the options of a streamed range; ERR_NONE for any other range. */
+enum error range_check_stream(const struct range_request *q);
+/* Returns whether that etcd version leaves the leases out of its response. */
+bool range_omits_leases(const struct range_request *q, unsigned etcd_version);
 
 struct put_request {
 	struct bytes key, value;

@@ -612,6 +612,16 @@ static const struct schema responses[REQ_KIND_COUNT] = {
     [REQ_ROLE_GET] = RESPONSE("AuthRoleGetResponse", permissions_response),
     [REQ_ROLE_LIST] = RESPONSE("AuthRoleListResponse", roles_response),
 };
+
+static const struct field range_chunk[] = {
+    {.number = 1,
+     .name = "range_response",
+     .type = FIELD_MESSAGE,
+     .form = FIELD_ALWAYS,
+     OF(responses[REQ_RANGE])},
+    {0},
+};
+const struct schema schema_range_chunk = RESPONSE("RangeStreamResponse", range_chunk);
 static const struct schema other_response = RESPONSE("Response", header_response);
 
 const struct schema *schema_response(enum request_kind kind)

@@ -93,6 +93,8 @@ extern const struct schema schema_event;      /* struct event */
 extern const struct schema schema_alarm;      /* struct alarm */
 extern const struct schema schema_permission; /* struct permission */
 extern const struct schema schema_member;     /* struct member_info */
+/* One message of RangeStream: a struct response of a range, as its only field. */
+extern const struct schema schema_range_chunk;
 
 /* For walks over the rows.  How many values a field has, 0 if it is absent; value i; and what it
  * is, by its type. */

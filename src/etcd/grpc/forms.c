@@ -26,6 +26,7 @@ static const struct part get[] = {
     FLAG("max-mod-rev", DECIMAL, range.max_mod),
     FLAG("min-create-rev", DECIMAL, range.min_create),
     FLAG("max-create-rev", DECIMAL, range.max_create),
+    FLAG("stream", BOOL, range.streamed),
     {0},
 };
 static const struct part put[] = {

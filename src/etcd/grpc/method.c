@@ -3,6 +3,10 @@
 #include "etcd/api/version.h"
 
 const struct rpc_method rpc_methods[] = {
+    {.path = "/etcdserverpb.KV/RangeStream",
+     .service = RPC_RANGE_STREAM,
+     .kind = REQ_RANGE,
+     .since = ETCD_3_7},
     {.path = "/etcdserverpb.KV/Range", .routes = {"kv/range"}, .kind = REQ_RANGE},
     {.path = "/etcdserverpb.KV/Put", .routes = {"kv/put"}, .kind = REQ_PUT},
     {.path = "/etcdserverpb.KV/DeleteRange",
@@ -169,6 +173,7 @@ bool rpc_streams_requests(const struct rpc_method *m)
 
 bool rpc_streams_responses(const struct rpc_method *m)
 {
-	return rpc_streams_requests(m) || m->service == RPC_SNAPSHOT || m->service == RPC_OBSERVE ||
+	return rpc_streams_requests(m) || m->service == RPC_SNAPSHOT ||
+	       m->service == RPC_RANGE_STREAM || m->service == RPC_OBSERVE ||
 	       m->service == RPC_HEALTH_WATCH;
 }

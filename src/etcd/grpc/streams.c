@@ -164,6 +164,7 @@ static const struct {
 	const struct schema *request, *response;
 } messages[] = {
     [RPC_SNAPSHOT] = {NULL, &schema_snapshot_answer},
+    [RPC_RANGE_STREAM] = {NULL, &schema_range_chunk},
     [RPC_WATCH] = {&schema_watch_request, &schema_watch_answer},
     [RPC_HEALTH_CHECK] = {&schema_health_request, &schema_health_response},
     [RPC_HEALTH_WATCH] = {&schema_health_request, &schema_health_response},

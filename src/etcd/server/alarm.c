@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/buf.h"
+#include "etcd/api/version.h"
 
 static bool is_same(struct alarm a, struct alarm b)
 {
@@ -61,14 +61,19 @@ bool alarms_take(struct alarm_list *l, struct heap *h, struct alarm a)
 	return true;
 }
 
-const char *alarm_text(struct heap *h, struct alarm a)
+void alarm_put_text(struct buf *out, struct alarm a, unsigned etcd_version)
 {
-	struct buf b = {0};
-
 	if (a.member_id)
-		buf_printf(&b, "memberID:%" PRIu64 " ", a.member_id);
-	buf_printf(&b, "alarm:%s ", alarm_names[a.kind]);
-	const char *text = heap_dup(h, buf_str(&b), b.n + 1);
-	buf_free(&b);
-	return text;
+		buf_printf(out, "memberID:%" PRIu64 " ", a.member_id);
+	buf_printf(out, "alarm:%s", alarm_names[a.kind]);
+	if (etcd_has(etcd_version, ETCD_ALARM_ENDS_WITH_SPACE))
+		buf_putc(out, ' ');
+}
+
+const char *alarm_text(struct heap *h, struct alarm a, unsigned etcd_version)
+{
+	scoped(buf) text = {0};
+
+	alarm_put_text(&text, a, etcd_version);
+	return heap_dup(h, buf_str(&text), text.n + 1);
 }

@@ -6,6 +6,7 @@
 #define SERVER_ALARM_H
 
 #include "etcd/api/request.h"
+#include "base/buf.h"
 #include "base/heap.h"
 
 struct alarm_list {
@@ -19,7 +20,9 @@ bool alarms_have(const struct alarm_list *l, enum alarm_kind kind);
 bool alarms_add(struct alarm_list *l, struct heap *h, struct alarm a);
 /* And off.  False: it was not on. */
 bool alarms_take(struct alarm_list *l, struct heap *h, struct alarm a);
-/* "memberID:9372538179322589801 alarm:NOSPACE ", as protobuf writes it. */
-const char *alarm_text(struct heap *h, struct alarm a);
+/* Appends "memberID:9372538179322589801 alarm:NOSPACE", as that version's protobuf library does. */
+void alarm_put_text(struct buf *out, struct alarm a, unsigned etcd_version);
+/* Returns the same text, in the heap. */
+const char *alarm_text(struct heap *h, struct alarm a, unsigned etcd_version);
 
 #endif

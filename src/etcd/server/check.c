@@ -20,7 +20,7 @@ static enum error check_op(const struct request *op, uint32_t max_ops)
 {
 	switch (op->kind) {
 	case REQ_RANGE:
-		return op->range.range.key.n ? ERR_NONE : ERR_EMPTY_KEY;
+		return op->range.range.key.n ? range_check_stream(&op->range) : ERR_EMPTY_KEY;
 	case REQ_DELETE_RANGE:
 		return op->del.range.key.n ? ERR_NONE : ERR_EMPTY_KEY;
 	case REQ_PUT:

@@ -44,8 +44,9 @@ struct response *server_apply_txn(struct member *m, const struct txn_request *t,
 /* Why a transaction that writes is refused by a member at which nobody waits for it. */
 enum error server_refuse_txn(struct member *m, const struct txn_request *t);
 /* Whether a client of this member waits for the response to the request that is being executed.
- * If none does, etcd removes the reads from a transaction that writes.  A read that fails therefore
- * aborts the transaction only on the client's member, whose store then differs from the others'
+ * If none does, etcd skips the reads of a transaction that writes.  Without
+ * ETCD_ALL_CHECK_TXN_READS it does not check them either.  A read that fails then aborts the
+ * transaction only on the client's member, whose store differs from the others' afterwards
  * (etcd: apply.go, removeNeedlessRangeReqs; etcd issue 18667). */
 static inline bool server_is_heard(const struct member *m)
 {

@@ -155,7 +155,7 @@ void server_errors(struct member *m, struct member_status *out)
 	if (!out->leader)
 		errors[n++] = error_text(ERR_NO_LEADER);
 	for (size_t i = 0; i < m->alarms.n; i++)
-		errors[n++] = alarm_text(m->heap, m->alarms.v[i]);
+		errors[n++] = alarm_text(m->heap, m->alarms.v[i], m->etcd_version);
 	out->errors = errors;
 	out->nerrors = n;
 }

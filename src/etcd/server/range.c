@@ -92,8 +92,7 @@ static void sort(const struct range_request *q, struct row_list *list)
 
 static int64_t store_limit(const struct range_request *q)
 {
-	if (q->sort_order != SORT_NONE || q->max_mod || q->min_mod || q->max_create ||
-	    q->min_create)
+	if (q->sort_order != SORT_NONE || range_has_revision_filter(q))
 		return 0; /* everything is fetched, then cut */
 	if (q->limit <= 0 || q->limit == INT64_MAX)
 		return 0;
@@ -101,10 +100,13 @@ static int64_t store_limit(const struct range_request *q)
 }
 
 /* --keys-only */
-static const struct row *without_value(struct member *m, const struct row *r)
+static const struct row *without_value(struct member *m, const struct range_request *q,
+				       const struct row *r)
 {
 	struct row_head head = row_head(r);
 
+	if (range_omits_leases(q, m->etcd_version))
+		head.lease = 0;
 	return row_copy(m->answers, &head, row_key(r), BYTES(""));
 }
 
@@ -127,7 +129,7 @@ struct response *server_apply_range(struct member *m, const struct range_request
 		r->range.count = list.count;
 		r->range.n = q->count_only ? 0 : list.rows.n;
 		for (size_t i = 0; q->keys_only && i < r->range.n; i++)
-			list.rows.v[i] = without_value(m, list.rows.v[i]);
+			list.rows.v[i] = without_value(m, q, list.rows.v[i]);
 		if (r->range.n)
 			r->range.kvs = (const struct row *const *)(void *)heap_dup(
 			    m->answers, list.rows.v, r->range.n * sizeof *list.rows.v);

@@ -112,13 +112,15 @@ static enum error check_in_order(const struct member *m, const struct plan *p, b
 /* Everything is checked before anything is written. */
 static enum error refuse(const struct member *m, const struct plan *p, bool write, bool heard)
 {
+	bool checks_reads = heard || etcd_has(m->etcd_version, ETCD_ALL_CHECK_TXN_READS);
+
 	if (etcd_has(m->etcd_version, ETCD_TXN_CHECKED_IN_ORDER))
-		return check_in_order(m, p, heard);
+		return check_in_order(m, p, checks_reads);
 	enum error e = write ? check_plan(m, p, true) : ERR_NONE;
 
 	if (e)
 		return e;
-	return heard ? check_plan(m, p, false) : check_inner_ranges(m, p);
+	return checks_reads ? check_plan(m, p, false) : check_inner_ranges(m, p);
 }
 
 enum error server_refuse_txn(struct member *m, const struct txn_request *t)

@@ -7,9 +7,10 @@
 static const struct service *service_for(const struct rpc_method *m)
 {
 	static const struct service *const services[] = {
-	    [RPC_UNARY] = &unary_service,	  [RPC_KEEP_ALIVE] = &keep_alive_service,
-	    [RPC_SNAPSHOT] = &snapshot_service,	  [RPC_WATCH] = &watch_service,
-	    [RPC_HEALTH_CHECK] = &health_service, [RPC_HEALTH_WATCH] = &health_service};
+	    [RPC_UNARY] = &unary_service,	 [RPC_KEEP_ALIVE] = &keep_alive_service,
+	    [RPC_SNAPSHOT] = &snapshot_service,	 [RPC_RANGE_STREAM] = &range_stream_service,
+	    [RPC_WATCH] = &watch_service,	 [RPC_HEALTH_CHECK] = &health_service,
+	    [RPC_HEALTH_WATCH] = &health_service};
 
 	return m->service < RPC_LOCK ? services[m->service] : &recipe_service;
 }

@@ -36,8 +36,8 @@ struct service {
 	void (*leave)(struct exchange *x);
 	bool many; /* it takes more than one message */
 };
-extern const struct service unary_service, keep_alive_service, snapshot_service, watch_service,
-    recipe_service, health_service;
+extern const struct service unary_service, keep_alive_service, snapshot_service,
+    range_stream_service, watch_service, recipe_service, health_service;
 
 struct exchange {
 	struct serving *sv;

@@ -1,5 +1,5 @@
 /* Methods that are one request of the cluster: most of them, and with a stream around it
- * LeaseKeepAlive and Snapshot. */
+ * RangeStream, LeaseKeepAlive and Snapshot. */
 #include "etcd/api/pb.h"
 #include "etcd/api/version.h"
 #include "datadir/member/snapshot.h"
@@ -122,6 +122,25 @@ static void unary_message(struct exchange *x, struct bytes message)
 }
 
 const struct service unary_service = {.message = unary_message};
+
+/* ---- a range as a stream of one chunk ---- */
+
+static void send_chunk(struct exchange *x, const struct response *r)
+{
+	exchange_finish(x, &schema_range_chunk, r);
+}
+
+static void range_stream_message(struct exchange *x, struct bytes message)
+{
+	struct request r;
+
+	if (!decode(x, message, &r))
+		return;
+	r.range.streamed = true;
+	exchange_call(x, &r, send_chunk);
+}
+
+const struct service range_stream_service = {.message = range_stream_message};
 
 /* ---- an answer for each question ---- */
 

@@ -158,7 +158,7 @@ static const struct word words[] = {
     {.names = {"metrics", "livez", "readyz"},
      .brief = "monitoring data that a member serves over HTTP",
      .meaning = "A member serves Prometheus metrics at /metrics. The command show metrics "
-		"prints those of the simulation. In etcd 3.5.16 and 3.6, /livez reports whether "
+		"prints those of the simulation. From etcd 3.5.16 on, /livez reports whether "
 		"the member needs a restart, and /readyz reports whether the member can serve "
 		"requests.",
      .demo = 31},

@@ -136,6 +136,7 @@ static const char *const elsewhere[] = {
     "completion",
     "make-mirror",
     "migrate",
+    "options",
 };
 /* clang-format on */
 

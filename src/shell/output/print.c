@@ -38,7 +38,7 @@ bool print_response(struct buf *out, const struct response *r, const struct requ
 	case FORMAT_TABLE:
 		if (r->kind != REQ_MEMBER_LIST)
 			return false;
-		print_member_table(out, r);
+		print_member_table(out, table_style_of(o->version), r);
 		return true;
 	case FORMAT_PROTOBUF:
 		print_protobuf(out, r);

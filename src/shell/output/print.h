@@ -46,7 +46,6 @@ void print_json(struct buf *out, const struct response *r, const struct print_op
 bool print_fields(struct buf *out, const struct response *r, const struct print_options *o);
 /* Users, roles and authentication. */
 void print_auth(struct buf *out, const struct response *r, const struct request *req);
-void print_member_table(struct buf *out, const struct response *r);
 
 /* Answers of several endpoints; names as typed.  r[i] NULL: that one failed and is left out. */
 struct endpoint_answers {
@@ -73,6 +72,11 @@ struct watch_output {
 };
 /* Prints it as `etcdctl watch` does, in the simple, json or fields format. */
 void print_watch(struct buf *out, const struct watch_output *w, const struct print_options *o);
+/* The json format in parts, for events that are not all in memory.  Positions count from 0, and the
+ * last part does not read w->events. */
+void print_watch_json_begin(struct buf *out, const struct response_header *header);
+void print_watch_json_event(struct buf *out, const struct event *e, size_t position);
+void print_watch_json_end(struct buf *out, const struct watch_output *w, unsigned version);
 
 /* Pieces that the files share. */
 void print_simple_row(struct buf *out, const struct row *row, const struct print_options *o);
@@ -83,8 +87,18 @@ void print_message_json(struct buf *out, const struct schema *s, const void *fro
 void print_message_fields(struct buf *out, const struct schema *s, const void *from,
 			  const char *prefix, const struct print_options *o);
 
+/* The two generations of the library tablewriter. */
+enum table_style {
+	TABLE_ASCII,   /* long cells are wrapped */
+	TABLE_UNICODE, /* box-drawing characters; cells are trimmed, and stay on one line */
+};
+
+/* Returns the style of that version of etcdctl and etcdutl. */
+enum table_style table_style_of(unsigned version);
 /* A table as tablewriter draws it: cells right-aligned, titles centred.  ncells is a multiple of
  * ncolumns, the first row holds the titles. */
-void print_table(struct buf *out, const struct bytes *cells, size_t ncells, size_t ncolumns);
+void print_table(struct buf *out, enum table_style style, const struct bytes *cells, size_t ncells,
+		 size_t ncolumns);
+void print_member_table(struct buf *out, enum table_style style, const struct response *r);
 
 #endif

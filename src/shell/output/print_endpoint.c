@@ -11,6 +11,7 @@
 struct grid {
 	struct buf text;
 	size_t n;
+	enum table_style style;
 };
 
 static void end_cell(struct grid *g)
@@ -38,7 +39,7 @@ static void draw(struct buf *out, struct grid *g, size_t columns)
 
 	for (; cells.n < g->n; p += cells.v[cells.n - 1].n + 1)
 		vec_push(&cells, bytes_of(p));
-	print_table(out, cells.v, cells.n, columns);
+	print_table(out, g->style, cells.v, cells.n, columns);
 	vec_free(&cells);
 	buf_free(&g->text);
 }
@@ -155,10 +156,11 @@ static void status_fields(struct buf *out, const struct endpoint_answers *a, siz
 			   m->db_size_in_use, m->db_size_quota);
 	buf_printf(out, "\"Leader\" : %" PRIu64 "\n\"IsLearner\" : %s\n", m->leader,
 		   m->is_learner ? "true" : "false");
-	buf_printf(out,
-		   "\"RaftIndex\" : %" PRIu64 "\n\"RaftTerm\" : %" PRIu64
-		   "\n\"RaftAppliedIndex\" : %" PRIu64 "\n\"Errors\" : [",
-		   m->raft_index, m->raft_term, m->raft_applied_index);
+	buf_printf(out, "\"RaftIndex\" : %" PRIu64 "\n", m->raft_index);
+	if (etcd_has(a->version, ETCDCTL_STATUS_REPEATS_TERM))
+		buf_printf(out, "\"RaftTerm\" : %" PRIu64 "\n", m->raft_term);
+	buf_printf(out, "\"RaftAppliedIndex\" : %" PRIu64 "\n\"Errors\" : [",
+		   m->raft_applied_index);
 	put_errors(out, m, " ");
 	buf_puts(out, "]\n\"Endpoint\" : ");
 	go_quote(out, a->names[i]);
@@ -213,7 +215,7 @@ void print_endpoint_status(struct buf *out, const struct endpoint_answers *a, en
 	bool wide = etcd_has(a->version, ETCDCTL_STATUS_HAS_QUOTA);
 	size_t columns =
 	    wide ? sizeof wide_names / sizeof *wide_names : sizeof names / sizeof *names;
-	struct grid g = {0};
+	struct grid g = {.style = table_style_of(a->version)};
 
 	if (f == FORMAT_JSON || f == FORMAT_FIELDS) {
 		put_each(out, a, f == FORMAT_JSON, f == FORMAT_JSON ? status_json : status_fields);
@@ -247,7 +249,7 @@ void print_endpoint_hash(struct buf *out, const struct endpoint_answers *a, enum
 	static const char *const names[] = {"ENDPOINT", "HASH", "HASH REVISION"};
 	bool has_revision = etcd_has(a->version, ETCDCTL_HASH_HAS_REVISION);
 	size_t columns = has_revision ? 3 : 2;
-	struct grid g = {0};
+	struct grid g = {.style = table_style_of(a->version)};
 
 	if (f == FORMAT_JSON || f == FORMAT_FIELDS) {
 		put_each(out, a, f == FORMAT_JSON, f == FORMAT_JSON ? hash_json : hash_fields);
@@ -312,7 +314,7 @@ static void health_table(struct buf *out, const struct endpoint_answers *a,
 			 const char *const *errors)
 {
 	static const char *const names[] = {"ENDPOINT", "HEALTH", "TOOK", "ERROR"};
-	struct grid g = {0};
+	struct grid g = {.style = table_style_of(a->version)};
 
 	titles(&g, names, 4);
 	for (size_t i = 0; i < a->n; i++) {

@@ -7,17 +7,31 @@
 #include "etcd/api/version.h"
 #include "shell/output/print.h"
 
-static void put_message(struct buf *out, const struct schema *s, const void *from, bool tags);
+struct json_form {
+	bool tags;    /* names come from Go's struct tags */
+	bool hex_ids; /* cluster and member IDs are hexadecimal strings, also if they are 0 */
+};
+
+static bool is_hex_id(const struct field *f, struct json_form form)
+{
+	return form.hex_ids && f->id == ID_MEMBER;
+}
+
+static void put_message(struct buf *out, const struct schema *s, const void *from,
+			struct json_form form);
 
 static void put_value(struct buf *out, const struct field *f, const void *value, size_t i,
-		      bool tags)
+		      struct json_form form)
 {
 	switch (f->type) {
 	case FIELD_BOOL:
 		buf_puts(out, field_number(f, value) ? "true" : "false");
 		break;
 	case FIELD_U64:
-		buf_put_u64(out, field_number(f, value));
+		if (is_hex_id(f, form))
+			buf_printf(out, "\"%" PRIx64 "\"", field_number(f, value));
+		else
+			buf_put_u64(out, field_number(f, value));
 		break;
 	case FIELD_BYTES:
 		buf_putc(out, '"');
@@ -29,7 +43,7 @@ static void put_value(struct buf *out, const struct field *f, const void *value,
 		go_put_json_string(out, field_bytes(f, value, i));
 		break;
 	case FIELD_MESSAGE:
-		put_message(out, f->message, value, tags);
+		put_message(out, f->message, value, form);
 		break;
 	default:
 		buf_put_i64(out, (int64_t)field_number(f, value));
@@ -37,41 +51,43 @@ static void put_value(struct buf *out, const struct field *f, const void *value,
 }
 
 /* With a comma before every field but the first of an object. */
-static void put_fields(struct buf *out, const struct schema *s, const void *from, bool tags)
+static void put_fields(struct buf *out, const struct schema *s, const void *from,
+		       struct json_form form)
 {
 	struct schema_view view;
 
 	from = schema_show(s, from, &view);
 	for (const struct field *f = s->fields; f->number; f++) {
-		size_t n = field_count(s, f, from);
+		size_t n = is_hex_id(f, form) ? 1 : field_count(s, f, from);
 		bool list = f->form == FIELD_MANY || f->form == FIELD_JOINED;
 		if (!n)
 			continue;
 		buf_puts(out, out->p[out->n - 1] == '{' ? "\"" : ",\"");
-		buf_puts(out, tags && f->json ? f->json : f->name);
+		buf_puts(out, form.tags && f->json ? f->json : f->name);
 		buf_puts(out, list ? "\":[" : "\":");
 		for (size_t i = 0; i < n; i++) {
 			if (i)
 				buf_putc(out, ',');
-			put_value(out, f, field_value(f, from, i), i, tags);
+			put_value(out, f, field_value(f, from, i), i, form);
 		}
 		if (list)
 			buf_putc(out, ']');
 	}
 }
 
-static void put_message(struct buf *out, const struct schema *s, const void *from, bool tags)
+static void put_message(struct buf *out, const struct schema *s, const void *from,
+			struct json_form form)
 {
 	buf_putc(out, '{');
 	if (s->oneof)
 		buf_printf(out, "\"%s\":{", s->oneof);
-	put_fields(out, s, from, tags);
+	put_fields(out, s, from, form);
 	buf_puts(out, s->oneof ? "}}" : "}");
 }
 
 void print_message_json(struct buf *out, const struct schema *s, const void *from)
 {
-	put_message(out, s, from, false);
+	put_message(out, s, from, (struct json_form){0});
 }
 
 static void put_leases(struct buf *out, const struct response *r)
@@ -100,7 +116,7 @@ static void put_time_to_live(struct buf *out, const struct response *r)
 static void put_lease(struct buf *out, const struct response *r)
 {
 	buf_putc(out, '{');
-	put_fields(out, &schema_header, &r->header, false);
+	put_fields(out, &schema_header, &r->header, (struct json_form){0});
 	if (r->kind == REQ_LEASE_LEASES)
 		put_leases(out, r);
 	else if (r->kind == REQ_LEASE_TIME_TO_LIVE)
@@ -153,13 +169,18 @@ static void put_members_hex(struct buf *out, const struct response *r, unsigned 
 
 void print_json(struct buf *out, const struct response *r, const struct print_options *o)
 {
+	bool has_members = r->kind == REQ_MEMBER_LIST || r->kind == REQ_MEMBER_ADD ||
+			   r->kind == REQ_MEMBER_REMOVE || r->kind == REQ_MEMBER_UPDATE ||
+			   r->kind == REQ_MEMBER_PROMOTE;
+	struct json_form form = {.tags = etcd_has(o->version, ETCDCTL_JSON_TAGS),
+				 .hex_ids = o->flags.hex && has_members &&
+					    etcd_has(o->version, ETCDCTL_HEX_KEEPS_JSON_FORM)};
+
 	if (print_is_flat(r))
 		put_lease(out, r);
-	else if (r->kind == REQ_MEMBER_LIST && o->flags.hex &&
-		 etcd_has(o->version, ETCDCTL_JSON_TAGS))
+	else if (r->kind == REQ_MEMBER_LIST && o->flags.hex && form.tags && !form.hex_ids)
 		put_members_hex(out, r, o->version);
 	else
-		put_message(out, schema_response(r->kind), r,
-			    etcd_has(o->version, ETCDCTL_JSON_TAGS));
+		put_message(out, schema_response(r->kind), r, form);
 	buf_putc(out, '\n');
 }

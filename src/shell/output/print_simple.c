@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "etcd/api/version.h"
+#include "etcd/server/alarm.h"
 #include "shell/output/print.h"
 
 #include "base/go/number.h"
@@ -97,12 +98,11 @@ static void put_leases(struct buf *out, const struct response *r)
 	}
 }
 
-static void put_alarms(struct buf *out, const struct response *r)
+static void put_alarms(struct buf *out, const struct response *r, unsigned version)
 {
 	for (size_t i = 0; i < r->alarms.n; i++) {
-		if (r->alarms.v[i].member_id)
-			buf_printf(out, "memberID:%" PRIu64 " ", r->alarms.v[i].member_id);
-		buf_printf(out, "alarm:%s \n", alarm_names[r->alarms.v[i].kind]);
+		alarm_put_text(out, r->alarms.v[i], version);
+		buf_putc(out, '\n');
 	}
 }
 
@@ -201,7 +201,7 @@ void print_simple(struct buf *out, const struct response *r, const struct reques
 		break;
 	case REQ_ALARM_LIST:
 	case REQ_ALARM_DEACTIVATE:
-		put_alarms(out, r);
+		put_alarms(out, r, o->version);
 		break;
 	default:
 		if (request_is_auth(req))

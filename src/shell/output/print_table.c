@@ -4,6 +4,7 @@
 #include "base/die.h"
 #include "base/text.h"
 #include "etcd/api/entry.h"
+#include "etcd/api/version.h"
 #include "shell/output/print.h"
 
 enum { COLUMNS_MAX = 16, WIDTH_MAX = 30, WORDS_MAX = 64 };
@@ -75,79 +76,125 @@ static size_t wrap(struct bytes cell, struct bytes lines[WORDS_MAX])
 
 /* ---- the grid ---- */
 
-static void put_times(struct buf *out, char c, size_t n)
+/* The corners and crossings of a horizontal rule. */
+struct rule {
+	const char *left, *middle, *right;
+};
+
+static const struct borders {
+	struct rule top, under_titles, bottom;
+	const char *horizontal, *vertical;
+} borders[] = {
+    [TABLE_ASCII] = {{"+", "+", "+"}, {"+", "+", "+"}, {"+", "+", "+"}, "-", "|"},
+    [TABLE_UNICODE] = {{"┌", "┬", "┐"}, {"├", "┼", "┤"}, {"└", "┴", "┘"}, "─", "│"},
+};
+
+struct grid {
+	enum table_style style;
+	size_t ncolumns;
+	size_t width[COLUMNS_MAX]; /* without padding and borders */
+};
+
+static void put_times(struct buf *out, const char *text, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
-		buf_putc(out, c);
+		buf_puts(out, text);
 }
 
-static void put_rule(struct buf *out, const size_t *width, size_t n)
+static void put_rule(struct buf *out, const struct grid *g, const struct rule *rule)
 {
-	for (size_t i = 0; i < n; i++) {
-		buf_putc(out, '+');
-		put_times(out, '-', width[i] + 2);
+	for (size_t i = 0; i < g->ncolumns; i++) {
+		buf_puts(out, i ? rule->middle : rule->left);
+		put_times(out, borders[g->style].horizontal, g->width[i] + 2);
 	}
-	buf_puts(out, "+\n");
+	buf_printf(out, "%s\n", rule->right);
 }
 
-static void put_cells(struct buf *out, const struct bytes *cells, const size_t *width, size_t n,
-		      bool title)
+static void put_cells(struct buf *out, const struct grid *g, const struct bytes *cells, bool title)
 {
-	for (size_t i = 0; i < n; i++) {
+	const char *vertical = borders[g->style].vertical;
+
+	for (size_t i = 0; i < g->ncolumns; i++) {
 		size_t used = (size_t)text_columns(cells[i]);
-		check_that(used <= width[i]);
-		size_t gap = width[i] - used, left = title ? gap / 2 : gap;
-		buf_puts(out, "| ");
-		put_times(out, ' ', left);
+		check_that(used <= g->width[i]);
+		size_t gap = g->width[i] - used, left = title ? gap / 2 : gap;
+		buf_puts(out, vertical);
+		put_times(out, " ", left + 1);
 		buf_put_bytes(out, cells[i]);
-		put_times(out, ' ', gap - left + 1);
+		put_times(out, " ", gap - left + 1);
 	}
-	buf_puts(out, "|\n");
+	buf_printf(out, "%s\n", vertical);
 }
 
-/* Cells of one row, line by line.  Titles are wrapped like other cells, since widen counts on it. */
-static void put_row(struct buf *out, const struct bytes *cells, const size_t *width, size_t n,
-		    bool title)
+static struct bytes without_trailing_spaces(struct bytes cell)
+{
+	while (cell.n && cell.p[cell.n - 1] == ' ')
+		cell.n--;
+	return cell;
+}
+
+/* Returns how many lines the cell has. */
+static size_t lines_of(enum table_style style, struct bytes cell, struct bytes lines[WORDS_MAX])
+{
+	if (style == TABLE_ASCII)
+		return wrap(cell, lines);
+	lines[0] = without_trailing_spaces(cell);
+	return 1;
+}
+
+/* The column of a cell that is wrapped is as wide as its lines may be, also if none of them is. */
+static size_t width_of(enum table_style style, struct bytes cell)
+{
+	if (style == TABLE_UNICODE)
+		return (size_t)text_columns(without_trailing_spaces(cell));
+	struct bytes words[WORDS_MAX];
+	size_t all = (size_t)text_columns(cell), most = line_width(words, split_words(cell, words));
+
+	return all < most ? all : most;
+}
+
+/* Cells of one row, line by line.  Titles are wrapped like other cells, as width_of assumes. */
+static void put_row(struct buf *out, const struct grid *g, const struct bytes *cells, bool title)
 {
 	struct bytes lines[WORDS_MAX], line[COLUMNS_MAX];
 	size_t high = 1;
 
 	for (size_t at = 0; at < high; at++) {
-		for (size_t i = 0; i < n; i++) {
-			size_t nlines = wrap(cells[i], lines);
+		for (size_t i = 0; i < g->ncolumns; i++) {
+			size_t nlines = lines_of(g->style, cells[i], lines);
 			line[i] = at < nlines ? lines[at] : BYTES("");
 			high = nlines > high ? nlines : high;
 		}
-		put_cells(out, line, width, n, title);
+		put_cells(out, g, line, title);
 	}
 }
 
-/* The column of a cell that is wrapped is as wide as its lines may be, also if none of them is. */
-static void widen(size_t *width, struct bytes cell)
+enum table_style table_style_of(unsigned version)
 {
-	struct bytes words[WORDS_MAX];
-	size_t all = (size_t)text_columns(cell), most = line_width(words, split_words(cell, words));
-
-	if ((all < most ? all : most) > *width)
-		*width = all < most ? all : most;
+	return etcd_has(version, ETCDCTL_UNICODE_TABLES) ? TABLE_UNICODE : TABLE_ASCII;
 }
 
-void print_table(struct buf *out, const struct bytes *cells, size_t ncells, size_t ncolumns)
+void print_table(struct buf *out, enum table_style style, const struct bytes *cells, size_t ncells,
+		 size_t ncolumns)
 {
-	size_t width[COLUMNS_MAX] = {0};
+	struct grid g = {.style = style, .ncolumns = ncolumns};
 
 	check_that(ncolumns <= COLUMNS_MAX);
-	for (size_t i = 0; i < ncells; i++)
-		widen(&width[i % ncolumns], cells[i]);
-	put_rule(out, width, ncolumns);
-	put_row(out, cells, width, ncolumns, true);
-	put_rule(out, width, ncolumns);
+	for (size_t i = 0; i < ncells; i++) {
+		size_t width = width_of(style, cells[i]);
+		if (width > g.width[i % ncolumns])
+			g.width[i % ncolumns] = width;
+	}
+	put_rule(out, &g, &borders[style].top);
+	put_row(out, &g, cells, true);
+	if (ncells > ncolumns || style == TABLE_ASCII)
+		put_rule(out, &g, &borders[style].under_titles);
 	for (size_t i = ncolumns; i < ncells; i += ncolumns)
-		put_row(out, cells + i, width, ncolumns, false);
-	put_rule(out, width, ncolumns);
+		put_row(out, &g, cells + i, false);
+	put_rule(out, &g, &borders[style].bottom);
 }
 
-void print_member_table(struct buf *out, const struct response *r)
+void print_member_table(struct buf *out, enum table_style style, const struct response *r)
 {
 	enum { COLUMNS = 6 };
 	struct buf ids = {0};
@@ -171,6 +218,6 @@ void print_member_table(struct buf *out, const struct response *r)
 		c[4] = bytes_of(m->client_url);
 		c[5] = bytes_of(m->is_learner ? "true" : "false");
 	}
-	print_table(out, cells, (n + 1) * COLUMNS, COLUMNS);
+	print_table(out, style, cells, (n + 1) * COLUMNS, COLUMNS);
 	buf_free(&ids);
 }

@@ -1,6 +1,7 @@
 /* A watch response as etcdctl prints it (etcd: watch_command.go, printWatchCh). */
 #include <inttypes.h>
 
+#include "etcd/api/version.h"
 #include "shell/output/print.h"
 
 static const char *type_name(const struct event *e)
@@ -31,19 +32,40 @@ static void put_fields(struct buf *out, const struct watch_output *w, const stru
 	}
 }
 
-static void put_json(struct buf *out, const struct watch_output *w)
+void print_watch_json_begin(struct buf *out, const struct response_header *header)
 {
-	bool is_from_client = w->canceled && !w->header.cluster_id; /* its list is nil */
-
 	buf_puts(out, "{\"Header\":");
-	print_message_json(out, &schema_header, &w->header);
-	buf_printf(out, ",\"Events\":%s", is_from_client ? "null" : "[");
-	for (size_t i = 0; i < w->nevents; i++) {
-		buf_puts(out, i ? "," : "");
-		print_message_json(out, &schema_event, &w->events[i]);
-	}
-	buf_printf(out, "%s,\"CompactRevision\":%" PRId64 ",\"Canceled\":%s,\"Created\":false}\n",
-		   is_from_client ? "" : "]", w->compact_revision, w->canceled ? "true" : "false");
+	print_message_json(out, &schema_header, header);
+	buf_puts(out, ",\"Events\":");
+}
+
+void print_watch_json_event(struct buf *out, const struct event *e, size_t position)
+{
+	buf_putc(out, position ? ',' : '[');
+	print_message_json(out, &schema_event, e);
+}
+
+void print_watch_json_end(struct buf *out, const struct watch_output *w, unsigned version)
+{
+	bool is_from_client = w->canceled && !w->compact_revision; /* its list is nil */
+	bool has_reason = etcd_has(version, ETCDCTL_WATCH_CANCEL_REASON);
+
+	if (w->nevents)
+		buf_putc(out, ']');
+	else
+		buf_puts(out, is_from_client || has_reason ? "null" : "[]");
+	buf_printf(out, ",\"CompactRevision\":%" PRId64 ",\"Canceled\":%s,\"Created\":false",
+		   w->compact_revision, w->canceled ? "true" : "false");
+	/* The reason stays empty even if the watch is canceled. */
+	buf_puts(out, has_reason ? ",\"CancelReason\":\"\"}\n" : "}\n");
+}
+
+static void put_json(struct buf *out, const struct watch_output *w, unsigned version)
+{
+	print_watch_json_begin(out, &w->header);
+	for (size_t i = 0; i < w->nevents; i++)
+		print_watch_json_event(out, &w->events[i], i);
+	print_watch_json_end(out, w, version);
 }
 
 /* Gives what is printed from here on another kind. */
@@ -64,7 +86,7 @@ void print_watch(struct buf *out, const struct watch_output *w, const struct pri
 		buf_printf(out, "progress notify: %" PRId64 "\n", w->header.revision);
 	}
 	if (o->flags.format == FORMAT_JSON)
-		put_json(out, w);
+		put_json(out, w, o->version);
 	else if (o->flags.format == FORMAT_FIELDS)
 		put_fields(out, w, o);
 	else

@@ -51,7 +51,7 @@ static const struct field fields[] = {
 	   .values = ETCD_VERSION_NAMES},
      .type = CHOICE,
      AT(etcd_version),
-     .choices = {{"3.4", ETCD_3_4}, {"3.5", ETCD_3_5}, {"3.6", ETCD_3_6}}},
+     .choices = {{"3.4", ETCD_3_4}, {"3.5", ETCD_3_5}, {"3.6", ETCD_3_6}, {"3.7", ETCD_3_7}}},
     {.s = {.name = "pre-vote",
 	   .fallback = "on",
 	   .meaning = "Whether a member runs a pre-vote before it starts an election.",
@@ -230,7 +230,7 @@ static const struct field fields[] = {
     {.s = {.name = "snapshot-count",
 	   .fallback = "100000",
 	   .meaning = "Number of applied entries after which a member takes a snapshot and "
-		      "compacts its log (with etcd 3.6, the default is 10000).",
+		      "compacts its log (from etcd 3.6 on, the default is 10000).",
 	   .when = SETTING_ANY,
 	   .values = "a number"},
      .type = UNSIGNED,

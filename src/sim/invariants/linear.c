@@ -7,6 +7,7 @@
  * wrong: its entry is followed by the model if it is ever committed, and ignored if it is not.
  */
 #include "sim/invariants/private.h"
+#include "etcd/api/version.h"
 
 #define I(x) ((long long)(x))
 #define U(x) ((unsigned long long)(x))
@@ -68,7 +69,8 @@ static bool is_sorted(const struct range_request *q)
 }
 
 /* Without its value, if only the key was asked for. */
-static bool row_agrees(const struct range_request *q, const struct version *v, const struct row *r)
+static bool row_agrees(const struct model *m, const struct range_request *q,
+		       const struct version *v, const struct row *r)
 {
 	struct version bare = *v;
 
@@ -76,6 +78,8 @@ static bool row_agrees(const struct range_request *q, const struct version *v, c
 		return model_row_is(v, r);
 	bare.row = NULL;
 	bare.value.n = 0;
+	if (etcd_has(m->etcd_version, ETCD_KEYS_ONLY_FROM_INDEX) && q->sort_target != SORT_VALUE)
+		bare.lease = 0;
 	return model_row_is(&bare, r);
 }
 
@@ -111,7 +115,7 @@ static bool sorted_rows_agree(const struct view *at, const struct range_request 
 {
 	for (size_t i = 0; i < r->n; i++) {
 		const struct version *v = model_get(at->m, row_key(r->kvs[i]), at->pos);
-		if (!v || v == *last || outside(q, v) || !row_agrees(q, v, r->kvs[i]) ||
+		if (!v || v == *last || outside(q, v) || !row_agrees(at->m, q, v, r->kvs[i]) ||
 		    (*last && sorts_before(q, v, *last)))
 			return false;
 		*last = v;
@@ -140,7 +144,7 @@ static bool rows_agree(const struct view *at, const struct range_request *q,
 		count += v != NULL;
 		if (!v || outside(q, v))
 			continue;
-		if (!is_sorted(q) && n < r->n && !row_agrees(q, v, r->kvs[n]))
+		if (!is_sorted(q) && n < r->n && !row_agrees(at->m, q, v, r->kvs[n]))
 			return false;
 		before_last += last && sorts_before(q, v, last);
 		n++;

@@ -306,9 +306,15 @@ static enum error refuse_range(const struct model *m, int64_t rev)
 }
 
 /* What of a transaction is looked at before it is carried out: first its puts, then its ranges. The
- * outermost ranges only the member looks at that has to answer (etcd/server/private.h, server_is_heard).
+ * outermost ranges are checked only by the member that responds, unless all_check_reads
+ * (etcd/server/private.h, server_is_heard).
  */
 enum look { LOOK_PUTS, LOOK_INNER_RANGES, LOOK_RANGES, LOOK_ALL };
+
+static bool all_check_reads(const struct model *m)
+{
+	return etcd_has(m->etcd_version, ETCD_ALL_CHECK_TXN_READS);
+}
 
 static enum error refuse_txn(const struct model *m, const struct txn_request *t, enum look look)
 {
@@ -468,7 +474,8 @@ static enum error carry_out(struct writing *t, const struct request *q, int64_t 
 	case REQ_TXN:
 		e = refuse_txn(t->m, &q->txn, LOOK_PUTS);
 		if (!e)
-			e = refuse_txn(t->m, &q->txn, LOOK_INNER_RANGES);
+			e = refuse_txn(t->m, &q->txn,
+				       all_check_reads(t->m) ? LOOK_RANGES : LOOK_INNER_RANGES);
 		if (!e)
 			run_txn(t, &q->txn);
 		else if (etcd_has(t->m->etcd_version, ETCD_TXN_CHECKED_IN_ORDER))
@@ -568,9 +575,9 @@ static enum error refuse_entry(struct model *m, const struct proposal *p, const 
 		return ERR_NO_SPACE;
 	if (!m->auth.enabled || m->unguarded || !p->call)
 		return ERR_NONE;
-	enum error e = auth_check_admin_entry(&m->auth, p->req);
+	enum error e = auth_check_admin_entry(&m->auth, p->req, m->etcd_version);
 	if (!e)
-		e = auth_check_keys(&m->auth, p->req, p->auth_revision, false);
+		e = auth_check_keys(&m->auth, p->req, p->auth_revision, all_check_reads(m));
 	if (!e && p->req->kind == REQ_LEASE_REVOKE)
 		e = refuse_lease(m, p, p->req->revoke.id);
 	if (!e && p->req->kind == REQ_PUT)

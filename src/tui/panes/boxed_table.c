@@ -5,36 +5,70 @@
 /* Each part reads all lines again, so their number is limited. */
 enum { RULE_COLUMNS_MAX = 2000 };
 
-static bool is_rule(struct bytes line)
+/* Removes the first character of *text, which must not be empty.  Returns U+FFFD for a bad byte. */
+static uint32_t take_character(struct bytes *text)
 {
-	if (line.n > RULE_COLUMNS_MAX || !bytes_starts(line, BYTES("+-")))
-		return false;
-	for (size_t i = 0; i < line.n; i++)
-		if (line.p[i] != '+' && line.p[i] != '-')
-			return false;
-	return line.p[line.n - 1] == '+';
+	uint32_t code;
+	int length = utf8_decode(text->p, text->n, &code);
+
+	*text = bytes_from(*text, length > 0 ? (size_t)length : 1);
+	return length > 0 ? code : U'\ufffd';
+}
+
+static bool is_horizontal(uint32_t code)
+{
+	return code == '-' || code == U'─';
+}
+
+/* A corner or a crossing. */
+static bool is_joint(uint32_t code)
+{
+	return code == '+' || (code >= U'┌' && code <= U'┼');
+}
+
+/* Returns the columns of a horizontal rule, or 0 for any other line. */
+static size_t rule_columns(struct bytes line)
+{
+	size_t columns = 0;
+	bool at_joint = false;
+
+	for (; line.n && columns < RULE_COLUMNS_MAX; columns++) {
+		uint32_t code = take_character(&line);
+
+		at_joint = is_joint(code);
+		if (!at_joint && (columns == 0 || !is_horizontal(code)))
+			return 0;
+	}
+	return at_joint && !line.n && columns > 1 ? columns : 0;
+}
+
+static bool has_cells(struct bytes line)
+{
+	return bytes_starts(line, BYTES("|")) || bytes_starts(line, BYTES("│"));
 }
 
 struct boxed_table boxed_table_at(struct output text)
 {
 	struct output rest = text, rule, line;
+	size_t columns = output_next_line(&rest, &rule) ? rule_columns(rule.text) : 0;
 
-	if (!output_next_line(&rest, &rule) || !is_rule(rule.text))
+	if (!columns)
 		return (struct boxed_table){0};
 	size_t length = text.text.n - rest.text.n;
 
 	while (output_next_line(&rest, &line) &&
-	       (bytes_starts(line.text, BYTES("|")) || bytes_eq(line.text, rule.text)))
+	       (has_cells(line.text) || rule_columns(line.text) == columns))
 		length = text.text.n - rest.text.n;
-	return (struct boxed_table){output_slice(text, 0, length), rule.text};
+	return (struct boxed_table){output_slice(text, 0, length), rule.text, columns};
 }
 
 size_t boxed_table_right_border(const struct boxed_table *t, size_t left, int width)
 {
+	struct bytes rest = t->rule;
 	size_t right = left;
 
-	for (size_t x = left + 1; x < t->rule.n && (right == left || (int)(x - left) < width); x++)
-		if (t->rule.p[x] == '+')
+	for (size_t x = 0; rest.n && (right == left || (int)(x - left) < width); x++)
+		if (is_joint(take_character(&rest)) && x > left)
 			right = x;
 	return right;
 }
@@ -61,7 +95,7 @@ struct output boxed_table_part(const struct boxed_table *t, struct output line, 
 			       size_t right)
 {
 	size_t begin = offset_of_column(line.text, left);
-	size_t end = right + 1 < t->rule.n ? offset_of_column(line.text, right + 1) : line.text.n;
+	size_t end = right + 1 < t->columns ? offset_of_column(line.text, right + 1) : line.text.n;
 
 	return output_slice(line, begin, end - begin);
 }

@@ -4,7 +4,7 @@
  *     | ID | NAME | STATE |   ->   | ID | NAME | and | STATE |
  *     +----+------+-------+        +----+------+     +-------+
  *
- * Positions are columns of the screen, from 0.
+ * The borders can also be box-drawing characters.  Positions are columns of the screen, from 0.
  */
 #ifndef TUI_PANES_BOXED_TABLE_H
 #define TUI_PANES_BOXED_TABLE_H
@@ -14,6 +14,7 @@
 struct boxed_table {
 	struct output lines; /* all of them; empty: there is no table */
 	struct bytes rule;   /* the first one */
+	size_t columns;	     /* of the rule */
 };
 
 /* Returns the table with which the text begins. */

@@ -68,7 +68,7 @@ static void add_reply_line(struct transcript_rows *rows, struct output line)
 
 static void add_boxed_table(struct transcript_rows *rows, const struct boxed_table *table)
 {
-	for (size_t left = 0, right; left + 1 < table->rule.n; left = right) {
+	for (size_t left = 0, right; left + 1 < table->columns; left = right) {
 		right = boxed_table_right_border(table, left, rows->columns);
 		for (struct output rest = table->lines, line; output_next_line(&rest, &line);)
 			add_reply_line(rows, boxed_table_part(table, line, left, right));

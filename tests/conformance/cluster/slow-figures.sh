@@ -10,6 +10,7 @@ cases=$(for file in tests/conformance/etcdctl/3.?/*.scope; do echo "${file##*/}"
 	echo "etcdctl: $cases distinct cases"
 	$recordings count 3.4 3.5
 	$recordings count 3.6
+	$recordings count 3.7
 	$recordings defaults "$ETCDSCOPE" 3.6
 	$recordings compare "$ETCDSCOPE" 3.6
 } >"$figures"

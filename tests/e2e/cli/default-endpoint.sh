@@ -11,7 +11,7 @@ asks() # ADDRESS SET-UP COMMAND...
 	address=$1 setup=$2
 	shift 2
 	for command in "$@"; do
-		for version in 3.4 3.5 3.6; do
+		for version in 3.4 3.5 3.6 3.7; do
 			printf '%s\n' "new --etcd=$version" "$setup" "$command"
 			printf '%s\n' "new --etcd=$version" "$setup" "$command --endpoints=$address" >&3
 		done

@@ -12,7 +12,7 @@ values() # metric; prints its values in each table or page of $work/out, separat
 	awk -v name="$1" '$1 == name { $1 = ""; printf "%s%s", n++ ? "," : "", substr($0, 2) }' "$work/out"
 }
 
-for version in 3.4 3.5 3.6; do
+for version in 3.4 3.5 3.6 3.7; do
 	new="new --etcd=$version"
 
 	# Every member reads a compare, but none after the first that is false.

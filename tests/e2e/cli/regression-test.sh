@@ -27,7 +27,7 @@ for front_end in repl --plain; do
 			failover.scope >"asked/$question.scope"
 	done
 	verifies 'with a question' asked '0 7 passed, 0 failed'
-	for version in 3.4 3.5 3.6; do
+	for version in 3.4 3.5 3.6 3.7; do
 		try run --verify --etcd=$version asked failover.scope
 		is "on etcd $version" "$status $(cat out)" '0 8 passed, 0 failed'
 	done
@@ -69,8 +69,8 @@ for other in --update --transcript --grade; do
 	is "--etcd with $other" "$status $(cat out)" '2 '
 	has err '--etcd cannot be combined'
 done
-try run --verify --etcd=3.7 v.scope
-has err 'expected 3.4, 3.5 or 3.6'
+try run --verify --etcd=3.3 v.scope
+has err 'expected 3.4, 3.5, 3.6 or 3.7'
 
 session() # options, lines; leaves s.scope
 {

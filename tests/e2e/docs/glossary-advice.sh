@@ -12,7 +12,7 @@ for pair in 'create_revision="CreateRevision" : 2' 'mod_revision="ModRevision" :
 done
 
 # A split vote has two candidates in one term, and only a later term has a leader.
-for version in 3.4 3.5 3.6; do
+for version in 3.4 3.5 3.6 3.7; do
 	{
 		echo "new --etcd=$version"
 		quoted_commands 'split vote'

@@ -10,7 +10,7 @@ done
 for theme in themes/*.json; do
 	say 'help theme' | grep -qw "$(basename "$theme" .json)" || complain "help theme omits $theme"
 done
-for series in 3.4 3.5 3.6; do
+for series in 3.4 3.5 3.6 3.7; do
 	release=$(say "new --etcd=$series" 'endpoint status' | grep -o "$series\\.[0-9][0-9]*" | head -n 1)
 	"$ETCDSCOPE" --help | grep -qF "${release:?}" || complain "--help does not name etcd $release"
 done

@@ -93,20 +93,22 @@ done
 [ "$(say 'help --command-timeout')" = "$(say 'help flags')" ] || fail 'help does not explain a global flag'
 
 say 'help versions' >"$TMPDIR/versions"
-for topic in upgrade 3.5; do
+for topic in upgrade 3.5 3.7; do
 	say "help $topic" | cmp - "$TMPDIR/versions" || fail "help $topic does not print the table of versions"
 done
 grep -E '^(yes|no) .{70}' "$TMPDIR/versions" && fail 'the table of versions is too wide for the manual'
-grep '^yes yes yes' "$TMPDIR/versions" && fail 'the table of versions has a row without a difference'
+grep '^yes yes yes yes' "$TMPDIR/versions" && fail 'the table of versions has a row without a difference'
 # The start of a row, commands, and text that they print on the versions for which the row says yes.
 while IFS=: read -r row commands text; do
-	cells=$(for version in 3.4 3.5 3.6; do
+	cells=$(for version in 3.4 3.5 3.6 3.7; do
 		if say "new --etcd=$version" "$commands" | grep -q "$text"; then printf 'yes '; else printf 'no  '; fi
 	done)
 	grep -qF "$cells $row" "$TMPDIR/versions" || fail "the table of versions lacks: $cells $row"
 done <<'EOF'
 `member list` and:kill S2 S3; member list:^Error
 A watch from a negative:watch a --rev=-1:canceled
+get --stream:put a 1; get a --stream:^1$
+`auth status` needs:user add root --new-user-password=r; auth enable; auth status:Status. true
 get --count-only:get a --count-only -w fields:^"Count"
 snapshot status:snapshot save s.db; snapshot status s.db: kB$
 EOF

@@ -87,6 +87,18 @@ static void every_cell_of_a_boxed_table_is_shown(void **)
 	expect_readable((struct session){"new --etcd=3.6", STATUS_TABLE}, '|', 120, 36);
 }
 
+static void a_table_of_box_drawing_characters_is_divided_too(void **)
+{
+	struct seen *s = start_zoomed(&(struct session){"new --etcd=3.7", STATUS_TABLE}, 80, 24);
+	scoped(buf) pages = {0};
+
+	put_pages(&pages, s);
+	assert_contains(buf_str(&pages), "│ http://127.0.0.1:32379 │ fd422379fda50e48 │   3.7.5 │");
+	assert_contains(buf_str(&pages), "│ DOWNGRADE TARGET VERSION │ DOWNGRADE ENABLED │");
+	assert_contains(buf_str(&pages), "┴───────────────────┘");
+	stop(s);
+}
+
 static void every_reply_of_a_step_is_shown(void **)
 {
 	struct buf path = {0}, pages = {0}, output = {0};
@@ -277,12 +289,14 @@ static void a_table_is_divided_between_characters(void **)
 {
 	expect_parts("+------+----+\n| 日本 | éa |", "| 日本 |", "| éa |");
 	expect_parts("+------+----+\n| 日本語x | éa |", "| 日本語", "語x | éa |");
+	expect_parts("┌──────┬────┐\n│ 日本 │ éa │", "│ 日本 │", "│ éa │");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(every_cell_of_a_boxed_table_is_shown),
+	    cmocka_unit_test(a_table_of_box_drawing_characters_is_divided_too),
 	    cmocka_unit_test(every_reply_of_a_step_is_shown),
 	    cmocka_unit_test(every_word_of_a_long_or_wide_reply_is_shown),
 	    cmocka_unit_test(a_search_and_a_new_command_set_the_first_row),

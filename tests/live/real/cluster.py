@@ -31,6 +31,7 @@ FAULTS = ("kill", "restart", "start", "pause-member", "resume-member", "disk", "
 SIGNALS = {"pause": signal.SIGSTOP, "resume": signal.SIGCONT, "interrupt": signal.SIGINT}  # for a client, such as r1 or w1
 # Other settings have etcd's own names.  3.4.23 crashes at its start if it has checkpoints and its default logger.
 FLAGS = {"--lease-checkpoint=on": "--experimental-enable-lease-checkpoint --logger=zap", "--pre-vote=off": "--pre-vote=false"}
+FLAGS_3_7 = {**FLAGS, "--lease-checkpoint=on": "--feature-gates=LeaseCheckpoint=true"}  # it has no --experimental- flags
 
 
 CLUSTERS = []  # that run
@@ -66,7 +67,8 @@ class Cluster:
     def __init__(self, settings=(), relayed=False):
         """settings: the flags of `new`; relayed: there will be partitions or slow links."""
         size = next((int(s[10:]) for s in settings if s.startswith("--members=")), 3)
-        args = [flag for s in settings if not s.startswith("--members=") for flag in FLAGS.get(s, s).split()]
+        flags = FLAGS_3_7 if subprocess.check_output(["etcd", "--version"]).startswith(b"etcd Version: 3.7.") else FLAGS
+        args = [flag for s in settings if not s.startswith("--members=") for flag in flags.get(s, s).split()]
         self.env = dict(os.environ, ETCDCTL_API="3", GOMAXPROCS="1", GOGC="400")  # many clusters share few processors
         self.reserved, self.tracers, self.spawned = [], [], []
         shm = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None

@@ -42,7 +42,7 @@ class Many(WrappedCase):
         self.assertRegex(shown, r"(?s)Command: kill S1.*Command: wait 30.*holder  B")
 
     def test_lock_passes_on_when_the_member_of_its_holder_dies(self):
-        for version in "3.4", "3.5", "3.6":
+        for version in "3.4", "3.5", "3.6", "3.7":
             self.assertEqual(self.output(LOCK_PASSES_ON, "--clock=manual", "--etcd=" + version), "holder  A\nholder  B\n")
 
 

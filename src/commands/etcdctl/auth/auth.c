@@ -109,6 +109,7 @@ const struct command_row cmd_auth_status = {
     .summary = "Prints whether authentication is on",
     .example = "auth status",
     .cost = "Adds one log entry and no revision.",
-    .versions = "New in 3.5. In 3.4 the command prints the help text of `auth`.",
+    .versions = "New in 3.5. In 3.4 the command prints the help text of `auth`. Before 3.7 it "
+		"needs the root role while authentication is on.",
     .run = run_status,
 };

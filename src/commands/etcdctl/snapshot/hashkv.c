@@ -13,7 +13,7 @@ static const struct flag_row flags[HASH_FLAGS] = {
 		  .help = "hash only the history up to this revision"},
 };
 
-static void print_hash_table(struct buf *out, const int64_t values[COLUMNS])
+static void print_hash_table(struct buf *out, enum table_style style, const int64_t values[COLUMNS])
 {
 	struct bytes cells[2 * COLUMNS] = {BYTES("HASH"), BYTES("HASH REVISION"),
 					   BYTES("COMPACT REVISION")};
@@ -23,13 +23,13 @@ static void print_hash_table(struct buf *out, const int64_t values[COLUMNS])
 		buf_put_i64(&text[i], values[i]);
 		cells[COLUMNS + i] = buf_bytes(&text[i]);
 	}
-	print_table(out, cells, sizeof cells / sizeof *cells, COLUMNS);
+	print_table(out, style, cells, sizeof cells / sizeof *cells, COLUMNS);
 	for (size_t i = 0; i < COLUMNS; i++)
 		buf_free(&text[i]);
 }
 
-static void print_hash(struct buf *out, enum print_format format, uint32_t hash, int64_t rev,
-		       int64_t compact_rev)
+static void print_hash(struct buf *out, enum print_format format, enum table_style style,
+		       uint32_t hash, int64_t rev, int64_t compact_rev)
 {
 	if (format == FORMAT_JSON)
 		buf_printf(out,
@@ -42,7 +42,7 @@ static void print_hash(struct buf *out, enum print_format format, uint32_t hash,
 			   "\n\"Compact revision\" : %" PRId64 "\n",
 			   hash, rev, compact_rev);
 	else if (format == FORMAT_TABLE)
-		print_hash_table(out, (const int64_t[]){hash, rev, compact_rev});
+		print_hash_table(out, style, (const int64_t[]){hash, rev, compact_rev});
 	else
 		buf_printf(out, "%" PRIu32 ", %" PRId64 ", %" PRId64 "\n", hash, rev, compact_rev);
 }
@@ -63,8 +63,8 @@ static void hashkv_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (e)
 		command_fail(s, j, STATUS_ERROR, "%s", error_text(e) + strlen("etcdserver: "));
 	else
-		print_hash(command_out(s), j->print.format, hash,
-			   rev ? rev : image->store.current_rev, image->store.compact_rev);
+		print_hash(command_out(s), j->print.format, table_style_of(s->w->cfg.etcd_version),
+			   hash, rev ? rev : image->store.current_rev, image->store.compact_rev);
 }
 
 const struct command_row etcdutl_hashkv = {

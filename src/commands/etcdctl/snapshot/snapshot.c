@@ -126,7 +126,8 @@ static void run_save(struct shell *s, struct job *j, const struct parsed *p)
 
 /* ---- status ---- */
 
-static void print_status_table(struct buf *out, const struct database_status *d, uint64_t keys)
+static void print_status_table(struct buf *out, enum table_style style,
+			       const struct database_status *d, uint64_t keys)
 {
 	enum { COLUMNS = 5 };
 	size_t columns = d->storage_version ? COLUMNS : COLUMNS - 1;
@@ -142,12 +143,13 @@ static void print_status_table(struct buf *out, const struct database_status *d,
 		buf_puts(&text[4], d->storage_version);
 	for (size_t i = 0; i < columns; i++)
 		cells[columns + i] = buf_bytes(&text[i]);
-	print_table(out, cells, 2 * columns, columns);
+	print_table(out, style, cells, 2 * columns, columns);
 	for (size_t i = 0; i < columns; i++)
 		buf_free(&text[i]);
 }
 
-void snapshot_print_status(struct buf *out, const struct database_status *d, enum print_format f)
+void snapshot_print_status(struct buf *out, const struct database_status *d, enum print_format f,
+			   unsigned etcd_version)
 {
 	const char *version = d->storage_version;
 	uint64_t keys = version ? d->live_keys : d->rows;
@@ -170,7 +172,7 @@ void snapshot_print_status(struct buf *out, const struct database_status *d, enu
 		if (version)
 			buf_printf(out, "\"Version\" : %s\n", version);
 	} else if (f == FORMAT_TABLE) {
-		print_status_table(out, d, keys);
+		print_status_table(out, table_style_of(etcd_version), d, keys);
 	} else {
 		buf_printf(out, "%" PRIx32 ", %" PRId64 ", %" PRIu64 ", ", d->hash, d->revision,
 			   keys);
@@ -223,7 +225,7 @@ static void run_status(struct shell *s, struct job *j, const struct parsed *p)
 	if (!image)
 		return;
 	struct database_status d = database_status(image, s->w->cfg.etcd_version);
-	snapshot_print_status(command_out(s), &d, j->print.format);
+	snapshot_print_status(command_out(s), &d, j->print.format, s->w->cfg.etcd_version);
 	command_end(j);
 }
 

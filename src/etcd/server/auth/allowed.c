@@ -134,13 +134,14 @@ static enum error check_operations(const struct member *m, const struct proposal
 
 enum error server_check_entry(const struct member *m, const struct proposal *p, bool heard)
 {
+	bool checks_reads = heard || etcd_has(m->etcd_version, ETCD_ALL_CHECK_TXN_READS);
 	enum error e;
 
 	if (!m->auth.enabled || !p->call) /* the servers themselves may everything */
 		return ERR_NONE;
-	e = auth_check_admin_entry(&m->auth, p->req);
+	e = auth_check_admin_entry(&m->auth, p->req, m->etcd_version);
 	if (!e)
-		e = auth_check_keys(&m->auth, p->req, p->auth_revision, heard);
+		e = auth_check_keys(&m->auth, p->req, p->auth_revision, checks_reads);
 	if (!e && p->req->kind == REQ_LEASE_REVOKE)
 		e = check_lease(m, p, p->req->revoke.id);
 	if (!e && p->req->kind == REQ_PUT)

@@ -298,8 +298,11 @@ enum error auth_check_admin(const struct auth *a, struct bytes user)
 	return u && auth_has_role(u, root) ? ERR_NONE : ERR_PERMISSION_DENIED;
 }
 
-enum error auth_check_admin_entry(const struct auth *a, const struct request *q)
+enum error auth_check_admin_entry(const struct auth *a, const struct request *q,
+				  unsigned etcd_version)
 {
+	if (q->kind == REQ_AUTH_STATUS && etcd_has(etcd_version, ETCD_AUTH_STATUS_IS_PUBLIC))
+		return ERR_NONE;
 	bool own =
 	    q->kind == REQ_AUTHENTICATE || q->kind == REQ_USER_GET || q->kind == REQ_ROLE_GET;
 
@@ -453,21 +456,21 @@ static enum error check_op(const struct auth *a, const struct request *q, struct
 /* The operations of a branch.  Inside a transaction a put may tell the old value to who may not
  * read it (etcd: apply_auth.go, checkTxnReqsPermission). */
 static enum error check_branch(const struct auth *a, const struct request *ops, size_t n,
-			       struct bytes user, uint64_t revision, bool heard)
+			       struct bytes user, uint64_t revision, bool checks_reads)
 {
 	enum error e = ERR_NONE;
 
 	for (size_t i = 0; i < n && !e; i++) {
 		if (ops[i].kind == REQ_PUT)
 			e = auth_check_key(a, user, revision, ops[i].put.key);
-		else if (heard || ops[i].kind != REQ_RANGE)
+		else if (checks_reads || ops[i].kind != REQ_RANGE)
 			e = check_op(a, &ops[i], user, revision);
 	}
 	return e;
 }
 
 static enum error check_txn(const struct auth *a, const struct request *q, uint64_t revision,
-			    bool heard)
+			    bool checks_reads)
 {
 	const struct txn_request *t = &q->txn;
 	enum error e = ERR_NONE;
@@ -475,15 +478,15 @@ static enum error check_txn(const struct auth *a, const struct request *q, uint6
 	for (size_t i = 0; i < t->ncompares && !e; i++)
 		e = auth_check_range(a, q->user, revision, t->compares[i].range);
 	if (!e)
-		e = check_branch(a, t->success, t->nsuccess, q->user, revision, heard);
-	return e ? e : check_branch(a, t->failure, t->nfailure, q->user, revision, heard);
+		e = check_branch(a, t->success, t->nsuccess, q->user, revision, checks_reads);
+	return e ? e : check_branch(a, t->failure, t->nfailure, q->user, revision, checks_reads);
 }
 
 enum error auth_check_keys(const struct auth *a, const struct request *q, uint64_t revision,
-			   bool heard)
+			   bool checks_reads)
 {
 	if (!a->enabled)
 		return ERR_NONE;
-	return q->kind == REQ_TXN ? check_txn(a, q, revision, heard)
+	return q->kind == REQ_TXN ? check_txn(a, q, revision, checks_reads)
 				  : check_op(a, q, q->user, revision);
 }

@@ -63,11 +63,12 @@ enum error auth_check_password(const struct auth *a, struct bytes user, struct b
 /* These return why the user is refused; ERR_NONE while authentication is off. */
 enum error auth_check_admin(const struct auth *a, struct bytes user);
 /* Checks an entry as it is applied: most changes of users and roles are for administrators. */
-enum error auth_check_admin_entry(const struct auth *a, const struct request *req);
+enum error auth_check_admin_entry(const struct auth *a, const struct request *req,
+				  unsigned etcd_version);
 /* The keys that a put, delete, range or transaction touches.  revision: of the member that took it;
- * heard: its answer is (see server_is_heard). */
+ * checks_reads: also check a transaction's ranges (see server_is_heard). */
 enum error auth_check_keys(const struct auth *a, const struct request *req, uint64_t revision,
-			   bool heard);
+			   bool checks_reads);
 /* Writing one key, reading a range. */
 enum error auth_check_key(const struct auth *a, struct bytes user, uint64_t revision,
 			  struct bytes key);

@@ -49,7 +49,7 @@ static void identify(struct remote *r, struct remote_member *m, const struct res
 {
 	if (!r->version) {
 		r->cluster_id = h->cluster_id;
-		r->version = ETCD_NEWEST;
+		r->version = ETCD_3_6; /* a user without the root role may never get a status */
 	}
 	if (h->cluster_id != r->cluster_id && !r->fatal.n)
 		buf_printf(&r->fatal,

@@ -232,7 +232,8 @@ static bool retry_after_login(struct remote *r, struct remote_call *call, enum e
 
 /* ---- sending ---- */
 
-/* Searches from the end, since HashKV follows Hash, which has the same kind.  NULL: none. */
+/* Searches from the end, since HashKV follows Hash and Range follows RangeStream, which have the
+ * same kinds.  NULL: none. */
 static const struct rpc_method *method_for(enum request_kind kind)
 {
 	if (kind == REQ_ALARM_DEACTIVATE)

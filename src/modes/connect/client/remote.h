@@ -65,7 +65,7 @@ struct remote {
 	SSL_CTX *tls;
 	int64_t now_ms; /* monotonic, as of the last turn */
 	uint64_t cluster_id;
-	unsigned version; /* the newest if it is not known; 0: no member has responded */
+	unsigned version; /* 3.6 if it is not known; 0: no member has responded */
 	bool knows_version;
 	bool has_proxy;				   /* a member list has had the ID 0 */
 	struct remote_member members[MEMBERS_MAX]; /* those of --endpoints, then the others */

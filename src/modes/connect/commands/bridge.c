@@ -7,6 +7,7 @@
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/settle.h"
 #include "shell/interpreter/command.h"
+#include "sim/endpoints/keep.h"
 
 /* ---- the endpoint ---- */
 
@@ -23,8 +24,21 @@ static const char *token_of(const struct bridge *b, struct bytes user)
 	return NULL;
 }
 
+/* A streamed range is sent as an ordinary one, whose options the cluster would not reject. */
+static bool reject_stream(struct world *w, const struct call *c)
+{
+	enum error e = c->req->kind == REQ_RANGE ? range_check_stream(&c->req->range) : ERR_NONE;
+	struct response rejection = {.kind = REQ_RANGE, .error = e};
+
+	if (e)
+		endpoint_respond(w, c->id, keep(w->heap, &rejection, sizeof rejection));
+	return e != ERR_NONE;
+}
+
 static void queue_request(struct world *w, void *state, const struct call *c)
 {
+	if (reject_stream(w, c))
+		return;
 	struct bridge *b = bridge_of(state);
 	struct request *request = heap_alloc(w->heap, sizeof *request);
 

@@ -44,7 +44,7 @@ static void add_vote(struct table *t, const struct log_state *state)
 
 static void end_table(struct table *t, size_t columns)
 {
-	print_table(t->q->out, t->cells.v, t->cells.n, columns);
+	print_table(t->q->out, TABLE_ASCII, t->cells.v, t->cells.n, columns);
 	vec_free(&t->cells);
 	buf_free(&t->cell);
 }

@@ -309,7 +309,7 @@ static void run_snapshot_status(struct query *q)
 		return;
 	}
 	struct database_status status = source_status(s, q->shell->w->cfg.etcd_version);
-	snapshot_print_status(q->out, &status, q->job.print.format);
+	snapshot_print_status(q->out, &status, q->job.print.format, q->shell->w->cfg.etcd_version);
 }
 
 static void run_hashkv(struct query *q)

@@ -73,8 +73,7 @@ static void find_rows(struct query *q, const struct range_request *r, found_rows
 {
 	struct span keys = index_range(q->index, r->range);
 	int64_t limit = r->limit > 0 ? r->limit : INT64_MAX;
-	bool takes_all = r->sort_order != SORT_NONE || r->min_mod || r->max_mod || r->min_create ||
-			 r->max_create;
+	bool takes_all = r->sort_order != SORT_NONE || range_has_revision_filter(r);
 
 	for (size_t i = keys.first; i < keys.end; i++) {
 		const struct index_row *row = index_get(q->index, q->index->order[i], r->revision);
@@ -93,8 +92,10 @@ static void find_rows(struct query *q, const struct range_request *r, found_rows
 }
 
 /* NULL: the row is gone, and the command has failed as it would at the member. */
-static const struct row *read_row(struct query *q, const struct index_row *r, bool keys_only)
+static const struct row *read_row(struct query *q, const struct index_row *r,
+				  const struct range_request *asked)
 {
+	bool keys_only = asked->keys_only;
 	struct key_value kv = {.key = index_key(q->index, r), .value = BYTES("")};
 
 	if ((!keys_only || q->job.print.format != FORMAT_SIMPLE) &&
@@ -104,6 +105,8 @@ static const struct row *read_row(struct query *q, const struct index_row *r, bo
 		q->stopped = true;
 		return NULL;
 	}
+	if (range_omits_leases(asked, q->shell->w->cfg.etcd_version))
+		kv.lease = 0;
 	if (keys_only)
 		kv.value.n = 0;
 	else if (query_decodes(q))
@@ -117,7 +120,7 @@ static void print_each(struct query *q, const struct request *req, const found_r
 
 	for (size_t i = 0; i < found->n && query_goes_on(q); i++) {
 		heap_clear(q->heap);
-		const struct row *row = read_row(q, found->v[i], req->range.keys_only);
+		const struct row *row = read_row(q, found->v[i], &req->range);
 		one.range = (struct range_response){.kvs = &row, .n = 1};
 		if (row && q->json) {
 			buf_puts(q->out, i ? "," : "");
@@ -146,7 +149,7 @@ static void print_whole(struct query *q, const struct request *req, const found_
 	const struct row **rows = heap_alloc(q->heap, (found->n + 1) * sizeof *rows);
 
 	for (size_t i = 0; i < found->n; i++)
-		rows[i] = read_row(q, found->v[i], req->range.keys_only);
+		rows[i] = read_row(q, found->v[i], &req->range);
 	answer->range.kvs = rows;
 	answer->range.n = found->n;
 	if (!q->stopped)
@@ -175,8 +178,9 @@ static void run_get(struct query *q)
 	}
 	if (!req.range.revision)
 		req.range.revision = inspector_revision(q->in);
-	answer.error = req.range.range.key.n ? index_check_revision(q->index, req.range.revision)
-					     : ERR_EMPTY_KEY;
+	answer.error = req.range.range.key.n ? range_check_stream(&req.range) : ERR_EMPTY_KEY;
+	if (!answer.error)
+		answer.error = index_check_revision(q->index, req.range.revision);
 	if (command_failed(q->shell, &q->job, &answer, STATUS_ERROR))
 		return;
 	find_rows(q, &req.range, &found, &answer.range);
@@ -205,16 +209,17 @@ static const struct row *event_row(struct query *q, const struct index_row *r)
 	struct key_value kv;
 
 	if (q->json || !r->kind || !index_fetch(q->index, r, &kv))
-		return read_row(q, r, false);
+		return read_row(q, r, &(struct range_request){0});
 	value_put_short(&summary, kv.value);
 	kv.value = buf_bytes(&summary);
 	return key_value_row(&kv, q->heap);
 }
 
-static void print_events(struct query *q, const struct watch_options *o)
+/* Returns how many it has printed. */
+static size_t print_events(struct query *q, const struct watch_options *o)
 {
 	struct index *x = q->index;
-	const char *comma = "";
+	size_t printed = 0;
 
 	for (size_t i = index_rows_from(x, o->rev); i < x->rows.n && query_goes_on(q); i++) {
 		const struct index_row *r = &x->rows.v[i];
@@ -225,34 +230,31 @@ static void print_events(struct query *q, const struct watch_options *o)
 		heap_clear(q->heap);
 		struct event e = {event_row(q, r), before ? event_row(q, before) : NULL};
 		if (q->stopped)
-			return;
-		if (q->json) {
-			buf_puts(q->out, comma);
-			print_message_json(q->out, &schema_event, &e);
-			comma = ",";
-		} else {
+			break;
+		if (q->json)
+			print_watch_json_event(q->out, &e, printed);
+		else
 			print_watch_note(
 			    q->out,
 			    &(struct watch_note){.watcher = 1, .kind = NOTE_EVENT, .event = e},
 			    o->prev_kv);
-		}
+		printed++;
 	}
+	return printed;
 }
 
 static void print_watch_json(struct query *q, const struct watch_options *o, bool compacted)
 {
 	struct response_header header = query_response(q, REQ_RANGE).header;
+	struct watch_output response = {0};
 
-	buf_puts(q->out, "{\"Header\":");
-	print_message_json(q->out, &schema_header, &header);
-	report_open(q->out, "Events", '[');
-	if (!compacted)
-		print_events(q, o);
-	buf_putc(q->out, ']');
-	report_int(q->out, "CompactRevision", compacted ? q->index->compacted : 0);
-	report_bool(q->out, "Canceled", compacted);
-	report_bool(q->out, "Created", false);
-	buf_puts(q->out, "}\n");
+	print_watch_json_begin(q->out, &header);
+	if (compacted)
+		response = (struct watch_output){.canceled = error_text(ERR_COMPACTED),
+						 .compact_revision = q->index->compacted};
+	else
+		response.nevents = print_events(q, o);
+	print_watch_json_end(q->out, &response, q->shell->w->cfg.etcd_version);
 }
 
 static void run_watch(struct query *q)

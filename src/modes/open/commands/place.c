@@ -147,7 +147,7 @@ static void run_set_etcd(struct query *q)
 	if (version)
 		q->shell->w->cfg.etcd_version = version;
 	else
-		query_refuse(q, "invalid version: expected 3.4, 3.5 or 3.6");
+		query_refuse(q, "invalid version: expected 3.4, 3.5, 3.6 or 3.7");
 }
 
 static void run_show(struct query *q)
@@ -219,7 +219,7 @@ const struct reader place_readers[] = {
 	     .example = "reload"},
      .run = run_reload},
     {.own = {.name = "set etcd",
-	     .usage = "set etcd <3.4 | 3.5 | 3.6>",
+	     .usage = "set etcd <3.4 | 3.5 | 3.6 | 3.7>",
 	     .summary = "Sets the etcdctl version to imitate (default: the file's)",
 	     .example = "set etcd 3.5"},
      .least = 1,

@@ -8,7 +8,7 @@
 static const struct difference {
 	const char *heading; /* of the section that this row begins, or NULL */
 	enum etcd_behavior behavior;
-	const char *text; /* at most 60 columns */
+	const char *text; /* at most 55 columns */
 } differences[] = {
     {.heading = "MEMBERS",
      .behavior = ETCD_LINEARIZABLE_MEMBER_LIST,
@@ -20,7 +20,7 @@ static const struct difference {
      .text = "A paused member still counts as connected after 5 s"},
     {.behavior = ETCD_LEARNER_SERVES_SNAPSHOT, .text = "A learner serves `snapshot save`"},
     {.behavior = ETCD_CLIENT_RETRIES_LEARNER,
-     .text = "A write that a learner rejects goes to the next endpoint"},
+     .text = "A write that a learner rejects goes to another endpoint"},
     {.behavior = ETCD_LEARNER_REJECTS_AT_ONCE,
      .text = "A watch on a learner is canceled, instead of waiting"},
     {.behavior = ETCD_FORCE_NEW_KEEPS_APPLIED,
@@ -31,12 +31,15 @@ static const struct difference {
      .text = "Without a leader, a put can wait for more than 7 s"},
     {.behavior = ETCD_TXN_CHECKED_IN_ORDER,
      .text = "A txn's operations are checked in order, not puts first"},
+    {.behavior = ETCD_ALL_CHECK_TXN_READS,
+     .text = "A txn's failing read aborts its writes on every member"},
+    {.behavior = ETCD_KEYS_ONLY_FROM_INDEX, .text = "`get --keys-only` omits the keys' leases"},
     {.behavior = ETCDCTL_DEL_RANGE_WAITS,
      .text = "`del KEY END` waits for 2 s, unless it has --range"},
     {.behavior = ETCD_PROGRESS_NEEDS_SYNC,
      .text = "Only synced watchers get progress notifications"},
     {.behavior = ETCD_FUTURE_WATCH_WAITS,
-     .text = "A watch from a future revision never gets earlier events"},
+     .text = "A watch from a future revision gets no earlier events"},
     {.behavior = ETCD_CANCELS_NEGATIVE_WATCH,
      .text = "A watch from a negative revision is canceled"},
     {.behavior = ETCD_STUCK_LEADER_KEEPS_LEASES,
@@ -77,11 +80,12 @@ static const struct difference {
      .text = "The lease commands and `member list` need a user"},
     {.behavior = ETCD_AUTH_EVERY_REQUEST, .text = "`endpoint status` and `alarm list` need a user"},
     {.behavior = ETCD_AUTH_EVERY_REQUEST,
-     .text = "`compaction`, `move-leader` and `alarm disarm` need root"},
+     .text = "`compact`, `move-leader` and `alarm disarm` need root"},
+    {.behavior = ETCD_AUTH_STATUS_IS_PUBLIC, .text = "`auth status` needs no user"},
     {.behavior = ETCD_AUTH_LEASE_KEYS,
      .text = "`lease timetolive --keys` needs read access to the keys"},
     {.behavior = ETCD_AUTH_WHOLE_TXN,
-     .text = "Access is checked for a txn's leases and nested txns too"},
+     .text = "Access is checked for a txn's leases and nested txns"},
     {.behavior = ETCD_PROMOTE_FORWARDS_LOGIN,
      .text = "`member promote` also works through a follower"},
     {.behavior = ETCD_CHECKS_PERMISSION_RANGE,
@@ -89,7 +93,7 @@ static const struct difference {
     {.behavior = ETCD_ROOT_ROLE_LISTS_ALL_KEYS,
      .text = "`role get root` lists one permission for all keys"},
     {.behavior = ETCD_NOSPACE_SKIPS_AUTH,
-     .text = "The NOSPACE alarm disables the check of write permissions"},
+     .text = "The NOSPACE alarm disables checks of write permissions"},
 
     /* The commands and flags continue this section. */
     {.heading = "COMMANDS AND FLAGS", .behavior = ETCDUTL_EXISTS, .text = "etcdutl"},

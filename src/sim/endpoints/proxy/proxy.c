@@ -19,7 +19,7 @@ static const struct response *local_response(struct world *w, struct proxy *p,
 {
 	if (req->kind == REQ_MEMBER_LIST)
 		return member_list(w, p);
-	if (req->kind != REQ_RANGE || !req->range.serializable)
+	if (req->kind != REQ_RANGE || !req->range.serializable || req->range.streamed)
 		return NULL;
 	const struct response *cached = range_cache_get(&p->cache, &req->range);
 
