@@ -9,7 +9,7 @@ struct player;
 
 /* Bit i stands for member i.  During a partition, several members may consider themselves leader. */
 struct member_roles {
-	uint16_t leaders, down;
+	uint16_t leaders, down, paused;
 };
 
 /* Returns the roles at the start of step k, which must have begun.  Step 0 has those of a new

@@ -35,6 +35,8 @@ struct member_roles player_roles_now(const struct player *p)
 
 		if (!m || !m->raft || m->condition == MEMBER_DOWN || m->condition == MEMBER_REMOVED)
 			roles.down |= (uint16_t)(1u << n);
+		else if (m->condition == MEMBER_PAUSED)
+			roles.paused |= (uint16_t)(1u << n);
 		else if (raft_role(m->raft) == STATE_LEADER)
 			roles.leaders |= (uint16_t)(1u << n);
 	}

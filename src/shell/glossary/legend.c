@@ -12,7 +12,7 @@ const struct legend_entry legend[] = {
     {"unsynced", "(3" MARK_UNSYNCED "put)", "entry not yet fsynced to the WAL"},
     {NULL, "──► ╌╌► ──" MARK_LOST, "message arrived, in flight, lost"},
     {"error-text", MARK_PARTITION " S1→S2", "partition; link cut in one direction"},
-    {"error-text", MARK_LOST " · · ·", "down, cut, deleted or rejected"},
+    {"error-text", MARK_LOST " · · ·  ┊", "down, cut, deleted, rejected; paused"},
     {NULL, "ack" MARK_DONE " ►COMMIT◄", "stage of a request: passed, current"},
     {NULL, "kubectl" MARK_DONE " API" MARK_DONE, "a write through the API server"},
     {NULL, "w1 a" MARK_PREFIX " seen 4", "watches prefix a, has revision 4"},
@@ -24,7 +24,7 @@ const struct legend_entry legend[] = {
     {NULL, "░░░┃  ┊", "compacted revisions; revision read"},
     {"accent", " v2 ", "changed or used in this step"},
     {"selected", MARK_CURSOR, "the selection"},
-    {"hint", MARK_OMITTED " 3 more", "omitted; (5 z) = press 5, then z"},
+    {"hint", "║" MARK_OMITTED "  " MARK_OMITTED " 3 more", "omitted cause; more (5 z = 5, then z)"},
 };
 
 const int legend_count = sizeof legend / sizeof *legend;

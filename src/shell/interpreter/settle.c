@@ -342,14 +342,25 @@ void shell_signal_job(struct shell *s, const struct job *target)
 	s->held = false;
 }
 
+static void observe_kill(struct world *w, const struct job *j)
+{
+	scoped(buf) name = {0};
+
+	if (j->client)
+		buf_puts(&name, j->client);
+	else
+		buf_printf(&name, "r%" PRIu64, j->number);
+	observe_fault(w, 0, 0,
+		      (struct trace_fault){.kind = FAULT_CLIENT_KILL,
+					   .command = j->command,
+					   .text = heap_dup_bytes(w->heap, name.p, name.n)});
+}
+
 void shell_kill_job(struct shell *s, const struct job *target, bool silently)
 {
 	struct job *j = target == s->fg ? s->fg : shell_edit_job(s, target);
 
-	if (j->client)
-		observe_fault_format(s->w, FAULT_CLIENT_KILL, 0, "%s", j->client);
-	else
-		observe_fault_format(s->w, FAULT_CLIENT_KILL, 0, "r%" PRIu64, j->number);
+	observe_kill(s->w, j);
 	j->interrupted = NULL;
 	if (silently)
 		j->connection = 0;

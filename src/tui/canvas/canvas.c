@@ -270,6 +270,14 @@ void canvas_restyle_attr(struct canvas *c, struct rect r, unsigned attr)
 			canvas_at(c, x, y)->attr |= (uint8_t)attr;
 }
 
+bool canvas_has_glyph(const struct canvas *c, int x, int y, uint32_t code)
+{
+	const char *twin = c->ascii && code > 0x7e ? glyph_ascii(code) : NULL;
+
+	return x >= 0 && x < c->columns && y >= 0 && y < c->rows &&
+	       canvas_at(c, x, y)->code == (twin ? (uint32_t)twin[0] : code);
+}
+
 void canvas_fill(struct canvas *c, struct rect r, enum style s, uint32_t code)
 {
 	const char *twin = c->ascii && code > 0x7e ? glyph_ascii(code) : NULL;

@@ -72,6 +72,8 @@ void canvas_restyle(struct canvas *c, struct rect r, enum style s, unsigned attr
 /* More attributes alone. */
 void canvas_restyle_attr(struct canvas *c, struct rect r, unsigned attr);
 void canvas_fill(struct canvas *c, struct rect r, enum style s, uint32_t code);
+/* Returns true if cell (x, y) exists and has that glyph, or with `ascii` its twin. */
+bool canvas_has_glyph(const struct canvas *c, int x, int y, uint32_t code);
 
 /* Columns that a text takes on this canvas. */
 int canvas_width(const struct canvas *c, struct bytes text);

@@ -21,24 +21,49 @@ static void forget_progress(struct moment_reader *a)
 
 /* --- what members do */
 
+enum lifeline moments_line_after(const struct trace_record *r)
+{
+	static const enum lifeline by_effect[] = {[FAULT_LEAVES] = LIFELINE_SAME,
+						  [FAULT_ENDS] = LIFELINE_DOWN,
+						  [FAULT_KEEPS_DOWN] = LIFELINE_DOWN,
+						  [FAULT_STARTS] = LIFELINE_FOLLOWS};
+
+	if (r->kind == TRACE_ROLE)
+		return r->role.state == STATE_LEADER ? LIFELINE_LEADS : LIFELINE_FOLLOWS;
+	if (r->kind != TRACE_FAULT)
+		return LIFELINE_SAME;
+	if (r->fault.kind == FAULT_PAUSE)
+		return LIFELINE_PAUSED;
+	if (r->fault.kind == FAULT_RESUME)
+		return r->leads ? LIFELINE_LEADS : LIFELINE_FOLLOWS;
+	return by_effect[fault_row(r->fault.kind)->effect];
+}
+
 static void read_role(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
 	unsigned long long term = r->role.term;
 	bool led = a->leads[r->member];
+	struct moment *m;
 
 	a->leads[r->member] = r->role.state == STATE_LEADER;
 	if (r->role.state == STATE_LEADER) {
-		struct moment *m = moment_add_word(a, r->member, "LEADER, term %llu", term);
+		m = moment_add_word(a, r->member, "LEADER, term %llu", term);
 		m->look = LOOK_LEADER, m->line = LIFELINE_LEADS;
 		forget_progress(a);
 	} else if (r->role.state == STATE_CANDIDATE) {
-		moment_add_word(a, r->member, "candidate, term %llu", term)->look = LOOK_CANDIDATE;
+		m = moment_add_word(a, r->member, "candidate, term %llu", term);
+		m->look = LOOK_CANDIDATE;
 	} else if (r->role.state == STATE_PRE_CANDIDATE) {
-		moment_add_word(a, r->member, "pre-candidate")->routine = true;
+		m = moment_add_word(a, r->member, "pre-candidate");
+		m->routine = true;
 	} else if (led) {
-		moment_add_word(a, r->member, "steps down")->line = LIFELINE_FOLLOWS;
+		m = moment_add_word(a, r->member, "steps down");
+		m->line = LIFELINE_FOLLOWS;
+	} else {
+		return;
 	}
+	m->change = CHANGE_ROLE;
 }
 
 static void read_fsync(struct moment_reader *a)
@@ -106,10 +131,6 @@ static void read_wall(struct moment_reader *a)
 
 static void read_fault(struct moment_reader *a)
 {
-	static const uint8_t lines[] = {[FAULT_LEAVES] = LIFELINE_SAME,
-					[FAULT_ENDS] = LIFELINE_DOWN,
-					[FAULT_KEEPS_DOWN] = LIFELINE_DOWN,
-					[FAULT_STARTS] = LIFELINE_FOLLOWS};
 	const struct fault_row *f = fault_row(a->r->fault.kind);
 
 	if (f->cuts || f->effect == FAULT_STARTS)
@@ -125,10 +146,12 @@ static void read_fault(struct moment_reader *a)
 		return;
 	}
 	struct moment *m = moment_add_word(a, a->r->member, "%s", f->brief);
-	m->line = lines[f->effect];
+	m->line = moments_line_after(a->r);
 	m->look = m->line == LIFELINE_DOWN ? LOOK_DOWN : LOOK_PLAIN;
-	if (m->line != LIFELINE_SAME)
-		a->leads[a->r->member] = false;
+	if (m->line == LIFELINE_SAME)
+		return;
+	m->change = CHANGE_PROCESS;
+	a->leads[a->r->member] = m->line == LIFELINE_LEADS;
 }
 
 static void read_truncate(struct moment_reader *a)
@@ -268,7 +291,7 @@ static void read_record(struct moment_reader *a)
 	}
 	switch ((enum trace_kind)a->r->kind) {
 	case TRACE_REQUEST:
-		a->quorum = a->r->quorum;
+		a->read_event[a->r->member] = 0;
 		moments_read_request(a);
 		break;
 	case TRACE_REPLY:
@@ -338,6 +361,7 @@ void moments_read(struct moments *m, const struct world *w, const struct trace *
 		a.leads[i] = m->line[i] == LIFELINE_LEADS;
 	m->list.n = 0;
 	forget_progress(&a);
+	moments_read_earlier_flights(&a, first);
 	for (uint64_t i = first; i < t->end; i++) {
 		while (k < nstarts && starts[k].record <= i)
 			a.step = starts[k++].step;

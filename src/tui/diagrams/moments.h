@@ -23,7 +23,15 @@ enum moment_kind {
 };
 
 /* What a member's line looks like from a moment on. */
-enum lifeline { LIFELINE_SAME, LIFELINE_LEADS, LIFELINE_FOLLOWS, LIFELINE_DOWN };
+enum lifeline { LIFELINE_SAME, LIFELINE_LEADS, LIFELINE_FOLLOWS, LIFELINE_PAUSED, LIFELINE_DOWN };
+
+static inline bool lifeline_is_stopped(enum lifeline line)
+{
+	return line == LIFELINE_PAUSED || line == LIFELINE_DOWN;
+}
+
+/* What a word changes about its member: its role, or whether its process runs. */
+enum member_change : uint8_t { CHANGE_NONE, CHANGE_ROLE, CHANGE_PROCESS };
 
 enum moment_look {
 	LOOK_PLAIN,
@@ -44,6 +52,7 @@ struct moment {
 	size_t step;
 	size_t other; /* message: its arrival or loss; arrival: its message; NO_MOMENT: none yet */
 	uint8_t kind, look, line;
+	enum member_change change;
 	uint16_t walls; /* MOMENT_WALL: between which lanes; bit i: i and i + 1 */
 	bool routine;	/* a heartbeat or a pre-vote: it gives way to a change of a role or a log */
 	bool stores;	/* an append, fsync, commit or apply */

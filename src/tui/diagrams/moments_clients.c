@@ -102,13 +102,24 @@ static const char *reply_name(const struct response *p)
 	return p->kind == REQ_PUT ? "OK" : "reply";
 }
 
+/* Returns the name of an error that no member has sent, or else nullptr. */
+static const char *client_error(const struct trace_reply *reply)
+{
+	if (reply->response && reply->response->error == ERR_DEADLINE)
+		return "client timeout";
+	if (reply->ending == ENDED_BY_RESPONSE)
+		return nullptr;
+	return reply->ending == ENDED_BY_INTERRUPT ? "canceled" : "connection lost";
+}
+
 void moments_read_reply(struct moment_reader *a)
 {
 	const struct response *p = a->r->reply.response;
+	const char *own_error = client_error(&a->r->reply);
 	char text[MOMENT_TEXT];
 
-	if (p && p->error == ERR_DEADLINE && a->r->member) { /* no member sent this */
-		moment_add_word(a, 0, "client timeout")->rejects = true;
+	if (own_error && a->r->member) {
+		moment_add_word(a, 0, "%s", own_error)->rejects = true;
 		return;
 	}
 	if (p && !p->error && p->kind == REQ_DELETE_RANGE)

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/minmax.h"
 #include "sim/cluster/world.h"
 #include "tui/diagrams/moments_reader.h"
 #include "tui/model/caption/caption.h"
@@ -43,7 +44,6 @@ static bool is_quiet(struct moment_reader *a, const struct trace_record *r)
 		break;
 	case MSG_HEARTBEAT:
 		a->asked[r->peer] = true;
-		a->confirmations = 1;
 		return false;
 	case MSG_HEARTBEAT_RESP:
 		quiet = !a->asked[r->member] && !m->has_context;
@@ -135,10 +135,26 @@ static bool is_routine(const struct trace_msg *m)
 	       m->type == MSG_HEARTBEAT || m->type == MSG_HEARTBEAT_RESP;
 }
 
+/* While a read waits, the periodic heartbeats repeat its question.  They and their acks are minor until
+ * the read counts one. */
+static void rank_read_heartbeat(struct moment_reader *a, struct sent_message *f)
+{
+	struct moment *all = a->m->list.v;
+	uint64_t *read_event = &a->read_event[f->from];
+
+	if (f->msg.type == MSG_HEARTBEAT) {
+		*read_event = *read_event ? *read_event : a->r->event;
+		all[f->moment].minor = *read_event != a->r->event;
+	} else if (a->read_heartbeat[f->from]) {
+		f->answers = a->read_heartbeat[f->from] - 1;
+		all[f->moment].minor = all[f->answers].minor;
+	}
+}
+
 void moments_read_send(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
-	struct sent_message f = {r->msg, r->member, r->peer, NO_MOMENT, r->ms};
+	struct sent_message f = {r->msg, r->member, r->peer, NO_MOMENT, NO_MOMENT, r->ms};
 
 	if (!is_quiet(a, r)) {
 		f.moment = a->m->list.n;
@@ -155,6 +171,8 @@ void moments_read_send(struct moment_reader *a)
 		m->elects = r->msg.type == MSG_VOTE_RESP && !r->msg.reject;
 		m->routine = is_routine(&r->msg);
 		a->first_half[r->member] = 0;
+		if (r->msg.has_context)
+			rank_read_heartbeat(a, &f);
 	}
 	vec_push(&a->flights, f);
 }
@@ -189,21 +207,6 @@ static size_t find_flight(const struct moment_reader *a, unsigned from, unsigned
 	return SIZE_MAX;
 }
 
-/* Whether a later read's heartbeat to the member, or the response to that, is still in flight when its
- * ack arrives.  If that heartbeat was lost, the ack is taken for the newest read's. */
-static bool confirms_earlier_read(const struct moment_reader *a, unsigned member)
-{
-	for (size_t i = 0; i < a->flights.n; i++) {
-		const struct sent_message *f = &a->flights.v[i];
-
-		if (f->msg.has_context &&
-		    ((f->msg.type == MSG_HEARTBEAT && f->to == member) ||
-		     (f->msg.type == MSG_HEARTBEAT_RESP && f->from == member)))
-			return true;
-	}
-	return false;
-}
-
 void moments_read_arrival(struct moment_reader *a)
 {
 	const struct trace_record *r = a->r;
@@ -213,10 +216,14 @@ void moments_read_arrival(struct moment_reader *a)
 
 	if (i == SIZE_MAX)
 		return;
-	size_t sent = a->flights.v[i].moment;
+	size_t sent = a->flights.v[i].moment, heartbeat = a->flights.v[i].answers;
 	vec_remove(&a->flights, i);
+	if (!lost && r->msg.type == MSG_READ_INDEX)
+		a->read_event[to] = 0;
 	if (lost && r->msg.type == MSG_APP) /* its receiver has not been told after all */
 		a->told[to] = 0;
+	if (lost && r->msg.type == MSG_APP_RESP)
+		a->acked[from] = 0;
 	if (sent == NO_MOMENT)
 		return;
 	size_t here = a->m->list.n;
@@ -230,9 +237,25 @@ void moments_read_arrival(struct moment_reader *a)
 	a->m->list.v[sent].hits_wall = r->msg.link_is_cut;
 	if (r->msg.type == MSG_APP_RESP)
 		a->m->list.v[sent].minor = is_late_ack(a, &r->msg);
-	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && a->quorum && !lost &&
-	    !confirms_earlier_read(a, from)) {
-		a->confirmations++;
-		a->m->list.v[sent].minor = a->confirmations > a->quorum;
+	if (r->msg.type == MSG_HEARTBEAT_RESP && r->msg.has_context && !lost)
+		a->m->list.v[sent].minor = !r->msg.is_awaited;
+	if (r->msg.is_awaited && heartbeat != NO_MOMENT)
+		a->m->list.v[heartbeat].minor = false;
+	if (r->msg.type == MSG_HEARTBEAT && r->msg.has_context && !lost)
+		a->read_heartbeat[to] = sent + 1;
+}
+
+void moments_read_earlier_flights(struct moment_reader *a, uint64_t first)
+{
+	enum { RECORDS_READ = 512 };
+
+	for (uint64_t i = first - min_u64(first - a->trace->first, RECORDS_READ); i < first; i++) {
+		const struct trace_record *r = a->r = trace_get(a->trace, i);
+
+		if (r->kind == TRACE_RECV || r->kind == TRACE_LOST)
+			moments_read_arrival(a);
+		else if (r->kind == TRACE_SEND && !moments_is_periodic_heartbeat(&r->msg))
+			vec_push(&a->flights, ((struct sent_message){r->msg, r->member, r->peer,
+								     NO_MOMENT, NO_MOMENT, r->ms}));
 	}
 }

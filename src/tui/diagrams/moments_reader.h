@@ -8,7 +8,8 @@
 struct sent_message {
 	struct trace_msg msg;
 	uint8_t from, to;
-	size_t moment; /* the index of its moment, or NO_MOMENT if it is not shown */
+	size_t moment;	/* the index of its moment, or NO_MOMENT if it is not shown */
+	size_t answers; /* of a read's ack: the moment of its heartbeat; else NO_MOMENT */
 	int64_t ms;
 };
 
@@ -26,10 +27,12 @@ struct moment_reader {
 	uint64_t acked[LANES_MAX], told[LANES_MAX];
 	uint64_t committed;    /* the leader's commit index */
 	bool asked[LANES_MAX]; /* the member has yet to answer a shown heartbeat */
+	/* By member: 1 + the moment of the last heartbeat for a read that it has received; 0: none. */
+	size_t read_heartbeat[LANES_MAX];
+	/* By leader: the event that has sent the heartbeats of its newest read; 0: none has yet. */
+	uint64_t read_event[LANES_MAX];
 	bool leads[LANES_MAX];
 	bool saw_cut; /* a record that cuts or heals links has been read */
-	/* How many members must confirm the leader for the newest read, and how many have. */
-	unsigned quorum, confirmations;
 	/* By member, 1 + the index of the append or commit moment that an fsync or apply may
 	 * complete; 0 if there is none. */
 	size_t first_half[LANES_MAX];
@@ -49,6 +52,12 @@ void moments_read_reply(struct moment_reader *a);
 void moments_read_event(struct moment_reader *a);
 void moments_read_watch(struct moment_reader *a);
 void moments_read_client_fault(struct moment_reader *a);
+
+/* Notes the messages that are in flight before record `first`.  Otherwise the arrival of one would be
+ * taken for that of a later, equal message. */
+void moments_read_earlier_flights(struct moment_reader *a, uint64_t first);
+/* Returns what a record makes of its member's line. */
+enum lifeline moments_line_after(const struct trace_record *r);
 
 /* Returns true for a heartbeat, or its response, that confirms no read.  The trace has no end for
  * one that is lost or changes nothing. */

@@ -7,22 +7,12 @@
 
 enum { STARTS_MAX = STEPS_TRACED_MAX + 1 };
 
-/* What a record makes of its member's line. */
-static enum lifeline line_after(const struct trace_record *r)
-{
-	if (r->kind == TRACE_ROLE)
-		return r->role.state == STATE_LEADER ? LIFELINE_LEADS : LIFELINE_FOLLOWS;
-	if (r->kind != TRACE_FAULT)
-		return LIFELINE_SAME;
-	if (fault_row(r->fault.kind)->effect == FAULT_LEAVES)
-		return LIFELINE_SAME;
-	return fault_row(r->fault.kind)->effect == FAULT_STARTS ? LIFELINE_FOLLOWS : LIFELINE_DOWN;
-}
-
 static enum lifeline line_now(const struct member *m)
 {
 	enum role role = member_role(m);
 
+	if (m->condition == MEMBER_PAUSED)
+		return LIFELINE_PAUSED;
 	return role == ROLE_LEADER ? LIFELINE_LEADS
 	       : role == ROLE_DOWN ? LIFELINE_DOWN
 				   : LIFELINE_FOLLOWS;
@@ -39,15 +29,16 @@ static enum lifeline line_before(const struct scene *s, const struct trace *t, u
 
 	for (; i > t->first && at - i < MOMENTS_LOOK_BACK; i--) {
 		const struct trace_record *r = trace_get(t, i - 1);
-		if (r->member == member && line_after(r) != LIFELINE_SAME)
-			return line_after(r);
+		if (r->member == member && moments_line_after(r) != LIFELINE_SAME)
+			return moments_line_after(r);
 	}
 	for (; since < t->end; since++) {
 		const struct trace_record *r = trace_get(t, since);
-		if (r->member == member && line_after(r) != LIFELINE_SAME)
-			return at_step.leaders >> member & 1 ? LIFELINE_LEADS
-			       : at_step.down >> member & 1  ? LIFELINE_DOWN
-							     : LIFELINE_FOLLOWS;
+		if (r->member == member && moments_line_after(r) != LIFELINE_SAME)
+			return at_step.leaders >> member & 1  ? LIFELINE_LEADS
+			       : at_step.paused >> member & 1 ? LIFELINE_PAUSED
+			       : at_step.down >> member & 1   ? LIFELINE_DOWN
+							      : LIFELINE_FOLLOWS;
 	}
 	return line_now(world_member(s->w, member));
 }

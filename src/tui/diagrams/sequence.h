@@ -5,12 +5,13 @@
  *         │                 ║──── MsgApp 2 ──►┼────────────────►│ append 2, fsync
  *         │        commit 2 ║◄──── ack 2 ─────┤ append 2, fsync │
  *
- * Each moment (moments.h) takes the first row that is not above its cause and has room for it, so
- * independent things share a row.
+ * The moments (moments.h) get their rows from sequence_place.h.  At every size:
  *
- * On a member's line, arrivals, words and replies have the order of the trace, and an arrival is below
- * every earlier word.  Arrows are horizontal, so this has two limits: a Raft message can start lower
- * than it was sent, and a delayed one ends in a row of the time at which it was sent.
+ * - On a member's line, arrivals, words and replies have the order of the trace.
+ * - A message starts above the row in which its sender crashes, pauses or changes its role.
+ * - A commit, an election, a ReadIndex response or a reply is drawn with what it needed.
+ *
+ * Where one of the last two is impossible, an ellipsis stands next to the line (sequence_causes.h).
  */
 #ifndef TUI_DIAGRAMS_SEQUENCE_H
 #define TUI_DIAGRAMS_SEQUENCE_H
@@ -22,6 +23,9 @@
  * before its receiver. */
 enum { RESTING_PERCENT = 35 };
 
+/* A message may be drawn in two rows if its sender's line changes while it travels. */
+enum arrow_part : uint8_t { ARROW_WHOLE, ARROW_START, ARROW_END };
+
 /* The position of one moment in the diagram. */
 struct sequence_item {
 	size_t moment;	/* an index into the sequence's m.list */
@@ -29,6 +33,8 @@ struct sequence_item {
 	int x;		/* the screen column of a MOMENT_WORD */
 	bool joined;	/* a word that continues the one before it, without repeating its index */
 	bool has_label; /* a broadcast has one label for each direction */
+	bool is_marked; /* an ellipsis stands between it and the line of its member or sender */
+	enum arrow_part part;
 };
 
 struct sequence_row {
@@ -36,6 +42,7 @@ struct sequence_row {
 	size_t step;
 	uint64_t record;  /* the trace record of its first item */
 	unsigned gaps;	  /* bit i: the space to the right of line i is taken */
+	unsigned marks;	  /* bit i: a word on line i is marked */
 	int rank;	  /* rows of a low rank are the first to be left out */
 	bool begins_step; /* it is only a heading */
 	bool is_current, has_loss;
@@ -52,6 +59,7 @@ struct sequence {
 	int columns, left, pitch;
 	VEC(struct sequence_item) items;
 	VEC(struct sequence_row) rows;
+	bool is_stepping;  /* messages in flight count as part of the current step */
 	bool is_all_minor; /* the current step has only minor moments */
 	int shown;	   /* the number of rows that are shown */
 	bool omits_rows;   /* of the current step */
@@ -72,6 +80,12 @@ void sequence_free(struct sequence *q);
 static inline int sequence_x(const struct sequence *q, unsigned lane)
 {
 	return q->left + (int)lane * q->pitch;
+}
+
+static inline const struct moment *sequence_moment(const struct sequence *q,
+						   const struct sequence_item *item)
+{
+	return &q->m.list.v[item->moment];
 }
 
 /* Appends the text of a MOMENT_WORD as it is drawn: "fsync 2", or ", fsync" if it is joined. */

@@ -8,6 +8,7 @@
 enum {
 	GLYPH_LINE = 0x2502,
 	GLYPH_LEADER_LINE = 0x2551,
+	GLYPH_PAUSED_LINE = 0x250a,
 	GLYPH_DOT = 0xb7,
 	GLYPH_WALL = 0x2592,
 	GLYPH_DASHES = 0x254c
@@ -59,6 +60,8 @@ static void draw_line_from(const struct drawing *d, unsigned lane, enum lifeline
 
 	if (line == LIFELINE_LEADS)
 		canvas_fill(d->c, r, STYLE_FRAME2, GLYPH_LEADER_LINE);
+	else if (line == LIFELINE_PAUSED)
+		canvas_fill(d->c, r, STYLE_ERROR_TEXT, GLYPH_PAUSED_LINE);
 	else
 		canvas_fill(d->c, r, STYLE_RULE, line == LIFELINE_DOWN ? GLYPH_DOT : GLYPH_LINE);
 }
@@ -85,7 +88,9 @@ static void draw_lines(const struct drawing *d)
 
 		if (m->line == LIFELINE_SAME && m->kind != MOMENT_WALL)
 			continue;
-		while (item < q->items.n && q->items.v[item].moment < i)
+		while (item < q->items.n &&
+		       (q->items.v[item].moment < i ||
+			sequence_moment(q, &q->items.v[item])->kind == MOMENT_MESSAGE))
 			item++;
 		int y = i < q->first || item == q->items.n ? d->r.y
 							   : y_from_row(d, q->items.v[item].row);
@@ -220,12 +225,10 @@ static int end_of_lost(const struct drawing *d, const struct moment *m, int y, i
 	for (int lane = m->from; m->hits_wall && lane != m->to; lane += direction) {
 		unsigned gap = (unsigned)(direction > 0 ? lane : lane - 1);
 
-		if (gap &&
-		    canvas_at(d->c, min_int(wall_x(d->q, gap), d->c->columns - 1), y)->code ==
-			GLYPH_WALL)
+		if (gap && canvas_has_glyph(d->c, wall_x(d->q, gap), y, GLYPH_WALL))
 			return wall_x(d->q, gap) - direction;
 	}
-	bool is_down = canvas_at(d->c, min_int(receiver, d->c->columns - 1), y)->code == GLYPH_DOT;
+	bool is_down = canvas_has_glyph(d->c, receiver, y, GLYPH_DOT);
 
 	return receiver - direction * (is_down ? 1 : d->q->pitch / 4);
 }
@@ -242,6 +245,11 @@ static int columns_covered(int length, int gap, int label, int percent)
 	return rest + (length - rest) * (percent - RESTING_PERCENT) / (100 - RESTING_PERCENT);
 }
 
+static int mark_columns(const struct drawing *d, const struct sequence_item *item)
+{
+	return item->is_marked ? canvas_width(d->c, BYTES(MARK_OMITTED)) : 0;
+}
+
 /* Returns false if nothing of it is visible.  The lines and walls must have been drawn. */
 static bool read_arrow(const struct drawing *d, const struct sequence_item *item, struct arrow *a)
 {
@@ -249,8 +257,10 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 	int y = row_y(d, item->row),
 	    percent = y < 0 || m->kind != MOMENT_MESSAGE ? -1 : percent_of(d, item->moment);
 
-	if (percent <= 0)
+	if (percent <= (item->part == ARROW_END ? RESTING_PERCENT : 0))
 		return false;
+	if (item->part == ARROW_START)
+		percent = min_int(percent, RESTING_PERCENT);
 	*a = (struct arrow){.y = y,
 			    .from = sequence_x(d->q, m->from),
 			    .direction = m->to > m->from ? 1 : -1,
@@ -259,7 +269,8 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 	    m->lost ? end_of_lost(d, m, y, a->direction) : sequence_x(d->q, m->to) - a->direction;
 
 	int length = abs(a->end - a->from), gap = min_int(d->q->pitch - 1, length);
-	int label = min_int((int)strlen(m->text) + 3, gap);
+	int label = min_int((int)strlen(m->text) + 3 + mark_columns(d, item),
+			    gap - (item->part == ARROW_START));
 
 	a->tip = a->from + a->direction * columns_covered(length, gap, label, percent);
 	a->first_head = columns_covered(gap, gap, label, percent);
@@ -268,17 +279,18 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 	return true;
 }
 
-static void draw_shaft(const struct drawing *d, const struct arrow *a, bool lost)
+/* A shaft passes behind a line that is down or paused, and behind the shafts that are drawn first. */
+static void draw_shaft(const struct drawing *d, const struct arrow *a)
 {
 	int left = min_int(a->from + a->direction, a->tip), width = abs(a->tip - a->from);
 
 	for (int x = left; x < left + width && x < d->c->columns; x++) {
-		uint32_t code = canvas_at(d->c, x, a->y)->code;
-		bool crosses = code == GLYPH_LINE || code == GLYPH_LEADER_LINE || code == 0x253c;
-
-		if (code == GLYPH_DOT || (lost && code != ' ' && code != GLYPH_WALL && !crosses))
-			continue;
-		canvas_puts(d->c, x, a->y, a->style, crosses ? "┼" : a->has_ended ? "─" : "╌");
+		if (canvas_at(d->c, x, a->y)->code == ' ' ||
+		    canvas_has_glyph(d->c, x, a->y, GLYPH_WALL))
+			canvas_puts(d->c, x, a->y, a->style, a->has_ended ? "─" : "╌");
+		else if (canvas_has_glyph(d->c, x, a->y, GLYPH_LINE) ||
+			 canvas_has_glyph(d->c, x, a->y, GLYPH_LEADER_LINE))
+			canvas_puts(d->c, x, a->y, a->style, "┼");
 	}
 }
 
@@ -329,7 +341,9 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 		       const struct arrow *a)
 {
 	const struct moment *m = moment_at(d, item->moment);
-	int length = abs(a->end - a->from) - 1, gap = d->q->pitch - 2;
+	int mark = mark_columns(d, item), from = a->from + a->direction * mark;
+	int length = abs(a->end - from) - 1,
+	    gap = d->q->pitch - 2 - mark - (item->part == ARROW_START);
 	bool is_in_one_gap = (int)strlen(m->text) <= gap || (!a->has_ended && m->from && m->to);
 	int room = is_in_one_gap ? min_int(gap, length) : length;
 	int start = d->q->rows.v[item->row].has_loss && !m->lost ? length - room : 0;
@@ -341,12 +355,21 @@ static void draw_label(const struct drawing *d, const struct sequence_item *item
 	int width = canvas_width(d->c, buf_bytes(&text)), pad = width + 2 <= room;
 
 	width += 2 * pad;
-	int head = is_in_one_gap && !start ? a->first_head : abs(a->tip - a->from);
+	int head = (is_in_one_gap && !start ? a->first_head : abs(a->tip - a->from)) - mark;
 	int offset = max_int(min_int(start + (room - width) / 2, head - 1 - width), 0);
-	int x = a->direction > 0 ? a->from + 1 + offset : a->from - offset - width;
+	int x = a->direction > 0 ? from + 1 + offset : from - offset - width;
 
 	canvas_printf(d->c, x, a->y, label_style(m, a), pad ? " %s " : "%s", buf_str(&text));
 	add_spot(d, (struct rect){x, a->y, width, 1}, m);
+}
+
+/* Draws the ellipsis beside the line in column x, on the side of that direction. */
+static void draw_mark(const struct drawing *d, int x, int y, int direction, enum style style)
+{
+	if (direction > 0)
+		canvas_puts(d->c, x + 1, y, style, MARK_OMITTED);
+	else
+		canvas_puts_right(d->c, x, y, style, MARK_OMITTED);
 }
 
 static void draw_head(const struct drawing *d, const struct arrow *a, bool lost)
@@ -381,15 +404,20 @@ static void draw_word(const struct drawing *d, const struct sequence_item *item)
 	if (m->kind != MOMENT_WORD || m->record >= d->now || y < 0)
 		return;
 	sequence_put_word(&text, d->q, item);
+	int line = sequence_x(d->q, m->from), side = item->x > line ? 1 : -1;
+	/* In ASCII the ellipsis is wider than the space beside the line. */
+	int shift = d->c->ascii && d->q->rows.v[item->row].marks >> m->from & 1 ? side : 0;
+	int x = item->x + shift;
 	/* A joined word may be nearer to the next member's line, so its whole label is highlighted. */
-	int start = item->joined ? sequence_x(d->q, m->from) + 2 : item->x;
-	int end = draw_bytes(d->c, item->x, y, d->r.w - item->x, word_style(d, m), buf_bytes(&text),
-			     false);
+	int start = item->joined ? line + 2 + shift : x;
+	int end = draw_bytes(d->c, x, y, d->r.w - x, word_style(d, m), buf_bytes(&text), false);
 
 	if (m->is_highlighted)
 		canvas_restyle(d->c, (struct rect){start, y, end - start, 1}, highlight_style(m),
 			       0);
-	add_spot(d, (struct rect){item->x, y, (int)text.n, 1}, m);
+	if (item->is_marked)
+		draw_mark(d, line, y, side, STYLE_NORMAL);
+	add_spot(d, (struct rect){x, y, (int)text.n, 1}, m);
 }
 
 struct placed_arrow {
@@ -397,6 +425,16 @@ struct placed_arrow {
 	struct arrow arrow;
 	bool lost;
 };
+
+/* Where the copies of a broadcast share a shaft, it has the style of the first of these. */
+enum shaft_order { SHAFT_ARRIVED, SHAFT_IN_FLIGHT, SHAFT_LOST, SHAFT_ORDERS };
+
+static enum shaft_order shaft_order_of(const struct placed_arrow *placed)
+{
+	if (placed->lost)
+		return SHAFT_LOST;
+	return placed->arrow.has_ended ? SHAFT_ARRIVED : SHAFT_IN_FLIGHT;
+}
 
 void sequence_draw(const struct sequence *q, const struct scene *s, struct canvas *c, struct rect r,
 		   int top, bool dims)
@@ -413,15 +451,21 @@ void sequence_draw(const struct sequence *q, const struct scene *s, struct canva
 					      &q->items.v[i], a,
 					      moment_at(&d, q->items.v[i].moment)->lost}));
 	draw_margin(&d);
-	for (int lost = 0; lost < 2; lost++) /* a broadcast's shaft has the style of what arrives */
+	for (enum shaft_order order = 0; order < SHAFT_ORDERS; order++)
 		for (size_t i = 0; i < arrows.n; i++)
-			if (arrows.v[i].lost == lost)
-				draw_shaft(&d, &arrows.v[i].arrow, lost);
+			if (shaft_order_of(&arrows.v[i]) == order)
+				draw_shaft(&d, &arrows.v[i].arrow);
 	for (size_t i = 0; i < arrows.n; i++)
 		draw_head(&d, &arrows.v[i].arrow, arrows.v[i].lost);
 	for (size_t i = 0; i < arrows.n; i++)
 		if (arrows.v[i].item->has_label)
 			draw_label(&d, arrows.v[i].item, &arrows.v[i].arrow);
+	for (size_t i = 0; i < arrows.n; i++) {
+		const struct arrow *marked = &arrows.v[i].arrow;
+
+		if (arrows.v[i].item->is_marked)
+			draw_mark(&d, marked->from, marked->y, marked->direction, marked->style);
+	}
 	for (size_t i = 0; i < q->items.n; i++) {
 		draw_word(&d, &q->items.v[i]);
 		draw_wall_name(&d, &q->items.v[i]);

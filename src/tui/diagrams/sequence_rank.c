@@ -29,9 +29,14 @@ static bool is_catch_up(const struct moment *m)
 	return m->kind == MOMENT_MESSAGE && m->last_entry > m->first_entry;
 }
 
-static enum moment_rank rank_of_kind(const struct moment *m)
+bool scene_follows_flights(const struct scene *s)
 {
-	if (moment_is_in_flight(m))
+	return scene_is_stepping(s) || player_is_inside_step(s->p);
+}
+
+static enum moment_rank rank_of_kind(const struct moment *m, bool follows_flights)
+{
+	if (follows_flights && moment_is_in_flight(m))
 		return m->minor ? RANK_ENTRIES : RANK_IN_FLIGHT;
 	if (m->line != LIFELINE_SAME || m->look == LOOK_GONE || (m->elects && !m->lost))
 		return RANK_DECISIVE;
@@ -160,11 +165,12 @@ enum moment_rank *moments_rank(const struct moments *moments, size_t first, cons
 			   .end = moments->list.n,
 			   .ranks = xcalloc(moments->list.n + 1, sizeof *r.ranks)};
 	bool summarizes = s->is_free_play && !scene_is_stepping(s);
+	bool follows_flights = scene_follows_flights(s);
 
 	for (size_t i = 0; i < r.end; i++) {
 		bool is_kept = r.moments[i].is_highlighted && !summarizes;
 
-		r.ranks[i] = is_kept ? RANK_NEWEST : rank_of_kind(&r.moments[i]);
+		r.ranks[i] = is_kept ? RANK_NEWEST : rank_of_kind(&r.moments[i], follows_flights);
 	}
 	lower_repeated_losses(&r);
 	if (!s->is_free_play)

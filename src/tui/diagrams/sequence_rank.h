@@ -38,6 +38,9 @@ static inline bool moment_is_in_flight(const struct moment *m)
 	return m->kind == MOMENT_MESSAGE && m->other == NO_MOMENT;
 }
 
+/* Whether messages in flight matter most, because the user will follow them to their ends. */
+bool scene_follows_flights(const struct scene *s);
+
 /* Returns the rank of each moment, by its index; the caller frees the array.  The scene's step begins
  * with the moment `first`. */
 enum moment_rank *moments_rank(const struct moments *moments, size_t first, const struct scene *s);

@@ -47,6 +47,7 @@ struct layout_wants {
 	enum layout_part subject; /* it comes first for its useful and its largest height */
 	bool is_free_play;	  /* the rows are given out in the order of free play */
 	bool hides_idle_panes;	  /* panes 3 and 4 get rows only after CLIENT has its least */
+	int store_rows;		  /* in free play: for all its keys and its whole table */
 	int client_columns;	  /* of the widest table in CLIENT */
 	bool has_several_replies; /* CLIENT shows output of more than one command below the last */
 	bool start_page;	  /* CLIENT and STORY are plain text, above and below the frame */

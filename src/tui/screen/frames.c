@@ -449,7 +449,7 @@ void frames_plan(struct frames *f, const struct scene *end, const struct sequenc
 	*f = (struct frames){0};
 	p.pace = end->is_free_play && q->omits_rows ? pace_of_whole_step(p, first_record) : 1;
 	for (size_t i = 0; i < q->items.n; i++)
-		is_drawn[q->items.v[i].moment] = q->rows.v[q->items.v[i].row].y >= 0;
+		is_drawn[q->items.v[i].moment] |= q->rows.v[q->items.v[i].row].y >= 0;
 	plan_fitting(p, first_record);
 	free(is_drawn);
 	if (f->list.n <= FRAMES_MAX)

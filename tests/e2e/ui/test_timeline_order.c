@@ -1,242 +1,45 @@
-/* On each member's line, the timeline has the order of the trace.  The check reads the drawn cells, and
- * learns the trace record of a label as a click on it would. */
+/* The timeline has the order of the trace, and draws no effect without its cause (timeline_claims.h). */
 #include <glob.h>
-#include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "../../suite/seed.h"
 #include "../../unit/random_commands.h"
-#include "support.h"
-#include "tui/diagrams/sequence.h"
-#include "tui/panes/parts.h"
-#include "tui/screen/screen.h"
-
-enum { GLYPH_RIGHT_HEAD = 0x25ba, GLYPH_LEFT_HEAD = 0x25c4, GLYPH_SHAFT = 0x2500 };
-enum { GLYPH_LINE = 0x2502, GLYPH_LEADER_LINE = 0x2551, GLYPH_DEAD_LINE = 0xb7 };
+#include "timeline_claims.h"
 
 static const struct size {
 	int columns, rows;
-} sizes[] = {{80, 24}, {100, 30}, {132, 43}, {200, 55}};
+} sizes[] = {{80, 24}, {100, 30}, {120, 36}, {140, 44}, {200, 55}};
 
-enum sight_kind : uint8_t { SIGHT_WORD, SIGHT_ARRIVAL, SIGHT_REPLY };
-
-/* Something that is drawn on a member's line. */
-struct sight {
-	enum sight_kind kind;
-	unsigned member;
-	uint64_t record;
-	int y;
-};
-
-struct timeline {
-	struct rig *rig;
-	const struct trace *trace;
-	struct spots spots;
-	unsigned members;
-	int line_x[LANES_MAX];
-	VEC(struct sight) sights;
-};
-
-/* --- the trace */
-
-static bool is_same_message(const struct trace_msg *a, const struct trace_msg *b)
+/* Frees the timeline, and returns the number of its arrivals. */
+static int assert_true_timeline(struct timeline t, unsigned confirmers, const char *context)
 {
-	return a->type == b->type && a->term == b->term && a->index == b->index &&
-	       a->commit == b->commit && a->first == b->first && a->last == b->last &&
-	       a->reject == b->reject && a->has_context == b->has_context;
-}
-
-/* Returns the record of the message's arrival, or 0 if it was lost, delayed or is in flight.  Equal
- * messages end in the order in which they were sent. */
-static uint64_t arrival_of(const struct trace *t, uint64_t send)
-{
-	const struct trace_record *sent = trace_get(t, send);
-	int ahead = 0;
-
-	for (uint64_t i = t->first; i < t->end; i++) {
-		const struct trace_record *r = trace_get(t, i);
-		bool is_out = r->member == sent->member && r->peer == sent->peer;
-		bool is_in = r->member == sent->peer && r->peer == sent->member;
-		bool sends = r->kind == TRACE_SEND && is_out && i <= send;
-		bool ends = (r->kind == TRACE_LOST && is_out) || (r->kind == TRACE_RECV && is_in);
-
-		if (!(sends || ends) || !is_same_message(&r->msg, &sent->msg))
-			continue;
-		ahead = sends ? ahead + 1 : max_int(ahead - 1, 0);
-		if (i > send && !ahead)
-			return r->kind == TRACE_RECV && r->ms == sent->ms ? i : 0;
-	}
-	return 0;
-}
-
-/* A broadcast has one label.  Returns the nearest record that sends its like to that member, or 0. */
-static uint64_t copy_for(const struct trace *t, uint64_t labelled, unsigned member)
-{
-	const struct trace_record *model = trace_get(t, labelled);
-
-	for (uint64_t distance = 0; distance < t->end - t->first; distance++) {
-		const uint64_t sides[] = {labelled + distance, labelled - distance};
-
-		for (size_t k = 0; k < 2; k++) {
-			if (sides[k] < t->first || sides[k] >= t->end)
-				continue;
-			const struct trace_record *r = trace_get(t, sides[k]);
-
-			if (r->kind == TRACE_SEND && r->member == model->member &&
-			    r->peer == member && r->msg.type == model->msg.type)
-				return sides[k];
-		}
-	}
-	return 0;
-}
-
-/* --- the cells */
-
-static uint32_t glyph_at(const struct timeline *t, int x, int y)
-{
-	return canvas_at(&t->rig->c, x, y)->code;
-}
-
-/* Follows an arrow from its sender's line, and notes each head. */
-static void read_arrow(struct timeline *t, uint64_t send, int y)
-{
-	const struct trace_record *sent = trace_get(t->trace, send);
-	int direction = sent->peer > sent->member ? 1 : -1;
-	uint32_t head = direction > 0 ? GLYPH_RIGHT_HEAD : GLYPH_LEFT_HEAD;
-
-	for (int to = sent->member + direction; to >= 1 && to <= (int)t->members; to += direction) {
-		int x = t->line_x[to];
-		uint32_t line = glyph_at(t, x, y);
-		uint64_t copy = glyph_at(t, x - direction, y) == head
-				    ? copy_for(t->trace, send, (unsigned)to)
-				    : 0;
-		uint64_t arrival = copy ? arrival_of(t->trace, copy) : 0;
-
-		if (arrival)
-			vec_push(&t->sights,
-				 ((struct sight){SIGHT_ARRIVAL, (unsigned)to, arrival, y}));
-		if (line == GLYPH_LINE || line == GLYPH_LEADER_LINE ||
-		    (line == GLYPH_DEAD_LINE && glyph_at(t, x + direction, y) != GLYPH_SHAFT))
-			return;
-	}
-}
-
-/* Returns true if the row has an arrow's head just right of the clients' line. */
-static bool reaches_clients(const struct timeline *t, int y)
-{
-	return glyph_at(t, t->line_x[0] + 1, y) == GLYPH_LEFT_HEAD;
-}
-
-static void read_label(struct timeline *t, uint64_t record, struct rect at)
-{
-	const struct trace_record *r = trace_get(t->trace, record);
-	struct sight sight = {SIGHT_WORD, r->member, record, at.y};
-	bool involves_client = r->kind == TRACE_REQUEST || r->kind == TRACE_REPLY ||
-			       r->kind == TRACE_EVENT || r->kind == TRACE_WATCH;
-
-	if (r->kind == TRACE_SEND) {
-		read_arrow(t, record, at.y);
-		return;
-	}
-	if (!r->member)
-		return;
-	if (involves_client && reaches_clients(t, at.y))
-		sight.kind = SIGHT_REPLY;
-	else if (involves_client &&
-		 glyph_at(t, t->line_x[r->member] - 1, at.y) == GLYPH_RIGHT_HEAD &&
-		 at.x != t->line_x[0] + 2)
-		sight.kind = SIGHT_ARRIVAL;
-	else if (involves_client)
-		return; /* a word on the clients' line */
-	vec_push(&t->sights, sight);
-}
-
-static void read_sights(struct timeline *t)
-{
-	t->sights.n = 0;
-	for (size_t i = 0; i < t->spots.v.n; i++) {
-		const struct spot *spot = &t->spots.v.v[i];
-
-		if (bytes_starts(bytes_of(spot->command), BYTES("moment ")))
-			read_label(t, strtoull(strrchr(spot->command, ' '), nullptr, 10), spot->r);
-	}
-}
-
-/* Draws the screen, and reads its timeline. */
-static struct timeline timeline_of(struct rig *r, struct size size)
-{
-	struct timeline t = {.rig = r, .trace = player_trace(r->p)};
-	struct sequence q;
-
-	canvas_reset(&r->c, size.columns, size.rows);
-	scene_init(&r->s, r->p, &r->v, nullptr);
-	r->s.spots = &t.spots;
-	scene_draw(&r->s, &r->c);
-	r->s.spots = nullptr;
-	if (!r->s.l.part[PART_SEQUENCE].h)
-		return t;
-	members_read_sequence(&r->s, &q);
-	t.members = q.members;
-	for (unsigned lane = 0; lane <= q.members; lane++)
-		t.line_x[lane] = r->s.l.origin[PANE_MEMBERS] + sequence_x(&q, lane);
-	sequence_free(&q);
-	read_sights(&t);
-	return t;
-}
-
-static void timeline_free(struct timeline *t)
-{
-	spots_free(&t->spots);
-	vec_free(&t->sights);
-}
-
-/* --- the property */
-
-static bool is_false_order(const struct sight *earlier, const struct sight *later)
-{
-	bool needs_own_row = earlier->kind == SIGHT_WORD && later->kind == SIGHT_ARRIVAL;
-
-	return earlier->member == later->member && earlier->record < later->record &&
-	       later->y < earlier->y + needs_own_row;
-}
-
-/* Returns true, with a description, if two things on a line are not in the order of the trace. */
-static bool find_false_order(const struct timeline *t, struct buf *description)
-{
-	const struct sight *end = t->sights.v + t->sights.n;
-
-	for (const struct sight *a = t->sights.v; a != end; a++)
-		for (const struct sight *b = t->sights.v; b != end; b++) {
-			if (!is_false_order(a, b))
-				continue;
-			buf_printf(description, "row %d has ", a->y);
-			trace_print(description, trace_get(t->trace, a->record));
-			buf_printf(description, ", and row %d the later ", b->y);
-			trace_print(description, trace_get(t->trace, b->record));
-			buf_putc(description, '\n');
-			canvas_print(&t->rig->c, description);
-			return true;
-		}
-	return false;
-}
-
-/* Returns the number of arrivals that it has checked. */
-static int assert_true_order(struct rig *r, const char *context)
-{
+	scoped(buf) description = {0};
 	int arrivals = 0;
 
-	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-		struct timeline t = timeline_of(r, sizes[i]);
-		struct buf description = {0};
-
-		if (find_false_order(&t, &description)) {
-			print_error("%s\n", context);
-			fail_msg("step %zu: %s", player_step_number(r->p), buf_str(&description));
-		}
-		for (size_t k = 0; k < t.sights.n; k++)
-			arrivals += t.sights.v[k].kind == SIGHT_ARRIVAL;
-		timeline_free(&t);
+	if (timeline_find_fault(&t, confirmers, &description)) {
+		fprintf(stderr, "%s\nstep %zu: %s", context, player_step_number(t.rig->p),
+			buf_str(&description));
+		fail();
 	}
+	for (size_t k = 0; k < t.sights.n; k++)
+		arrivals += t.sights.v[k].kind == SIGHT_ARRIVAL;
+	timeline_free(&t);
+	return arrivals;
+}
+
+/* The size that is drawn in ASCII changes with the step. */
+static int assert_true_screens(struct rig *r, unsigned confirmers, const char *context)
+{
+	enum { SIZES = sizeof sizes / sizeof *sizes };
+	int arrivals = 0;
+
+	for (size_t i = 0; i < SIZES; i++) {
+		r->c.ascii = player_step_number(r->p) % SIZES == i;
+		arrivals += assert_true_timeline(
+		    timeline_of_screen(r, sizes[i].columns, sizes[i].rows), confirmers, context);
+	}
+	r->c.ascii = false;
 	return arrivals;
 }
 
@@ -254,7 +57,7 @@ static void check_lessons(const char *pattern)
 		rig_open_script(&r, buf_str(&script));
 		for (size_t step = 0; step <= player_steps(r.p); step++) {
 			player_goto(r.p, step, 0);
-			arrivals += assert_true_order(&r, found.gl_pathv[i]);
+			arrivals += assert_true_screens(&r, 0, found.gl_pathv[i]);
 		}
 		rig_close(&r);
 		buf_free(&script);
@@ -288,7 +91,7 @@ static int check_session(uint64_t number, unsigned members, unsigned leader)
 	rig_open_bare(&r, members);
 	rig_type_each(&r, buf_str(&session));
 	for (int i = 0; i < COMMANDS; i++) {
-		arrivals += assert_true_order(&r, buf_str(&session));
+		arrivals += assert_true_screens(&r, 0, buf_str(&session));
 		buf_clear(&line);
 		random_command(&prng, &line);
 		buf_printf(&session, "; %s", buf_str(&line));
@@ -322,6 +125,132 @@ static void random_commands_have_the_true_order(void **)
 static void slow_more_random_commands_have_the_true_order(void **)
 {
 	check_rounds(1, 10);
+}
+
+/* Each # stands for a member.  None of these changes the size of the quorum. */
+static void put_fault_or_request(struct buf *line, struct prng *prng, unsigned members)
+{
+	static const char *const templates[] = {"put k a",
+						"put k b --endpoints=S#",
+						"put k c --endpoints=S# &",
+						"get k",
+						"get k --endpoints=S#",
+						"get k --endpoints=S# &",
+						"as A lock m --ttl=3 &",
+						"as B lock m --ttl=3 --endpoints=S# &",
+						"pause A",
+						"resume A",
+						"kill B",
+						"kill S#",
+						"kill S# --at=apply",
+						"kill S# --at=fsync",
+						"restart S#",
+						"restart S#",
+						"pause-member S#",
+						"resume-member S#",
+						"resume-member S#",
+						"partition S#",
+						"heal",
+						"move-leader S#",
+						"timeout S#",
+						"net S# --delay=#0ms",
+						"net client --delay=30ms",
+						"wait #0ms",
+						"wait #"};
+
+	for (const char *at = templates[prng_below(prng, sizeof templates / sizeof *templates)];
+	     *at; at++)
+		buf_putc(line, *at == '#' ? (char)('1' + prng_below(prng, members)) : *at);
+}
+
+/* The last command is also checked event by event, and the whole session under the key t. */
+static int check_faulty_session(uint64_t number)
+{
+	enum { COMMANDS = 10, EVENTS = 40 };
+	static const char *const networks[] = {"watch k", "net --delay=20ms",
+					       "net --delay=5-150ms"};
+	unsigned members = number % 2 ? 5 : 3, confirmers = members / 2;
+	scoped(buf) session = {0}, line = {0}, ignored = {0};
+	struct prng prng = {test_seed(number)};
+	struct player_position last = {0};
+	struct rig r;
+	int arrivals = 0;
+
+	buf_printf(&session, "new --members=%u; %s", members, networks[number % 3]);
+	rig_open_bare(&r, members);
+	rig_type_each(&r, buf_str(&session));
+	for (int i = 0; i < COMMANDS; i++) {
+		buf_clear(&line);
+		put_fault_or_request(&line, &prng, members);
+		buf_printf(&session, "; %s", buf_str(&line));
+		last = player_at(r.p);
+		player_type(r.p, buf_bytes(&line), &ignored);
+		arrivals += assert_true_screens(&r, confirmers, buf_str(&session));
+	}
+	assert_true_timeline(timeline_of_trace(&r, 120), confirmers, buf_str(&session));
+	player_seek(r.p, last);
+	for (int i = 0; i < EVENTS && player_step_event(r.p); i++)
+		assert_true_timeline(
+		    timeline_of_screen(&r, sizes[i % 3].columns, sizes[i % 3].rows), confirmers,
+		    buf_str(&session));
+	rig_close(&r);
+	return arrivals;
+}
+
+static void check_faulty_sessions(uint64_t first, uint64_t end)
+{
+	int arrivals = 0;
+
+	for (uint64_t number = first; number < end; number++)
+		arrivals += check_faulty_session(number);
+	assert_true(arrivals > 100);
+}
+
+static void crashes_pauses_and_delays_leave_it_true(void **)
+{
+	check_faulty_sessions(0, 6);
+}
+
+static void slow_more_crashes_pauses_and_delays_leave_it_true(void **)
+{
+	check_faulty_sessions(6, 96);
+}
+
+static void pictures_show_what_happened(void **)
+{
+	static const struct {
+		const char *commands;
+		struct size size;
+		const char *shown[3], *absent;
+	} cases[] = {
+	    {"kill S1 --at=apply; put k a",
+	     {120, 36},
+	     {"║─────── commit 2 ─", "│ connection lost"},
+	     "·─"},
+	    {"net --delay=100ms; get k",
+	     {120, 36},
+	     {"0.2 s │", "─ ack +100ms ─", "─ reply ─"},
+	     "…║"},
+	    {"kill S3; net --delay=20ms; put k v",
+	     {120, 36},
+	     {"─ MsgApp 2 +20ms ─", "─×·"},
+	     "─ MsgApp 2 ─"},
+	    {"pause-member S3; put k a", {80, 24}, {"─ OK ─", "┊"}, nullptr},
+	    {"get k --endpoints=S2", {80, 24}, {"─ reply ─", "║…─ ReadIndex 1 "}, nullptr}};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct rig r;
+
+		rig_open_bare(&r, 3);
+		rig_type_each(&r, cases[i].commands);
+		assert_true_screens(&r, 1, cases[i].commands);
+		const char *picture = rig_draw(&r, cases[i].size.columns, cases[i].size.rows);
+
+		for (size_t k = 0; k < 3 && cases[i].shown[k]; k++)
+			assert_contains(picture, cases[i].shown[k]);
+		assert_false(cases[i].absent && rig_shows(&r, cases[i].absent));
+		rig_close(&r);
+	}
 }
 
 static void swap_rows(struct timeline *t, int a, int b)
@@ -362,12 +291,12 @@ static void swapping_two_rows_is_found(void **)
 	rig_open_demo_at(&r, 1, 10);
 	rig_draw(&r, sizes[1].columns, sizes[1].rows);
 	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
-		struct timeline t = timeline_of(&r, sizes[1]);
+		struct timeline t = timeline_of_screen(&r, sizes[1].columns, sizes[1].rows);
 
-		assert_false(find_false_order(&t, &description));
+		assert_false(timeline_find_fault(&t, 0, &description));
 		swap_rows(&t, row_with(&r, pairs[i][0]), row_with(&r, pairs[i][1]));
-		read_sights(&t);
-		assert_true(find_false_order(&t, &description));
+		timeline_read(&t);
+		assert_true(timeline_find_fault(&t, 0, &description));
 		timeline_free(&t);
 	}
 	buf_free(&description);
@@ -465,7 +394,7 @@ static void overlapping_reads_have_an_ack_each(void **)
 	rig_close(&r);
 }
 
-/* A read's acks leave one delay after its heartbeat.  The last `wait` makes the read an earlier step,
+/* A read's acks arrive two delays after its request.  The last `wait` makes the read an earlier step,
  * of which the timeline omits the acks that it takes for surplus. */
 static void a_later_heartbeat_hides_no_ack_that_a_reply_needs(void **)
 {
@@ -473,9 +402,9 @@ static void a_later_heartbeat_hides_no_ack_that_a_reply_needs(void **)
 		unsigned members;
 		const char *ack_time, *lines[5];
 	} cases[] = {
-	    {3, "0.01 s", {"net --delay=10ms", "as A get a &", "wait 5ms", "get a --endpoints=S2"}},
-	    {5, "0.01 s", {"net --delay=10ms", "as A get a &", "wait 5ms", "get a --endpoints=S2"}},
-	    {3, "0.15 s", {"net --delay=150ms", "get a"}}}; /* a periodic heartbeat follows */
+	    {3, "0.02 s", {"net --delay=10ms", "as A get a &", "wait 5ms", "get a --endpoints=S2"}},
+	    {5, "0.02 s", {"net --delay=10ms", "as A get a &", "wait 5ms", "get a --endpoints=S2"}},
+	    {3, "0.3 s", {"net --delay=150ms", "get a"}}}; /* a periodic heartbeat follows */
 
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct rig r;
@@ -497,6 +426,9 @@ int main(void)
 	    cmocka_unit_test(slow_all_lessons_have_the_true_order),
 	    cmocka_unit_test(random_commands_have_the_true_order),
 	    cmocka_unit_test(slow_more_random_commands_have_the_true_order),
+	    cmocka_unit_test(crashes_pauses_and_delays_leave_it_true),
+	    cmocka_unit_test(slow_more_crashes_pauses_and_delays_leave_it_true),
+	    cmocka_unit_test(pictures_show_what_happened),
 	    cmocka_unit_test(swapping_two_rows_is_found),
 	    cmocka_unit_test(the_next_step_moves_nothing_that_has_arrived),
 	    cmocka_unit_test(the_late_ack_gives_way_before_the_followers_apply),

@@ -6,6 +6,14 @@
  */
 #include "sim/cluster/private.h"
 
+static void observe_pause(struct world *w, enum fault_kind kind, const struct paused_client *client)
+{
+	observe_fault(w, 0, 0,
+		      (struct trace_fault){.kind = kind,
+					   .command = (uint32_t)client->command,
+					   .text = client->name});
+}
+
 void sim_pause_client(struct world *w, struct paused_client client)
 {
 	size_t place =
@@ -13,7 +21,7 @@ void sim_pause_client(struct world *w, struct paused_client client)
 
 	client.since_ms = w->now_ms;
 	vec_insert(&w->paused_clients, place, client);
-	observe_fault_text(w, FAULT_CLIENT_PAUSE, 0, client.name);
+	observe_pause(w, FAULT_CLIENT_PAUSE, &client);
 }
 
 void sim_end_client_pause(struct world *w, uint64_t command)
@@ -27,7 +35,7 @@ void sim_end_client_pause(struct world *w, uint64_t command)
 
 void sim_resume_client(struct world *w, uint64_t command)
 {
-	observe_fault_text(w, FAULT_CLIENT_RESUME, 0, world_paused_client(w, command)->name);
+	observe_pause(w, FAULT_CLIENT_RESUME, world_paused_client(w, command));
 	sim_end_client_pause(w, command);
 }
 

@@ -129,7 +129,7 @@ void observe_request(struct world *w, struct call *c, unsigned member)
 			   .via_api_server = c->via_api_server,
 			   .command = c->command,
 			   .abandoned = c->state == CALL_DONE},
-	       .leads = at_leader, .quorum = (uint8_t)world_quorum(w));
+	       .leads = at_leader);
 }
 
 void observe_compaction(struct world *w, const struct member *m, struct compaction_sample *sample)
@@ -222,6 +222,14 @@ static bool repairs(const struct member *m, const struct message *msg)
 					 msg->entries[0]->index <= raft_commit(m->raft));
 }
 
+/* A heartbeat response confirms all reads up to the one that its context names. */
+static bool is_awaited(const struct member *m, const struct message *msg)
+{
+	return msg->type == MSG_HEARTBEAT_RESP && msg->has_context &&
+	       msg->term == raft_term(m->raft) && raft_nreads(m->raft) &&
+	       msg->context >= raft_read(m->raft, 0).round;
+}
+
 static enum peer_absence absence_of(const struct member *m)
 {
 	if (!member_alive(m))
@@ -258,6 +266,7 @@ void observe_message(struct world *w, enum trace_kind kind, unsigned member, uns
 	r->leads = false;
 	copy_message(&r->msg, m);
 	r->msg.repairs = kind == TRACE_SEND && repairs(world_member(w, member), m);
+	r->msg.is_awaited = kind == TRACE_RECV && is_awaited(world_member(w, member), m);
 	r->msg.link_is_cut = lost && w->cut[member][peer];
 	r->msg.absence = kind == TRACE_LOST ? absence_of(world_member(w, peer)) : PEER_PRESENT;
 	r->msg.sender_is_removed =
@@ -459,7 +468,8 @@ void observe_fault(struct world *w, unsigned member, unsigned peer, struct trace
 	if (w->trace && fault.kind == FAULT_RESTART)
 		note_recovered_commit(w, world_member(w, member));
 	record(w, TRACE_STORY, .kind = TRACE_FAULT, .member = (uint8_t)member,
-	       .peer = (uint8_t)peer, .fault = fault);
+	       .peer = (uint8_t)peer, .fault = fault,
+	       .leads = fault.kind == FAULT_RESUME && leads(world_member(w, member)));
 }
 
 void observe_fault_text(struct world *w, enum fault_kind kind, unsigned member, const char *text)

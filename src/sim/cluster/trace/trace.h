@@ -86,7 +86,8 @@ enum peer_absence : uint8_t { PEER_PRESENT, PEER_DOWN, PEER_JOINING };
 struct trace_msg {
 	uint8_t type; /* enum message_type */
 	bool reject, has_context;
-	bool repairs; /* sent by a leader that has committed the entries already */
+	bool repairs : 1;    /* sent by a leader that has committed the entries already */
+	bool is_awaited : 1; /* TRACE_RECV of a heartbeat response: a pending read counts it */
 	bool link_is_cut;
 	enum peer_absence absence; /* TRACE_LOST only */
 	bool sender_is_removed;	   /* TRACE_LOST only: by the membership that the peer knows */
@@ -168,6 +169,7 @@ struct trace_watch {
 
 struct trace_fault {
 	enum fault_kind kind;
+	uint32_t command; /* of a client's fault: the number of the shell command that it hits */
 	struct {
 		uint16_t before, after; /* bit i: S(i) is cut off from S(i + 1) */
 	} cuts;
@@ -188,7 +190,7 @@ struct trace_record {
 	uint8_t peer;
 	uint8_t endpoint; /* with member 0: the address of the endpoint where it happens, or 0 */
 	bool leads;	  /* the member is the leader */
-	/* TRACE_REQUEST, TRACE_ROLE: the size of a quorum; 0: the role is the same, or nobody hears it. */
+	/* TRACE_ROLE: the size of a quorum; 0: the role is the same, or nobody hears it. */
 	uint8_t quorum;
 	union {
 		struct trace_request request;
