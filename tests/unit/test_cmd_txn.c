@@ -130,6 +130,26 @@ static void blocks(void **)
 	shell_free(s);
 }
 
+/* Real etcd panics at the first two, and runs the others. */
+static void a_put_cannot_read_a_key_that_an_open_range_has_deleted(void **)
+{
+	const char *duplicate = "Error: etcdserver: duplicate key given in txn request\n";
+	const char *const lines[][2] = {
+	    {"txn then 'del a --from-key' 'put a --ignore-value'", duplicate},
+	    {"txn then 'del \"\" --prefix' 'put a w --ignore-lease'", duplicate},
+	    {"txn then 'put a --ignore-value' 'del a --from-key'", "SUCCESS\n\nOK\n\n1\n"},
+	    {"txn then 'del b --from-key' 'put a --ignore-value'", "SUCCESS\n\n0\n\nOK\n"},
+	    {"txn then 'del a --from-key' 'put a w'", "SUCCESS\n\n1\n\nOK\n"},
+	};
+	struct shell *s = shell_with(1);
+
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		say(s, "put a v");
+		assert_string_equal(say(s, lines[i][0]), lines[i][1]);
+	}
+	shell_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -137,6 +157,7 @@ int main(void)
 	    cmocka_unit_test(compares),
 	    cmocka_unit_test(operations),
 	    cmocka_unit_test(blocks),
+	    cmocka_unit_test(a_put_cannot_read_a_key_that_an_open_range_has_deleted),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

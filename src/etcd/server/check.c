@@ -71,8 +71,9 @@ static bool covers(struct key_range r, struct bytes key)
 /* A put or delete of a branch, or of a transaction inside it. */
 struct write {
 	struct key_range range;
-	size_t op;   /* the operation of the branch that holds it */
-	size_t turn; /* a put meets only the deletes of earlier turns */
+	size_t op;	/* the operation of the branch that holds it */
+	size_t turn;	/* a put meets only the deletes of earlier turns */
+	bool reads_key; /* a put that keeps the key's value or lease */
 };
 typedef VEC(struct write) write_list;
 
@@ -82,6 +83,7 @@ static void collect(write_list *puts, write_list *deletes, const struct request 
 	for (size_t i = 0; i < n; i++) {
 		if (ops[i].kind == REQ_PUT) {
 			at.range = (struct key_range){.key = ops[i].put.key};
+			at.reads_key = ops[i].put.ignore_value || ops[i].put.ignore_lease;
 			vec_push(puts, at);
 		} else if (ops[i].kind == REQ_DELETE_RANGE) {
 			at.range = ops[i].del.range;
@@ -110,17 +112,42 @@ static bool meets_put(const write_list *puts, const struct write *delete)
 	return false;
 }
 
+/* Is a key that an earlier operation deleted with an open end put with ignore_value or
+ * ignore_lease?  etcd accepts that, and panics when the put reads the key.  puts: in the order of
+ * their operations, like deletes. */
+static bool reads_deleted_key(const write_list *puts, const write_list *deletes)
+{
+	const struct bytes *lowest = NULL;
+	size_t next = 0;
+
+	for (size_t i = 0; i < puts->n; i++) {
+		const struct write *put = &puts->v[i];
+
+		for (; next < deletes->n && deletes->v[next].op < put->op; next++) {
+			const struct key_range *r = &deletes->v[next].range;
+
+			if (key_range_is_from_key(*r) &&
+			    (!lowest || bytes_cmp(r->key, *lowest) < 0))
+				lowest = &r->key;
+		}
+		if (put->reads_key && lowest && bytes_cmp(*lowest, put->range.key) <= 0)
+			return true;
+	}
+	return false;
+}
+
 /* Do two operations put one key, or put and delete it?  etcd takes the branch's deletes first, then
  * its transactions in order, then its puts: so it misses a delete in a later transaction. */
 static bool has_conflict(const struct request *ops, size_t n)
 {
 	write_list puts = {0}, deletes = {0};
-	bool found = false;
 
 	for (size_t i = 0; i < n; i++) {
 		size_t turn = ops[i].kind == REQ_TXN ? i + 1 : ops[i].kind == REQ_PUT ? n + 1 : 0;
 		collect(&puts, &deletes, &ops[i], 1, (struct write){.op = i, .turn = turn});
 	}
+	bool found = reads_deleted_key(&puts, &deletes);
+
 	if (puts.n)
 		qsort(puts.v, puts.n, sizeof *puts.v, by_key);
 	for (size_t i = 1; i < puts.n && !found; i++)
