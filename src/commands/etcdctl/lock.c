@@ -6,6 +6,7 @@
 
 #include "etcd/api/version.h"
 #include "commands/etcdctl/rows.h"
+#include "shell/interpreter/accounting.h"
 #include "shell/interpreter/login.h"
 #include "shell/interpreter/nested.h"
 #include "commands/etcdctl/recipe.h"
@@ -110,6 +111,8 @@ static void won(struct shell *s, struct job *j)
 		j->cause.kind = CAUSE_LOCK_KEY_DELETED;
 		command_fail(s, j, STATUS_ERROR, "mutex: session is expired");
 	} else if (recipe(j)->command.n) {
+		if (key_is_gone)
+			accounting_note_unlocked_run(s, j);
 		run_command(s, j);
 	} else if (key_is_gone) {
 		j->cause.kind = CAUSE_LOCK_KEY_DELETED;
@@ -129,6 +132,14 @@ static void opened(struct shell *s, struct job *j)
 	recipe_acquire(s, j, won);
 }
 
+/* `sleep 5` becomes `wait 5`, as it does on a line of its own. */
+static struct bytes command_of(struct shell *s, const struct bytes *words, size_t n)
+{
+	if (n == 2 && bytes_is(words[0], "sleep"))
+		return nested_line(s, (struct bytes[]){BYTES("wait"), words[1]}, n);
+	return nested_line(s, words, n);
+}
+
 static void lock_run(struct shell *s, struct job *j, const struct parsed *p)
 {
 	int64_t ttl = flag_int(p, LOCK_TTL);
@@ -141,7 +152,7 @@ static void lock_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (!command_client(s, j, p))
 		return;
 	recipe_open(s, j, p->args.v[0], ttl > 0 ? ttl : DEFAULT_TTL, opened);
-	recipe(j)->command = nested_line(s, p->args.v + 1, p->args.n - 1);
+	recipe(j)->command = command_of(s, p->args.v + 1, p->args.n - 1);
 }
 
 const struct command_row cmd_lock = {
@@ -150,8 +161,9 @@ const struct command_row cmd_lock = {
     .subject = SUBJECT_LEASE,
     .usage = "lock <lockname> [exec-command arg1 arg2 ...]",
     .summary = "Waits for a named lock, and holds it until interrupted or while a command runs",
-    .description = "The command must be an etcdctl command that exits, such as put. Real etcdctl "
-		   "can run any program.",
+    .description =
+	"The command must be an etcdctl command that exits, such as put, or `sleep` with "
+	"a duration. Real etcdctl can run any program.",
     .example = "lock mylock --ttl=5 &",
     .stream = true,
     .holds = "the lock",

@@ -102,7 +102,7 @@ static bool check_command_of_lock(const struct job *j, struct buf *err)
 		return true;
 	buf_puts(err, "`");
 	text_safe(err, lock->command, false);
-	buf_puts(err, "` is not a command that the simulator can run under a lock: expected an "
+	buf_puts(err, "` is not a command that whatif can run under a lock: expected an "
 		      "etcdctl command that exits, as in `whatif lock m put k v`");
 	return false;
 }

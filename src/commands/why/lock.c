@@ -62,8 +62,9 @@ static bool put_lost_key(struct buf *out, const struct shell *s, const struct jo
 	if (world_paused_client(s->w, j->command))
 		buf_puts(out, " is paused, and does not know that its key ");
 	else
-		buf_puts(out, j->wait == WAIT_SIGNAL ? " acts as the holder, but its key "
-						     : " is still waiting, but its key ");
+		buf_puts(out, j->wait == WAIT_SIGNAL || j->after
+				  ? " acts as the holder, but its key "
+				  : " is still waiting, but its key ");
 	why_put_key(out, recipe(j)->key);
 	buf_puts(out, " is gone. ");
 	return true;

@@ -91,8 +91,8 @@ static const char *const reasons_not_sent[CAUSE_KIND_COUNT] = {
     [CAUSE_BAD_URL] =
 	"A peer URL has a scheme, a host and a port, and no path, as in http://127.0.0.1:42380.",
     [CAUSE_NO_FILE] = "The path does not exist; `show files` lists the simulated files.",
-    [CAUSE_CANNOT_NEST] =
-	"Here the simulator runs only an etcdctl command that exits, such as put.",
+    [CAUSE_CANNOT_NEST] = "Here the simulator runs only an etcdctl command that exits, such as "
+			  "put, or under a lock `sleep`.",
 };
 
 static void put_not_sent(struct buf *out, const struct command_error *e)

@@ -6,6 +6,7 @@
 #include "shell/interpreter/command.h"
 #include "base/blanks.h"
 #include "base/go/number.h"
+#include "base/text.h"
 #include "shell/interpreter/labels.h"
 #include "shell/interpreter/screen_setting.h"
 #include "explain/error_log.h"
@@ -318,6 +319,42 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	return true;
 }
 
+static bool has_sent_request(const struct world *w, struct bytes client)
+{
+	for (size_t i = 0; i < w->calls.n; i++) {
+		const struct call *c = &w->calls.v[i];
+
+		if (c->command && !c->actor && bytes_is(client, c->client))
+			return !bytes_is(client, DEFAULT_CLIENT);
+	}
+	return false;
+}
+
+static bool has_new_result(const struct account *a, struct bytes client)
+{
+	for (const struct client_result *r = a->command.results; r; r = r->previous)
+		if (r->client && bytes_is(client, r->client))
+			return true;
+	return false;
+}
+
+/* `why CLIENT` after the client's command has ended.  Returns false if the text is no such name. */
+static bool explain_former_client(const struct shell *s, struct bytes name, struct buf *out)
+{
+	const struct explanation *e = &s->explanation;
+	bool has_failed = e->client && bytes_is(name, e->client);
+
+	if (!has_failed && !has_sent_request(s->w, name))
+		return false;
+	text_safe(out, name, false);
+	buf_puts(out, " is not running a command.\n");
+	if (has_failed)
+		put_explanation(s, out, !is_of_last_command(s) || e->ms < s->w->now_ms);
+	else if (has_new_result(&s->account, name))
+		buf_puts(out, "`why` tells how its last one ended.\n");
+	return true;
+}
+
 /* `why lease 1`, and `why 1` if that lease exists or has existed.  Returns false for any other text. */
 static bool explain_lease(const struct shell *s, struct bytes text, struct buf *out)
 {
@@ -368,7 +405,7 @@ static void explain_argument(struct shell *s, struct job *j, struct bytes text, 
 		return;
 	if (background_named(s, text).count)
 		background_reject(s, j, text);
-	else if (!error_text_explain(text, out, ""))
+	else if (!explain_former_client(s, text, out) && !error_text_explain(text, out, ""))
 		put_valid_arguments(out, s->w);
 }
 

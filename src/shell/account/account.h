@@ -87,6 +87,7 @@ enum client_result_kind {
 	CLIENT_FAILED,		 /* it has ended with one */
 	CLIENT_STOPPED_RENEWING, /* `lease keep-alive` has ended, because it takes its lease for gone */
 	CLIENT_GOT_LOCK,	 /* `lock` or `elect` has stopped waiting, and acts as the holder */
+	CLIENT_RAN_UNLOCKED,	 /* `lock` has started its command although its key was gone */
 	CLIENT_CANCELED		 /* a watcher was canceled */
 };
 

@@ -269,6 +269,11 @@ void accounting_note_progress(struct shell *s, const struct job *j)
 		add_result(s, j, CLIENT_FINISHED, 0);
 }
 
+void accounting_note_unlocked_run(struct shell *s, const struct job *j)
+{
+	add_result(s, j, CLIENT_RAN_UNLOCKED, 0);
+}
+
 void accounting_note_error(struct shell *s, const struct job *j, struct bytes text, uint64_t call)
 {
 	if (j->lost_lease) {
@@ -285,6 +290,7 @@ void accounting_note_error(struct shell *s, const struct job *j, struct bytes te
 		buf_clear(&s->last_error);
 		buf_put_bytes(&s->last_error, text);
 	}
+	s->explanation.client = j->client;
 	s->last_error_row = j->row;
 	s->last_error_cause = j->cause;
 	s->last_error_cause.session_lease = j->lost_lease;

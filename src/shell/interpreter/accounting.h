@@ -33,6 +33,8 @@ void accounting_note_cancellation(struct shell *s, uint32_t watcher, enum error 
 /* Records it if a background command has just finished or got its lock.  Call it after resuming j, while
  * s->exit_status is still that of j. */
 void accounting_note_progress(struct shell *s, const struct job *j);
+/* Records that a `lock` in the background is about to run its command although its key is gone. */
+void accounting_note_unlocked_run(struct shell *s, const struct job *j);
 /* Writes the explanations that are due.  accounting_update does so, too. */
 void accounting_explain(struct shell *s);
 

@@ -1,5 +1,6 @@
 #include "shell/interpreter/nested.h"
 
+#include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/spelling.h"
 
 struct bytes nested_line(struct shell *s, const struct bytes *words, size_t n)
@@ -74,13 +75,39 @@ struct bytes nested_fill(struct shell *s, struct bytes line, const struct nested
 	return done;
 }
 
-/* Only etcdctl's commands that end by themselves. */
-static bool may_run(const struct command_row *row, struct buf *err)
+static bool reject(const struct job *j, struct bytes name, struct buf *err)
 {
-	if (row && row->group == GROUP_ETCDCTL && !row->runs_alone)
-		return true;
-	buf_printf(err, "cannot run %s here: expected an etcdctl command that exits, such as put",
-		   row ? row->name : "an empty line");
+	buf_clear(err);
+	buf_printf(err,
+		   "cannot run %.*s here: expected %san etcdctl command that exits, such as put",
+		   (int)name.n, name.p, j->after ? "`sleep 5`, or " : "");
+	return false;
+}
+
+/* Only etcdctl's commands that end by themselves.  Time may pass under a lock, whose job continues
+ * after its command. */
+static bool may_run(const struct job *j, const struct command_row *row)
+{
+	if (row->stopped_as == STOPPED_TIME)
+		return j->after != NULL;
+	return row->group == GROUP_ETCDCTL && !row->runs_alone;
+}
+
+static bool read_nested(const struct job *j, struct command_line *l, struct bytes text,
+			enum cause_kind cause, struct buf *err)
+{
+	bool is_valid = command_line_read(l, text, err);
+
+	if (!l->cut.words.n)
+		return is_valid && reject(j, BYTES("an empty line"), err);
+	struct bytes name = l->cut.words.v[0];
+
+	if (is_valid && l->row->group == GROUP_ETCDCTL) /* `sh` is not meant as `show` */
+		name = bytes_of(l->row->name);
+	if (is_valid)
+		return may_run(j, l->row) || reject(j, name, err);
+	if (cause == CAUSE_CANNOT_NEST && !command_resembles_etcdctl(name))
+		reject(j, name, err); /* a program of the host */
 	return false;
 }
 
@@ -89,7 +116,7 @@ bool nested_run(struct shell *s, struct job *j, struct bytes text, enum cause_ki
 	struct command_line l = {0};
 	struct parsed p = {0};
 	struct buf err = {0};
-	bool ok = command_line_read(&l, text, &err) && may_run(l.row, &err);
+	bool ok = read_nested(j, &l, text, cause, &err);
 
 	j->ncalls = j->phase = j->at = 0;
 	j->failed = false;

@@ -90,6 +90,12 @@ static void put_predicate(struct buf *out, const struct client_result *r, bool i
 		else
 			buf_printf(out, " got %s. ", r->row->holds);
 		break;
+	case CLIENT_RAN_UNLOCKED:
+		buf_puts(out, is_plural
+				  ? " ran their commands without the lock: their keys were gone"
+				  : " ran its command without the lock: its key was gone");
+		buf_puts(out, ", which this etcdctl does not check. ");
+		break;
 	case CLIENT_CANCELED:
 		buf_puts(out, is_plural ? " were canceled. " : " was canceled. ");
 	}
@@ -135,6 +141,7 @@ static uint32_t tell_new_holder(struct narrator *n)
 void tell_client_results(struct narrator *n)
 {
 	tell_group(n, find_group(n, CLIENT_FINISHED, 0));
+	tell_group(n, find_group(n, CLIENT_RAN_UNLOCKED, 0));
 	uint32_t holder = tell_new_holder(n);
 
 	tell_group(n, find_group(n, CLIENT_GOT_LOCK, holder));
@@ -288,6 +295,7 @@ static void tell_causes(struct narrator *n, struct client_group group)
 void tell_client_causes(struct narrator *n)
 {
 	static const enum client_result_kind kinds[] = {CLIENT_FAILED, CLIENT_CANCELED,
+							CLIENT_RAN_UNLOCKED,
 							CLIENT_STOPPED_RENEWING, CLIENT_FINISHED};
 
 	tell_ended_request(n);

@@ -26,6 +26,8 @@ const char *command_advice(struct command_table table, struct bytes word);
  * names a member, the suggestion's examples use that member. */
 void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
 		     struct buf *err);
+/* Returns true if the word is the first word of an etcdctl command, its beginning, or a likely typo of one. */
+bool command_resembles_etcdctl(struct bytes word);
 /* Appends the output of `help NAME` for that etcd version. */
 void command_help_in(struct command_table table, struct bytes name, struct buf *out,
 		     unsigned version);

@@ -97,6 +97,21 @@ static struct bytes similar_name(struct command_table table, struct bytes word)
 	return best;
 }
 
+bool command_resembles_etcdctl(struct bytes word)
+{
+	struct command_table table = command_table_registered();
+	struct bytes similar = similar_name(table, word);
+
+	for (size_t i = 0; i < table.n; i++) {
+		struct bytes name = bytes_of(table.rows[i]->name);
+
+		if (table.rows[i]->group == GROUP_ETCDCTL &&
+		    (bytes_starts(name, word) || (similar.n && bytes_starts(name, similar))))
+			return true;
+	}
+	return bytes_is(similar, "etcdctl");
+}
+
 /* Are both a letter and a digit, with the same letter, such as "S1" and "s3"? */
 static bool is_same_kind(const char *example, struct bytes word)
 {
