@@ -36,4 +36,13 @@ has "$work/out" 'already at the start'
 try --motion=fast
 is 'status of --motion=fast' $status 2
 has "$work/err" auto
+# `run DIR` would not read a script whose name has no extension.
+for command in save record; do
+	printf '%s\n' 'put a 1' "$command $work/bare-$command" | "$ETCDSCOPE" repl >"$work/out" 2>&1
+	has "$work/out" 'reads only *.scope'
+	has "$work/bare-$command" 'put a 1'
+	printf '%s\n' 'put a 1' "$command $work/$command.txt" | "$ETCDSCOPE" repl >"$work/out" 2>&1
+	is "$command with an extension" "$(grep -c warning "$work/out")" 0
+done
+
 finish

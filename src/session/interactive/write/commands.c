@@ -173,6 +173,15 @@ static bool save_others(struct session *s, const struct typed *t, const struct t
 	return ok;
 }
 
+static void warn_of_missing_extension(struct session *s, const char *path)
+{
+	if (!strchr(base_name(path), '.'))
+		buf_printf(
+		    session_warning(s),
+		    "warning: %s has no extension, and `etcdscope run DIR` reads only *.scope",
+		    path);
+}
+
 static bool save_script(struct session *s, const struct typed *t, const struct to_write *w)
 {
 	if (!write_branch(s, w->path, t->err))
@@ -182,6 +191,7 @@ static bool save_script(struct session *s, const struct typed *t, const struct t
 	buf_clear(&s->notice);
 	buf_printf(&s->notice, "saved %zu command%s to %s", n, n == 1 ? "" : "s", w->path);
 	session_warn_of_difference(s, w->path);
+	warn_of_missing_extension(s, w->path);
 	return !w->all || save_others(s, t, w);
 }
 
@@ -268,6 +278,8 @@ static bool run_record(struct session *s, const struct typed *t)
 		buf_printf(session_warning(s),
 			   "warning: recording to a file named %s; `record off` ends a recording",
 			   w.path);
+	else if (ok)
+		warn_of_missing_extension(s, w.path);
 	free(w.path);
 	return ok;
 }
