@@ -97,6 +97,20 @@ static void doubtful_keys_are_quoted(void **)
 	buf_free(&err);
 }
 
+/* Release 40329507 exported this exercise, whose set-up has `put a 1 && put b 1 &`. */
+static void a_set_up_that_a_shell_runs_differently_still_opens(void **)
+{
+	scoped(buf) json = {0}, out = {0}, err = {0};
+
+	assert_int_equal(text_read_file(&json, "tests/golden/released/40329507/shell/page.json"),
+			 0);
+	struct session *s = open_lesson(buf_bytes(&json));
+
+	assert_int_equal(session_exec(s, BYTES("del a d"), &out, &err), SESSION_OK);
+	assert_true(bytes_starts(buf_bytes(&out), BYTES("3\n")));
+	session_free(s);
+}
+
 static void text_for_a_real_cluster_is_not_migrated(void **)
 {
 	struct buf text = {0};
@@ -115,6 +129,7 @@ int main(void)
 	    cmocka_unit_test(a_submitted_program_is_still_solved),
 	    cmocka_unit_test(rejected_lines_are_migrated_once),
 	    cmocka_unit_test(doubtful_keys_are_quoted),
+	    cmocka_unit_test(a_set_up_that_a_shell_runs_differently_still_opens),
 	    cmocka_unit_test(text_for_a_real_cluster_is_not_migrated),
 	};
 

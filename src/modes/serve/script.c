@@ -7,7 +7,6 @@
 #include "etcd/api/version.h"
 #include "session/script/from.h"
 #include "session/script/line_reader.h"
-#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "modes/serve/serving.h"
 #include "session/script/stage.h"
@@ -143,8 +142,6 @@ static bool check_status(const struct serving *sv, struct line_reader *r,
 
 	if (!sv->options.command || !r->command.row)
 		return true;
-	if (!line_reader_check_exit(r, why))
-		return false;
 	script_status_ran(r, r->has_quit ? 0 : sh->exit_status, sh->is_usage_error,
 			  shell_output(sh));
 	script_status_recorded(&r->status, it->output);
@@ -221,12 +218,11 @@ static bool feed_item(struct serving *sv, struct line_reader *r, const struct sc
 
 static bool feed_items(struct serving *sv, const struct scope *s, struct buf *err)
 {
-	scoped(line_reader) r = {.path = s->name,
-				 .ignores_hosts = release_is_lenient(s->release),
-				 .commands.of_lesson = true};
+	scoped(line_reader) r = {.path = s->name, .commands.of_lesson = true};
 	scoped(buf) why = {0};
 	bool ok = true;
 
+	line_reader_set_release(&r, s->release);
 	if (s->has_questions)
 		player_expect_questions(sv->feed.player);
 	for (size_t i = 0; ok && i < s->items.n && !r.has_quit; i++) {

@@ -9,7 +9,6 @@
 #include "session/exercise/typography.h"
 #include "session/script/line_reader.h"
 #include "session/script/migrate.h"
-#include "session/script/release.h"
 #include "session/script/scope.h"
 #include "session/script/script_file.h"
 
@@ -400,7 +399,7 @@ static void run_text(struct grader *g, struct bytes text)
 
 	bool parsed = scope_parse(&scope, "", text, &err);
 
-	g->reader.ignores_hosts = release_is_lenient(scope.release);
+	line_reader_set_release(&g->reader, scope.release);
 	for (size_t i = 0; i < scope.items.n && wants_more(g) && !g->has_quit; i++) {
 		const struct scope_item *it = &scope.items.v[i];
 

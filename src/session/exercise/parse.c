@@ -342,7 +342,8 @@ static void read_items(struct parser *p, const struct scope *scope, struct buf *
 	struct resolver r;
 
 	resolver_init(&r, scope, (struct resolver_mode){.arg = &stage, .rehearse = rehearse});
-	r.reader.ignores_hosts |= p->e->is_stored;
+	if (p->e->is_stored)
+		line_reader_trust(&r.reader);
 	if (resolver_read(&r, SIZE_MAX, err))
 		for (size_t i = 0; i < r.script.items.n && !p->e->error; i++)
 			read_item(p, &r.script.items.v[i]);

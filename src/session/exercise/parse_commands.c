@@ -73,7 +73,7 @@ static bool parse_list(struct exercise *e, struct bytes text, size_t line,
 		       bool (*parse)(struct exercise *, struct bytes, size_t),
 		       struct index_range *added)
 {
-	scoped(pasted) syntax = {.is_program = true};
+	scoped(pasted) syntax = {.is_program = true, .allows_deviations = e->is_stored};
 	scoped(pasted_commands) list = {0};
 	scoped(buf) err = {0};
 

@@ -9,7 +9,7 @@
 /* Returns a valid line of one or more commands up to the first `#` at which all are complete. */
 static struct bytes without_comment(struct bytes line)
 {
-	scoped(pasted) syntax = {.is_program = true};
+	scoped(pasted) syntax = {.is_program = true, .allows_deviations = true};
 	scoped(pasted_commands) all = {0}, before = {0};
 	scoped(buf) ignored = {0};
 	struct bytes start = {line.p, 0};

@@ -212,8 +212,7 @@ static enum session_result run_command(struct session *s, bool *names_variables,
 	    (r->is_typed && kill_delays_client(player_shell(s->player), l, err)) ||
 	    (r->is_typed && background_name_is_reserved(player_shell(s->player), l, err)) ||
 	    (is_piped_script(s) &&
-	     !request_names_check_piped(&s->piped_names, l, player_world(s->player), err)) ||
-	    !line_reader_check_exit(r, err);
+	     !request_names_check_piped(&s->piped_names, l, player_world(s->player), err));
 	enum session_result result = rejects ? SESSION_ERROR : session_run_parsed(s, l, out, err);
 
 	if (result == SESSION_ERROR && script_status_is_handled(r)) {

@@ -126,7 +126,8 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	ok = ok && check_exercise(s, &scope, err);
 	player_loader_init(&loader, s->player, &scope);
 	/* A journal has only scripts that its writer accepted. */
-	loader.resolver.reader.ignores_hosts |= s->script_then.n > 0;
+	if (s->script_then.n)
+		line_reader_trust(&loader.resolver.reader);
 	ok = ok && player_loader_read(&loader, SIZE_MAX, err);
 	ok = ok && session_keep_typed(s, &kept, err) && session_copy_recording(s, err);
 	scope_free(&scope);

@@ -11,7 +11,6 @@
 #include "session/interactive/session_state.h"
 #include "session/player/live.h"
 #include "session/player/long_runs.h"
-#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
@@ -146,9 +145,7 @@ static enum session_result run_line(struct session *s, struct buf *out, struct b
 		if (!request_names_check(&script->names, &script->reader.command, err) ||
 		    !line_reader_check_host(&script->reader, player_shell(s->player), err))
 			return SESSION_ERROR;
-		result = line_reader_check_exit(&script->reader, err)
-			     ? run_command(s, &script->reader.command, out, err)
-			     : SESSION_ERROR;
+		result = run_command(s, &script->reader.command, out, err);
 		result =
 		    sourced_note_status(s, &script->reader, result,
 					output_slice(session_output(s, out), printed, SIZE_MAX));
@@ -274,7 +271,10 @@ enum session_result sourced_answer(struct session *s, struct bytes answer, struc
 
 static struct line_reader new_reader(const struct sourced *script)
 {
-	return (struct line_reader){.path = script->path, .commands.of_lesson = true};
+	struct line_reader r = {.path = script->path, .commands.of_lesson = true};
+
+	line_reader_set_release(&r, script->scope.release);
+	return r;
 }
 
 /* Reads ahead, so that nothing runs if a line has unsupported shell syntax.  Lines that may be a
@@ -308,7 +308,6 @@ static bool check_syntax(const struct sourced *script, struct buf *err)
 
 static bool read_script(struct sourced *script, struct buf *err)
 {
-	script->reader = new_reader(script);
 	if (script_read_file(&script->text, script->path) == 0)
 		return scope_parse(&script->scope, script->path, buf_bytes(&script->text), err) &&
 		       check_syntax(script, err);
@@ -358,7 +357,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	s->sourced = xcalloc(1, sizeof *s->sourced);
 	s->sourced->path = typed_path(t, 0);
 	if (read_script(s->sourced, t->err)) {
-		s->sourced->reader.ignores_hosts = release_is_lenient(s->sourced->scope.release);
+		s->sourced->reader = new_reader(s->sourced);
 		s->sourced->names.is_in_set_up = s->sourced->scope.has_questions;
 		read_to_command(s); /* a title must stay the first line */
 		use_version_of_scripts(s, t);

@@ -385,9 +385,8 @@ static enum rerun_result rerun_scope(struct rerun *x, struct sink *flow, struct 
 	x->left = x->scope.text;
 	x->want_trace = x->o->trace != TRACE_NONE || x->scope.has_trace;
 	runner_init(&x->runner, x->o, x->scope.name, !x->scope.has_questions, x->want_trace);
-	/* --update would name this release, which rejects such a line. */
-	x->runner.reader.ignores_hosts =
-	    x->o->mode != RUN_UPDATE && release_is_lenient(x->scope.release);
+	if (x->o->mode != RUN_UPDATE) /* which names this release, and so has its rules */
+		line_reader_set_release(&x->runner.reader, x->scope.release);
 	diff_init(&x->diff, x->scope.name, x->out);
 	x->diff.marks_spaces = true;
 	bool ok = rerun_items(x, flow, err);

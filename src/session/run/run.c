@@ -170,7 +170,7 @@ static void print_script(struct run *r, const char *name, int fd)
 	int got = reader_find_question(&in, &err);
 
 	runner_init(&x, r->o, name, got == 0, r->o->trace != TRACE_NONE);
-	x.reader.ignores_hosts = in.is_of_lenient_release;
+	line_reader_set_release(&x.reader, buf_bytes(&in.release));
 	in.note = &x.reader.note;
 	in.status = &x.reader.status;
 	for (bool continues = got >= 0; continues;) {

@@ -400,7 +400,7 @@ bool runner_command(struct runner *r, const struct scope_item *it, struct bytes 
 	bool ok = line_reader_read(reader, is_skipped ? BYTES("") : it->text, following,
 				   attempt_takes_program(runner_attempt(r)), err);
 	while (ok && line_reader_next(reader, r->status == 0))
-		ok = line_reader_check_exit(reader, err) && run_one(r, it->output, err);
+		ok = run_one(r, it->output, err);
 	script_status_recorded(&reader->status, it->output);
 	ok = ok || (!r->target && line_reader_excuse(reader, it->text, following, err));
 	if (reader->has_fronted)

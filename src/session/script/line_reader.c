@@ -13,6 +13,7 @@
 #include "session/script/open_watch.h"
 #include "session/script/password_lines.h"
 #include "session/script/password_words.h"
+#include "session/script/release.h"
 #include "session/script/rows.h"
 #include "session/script/scope.h"
 #include "shell/paste/stray.h"
@@ -26,6 +27,17 @@ void line_reader_free(struct line_reader *r)
 	buf_free(&r->closed);
 	transcript_note_free(&r->note);
 	echo_free(&r->echo);
+}
+
+void line_reader_set_release(struct line_reader *r, struct bytes version)
+{
+	r->ignores_hosts = release_is_lenient(version);
+	r->pasted.allows_deviations = release_is_up_to_1_0_24(version);
+}
+
+void line_reader_trust(struct line_reader *r)
+{
+	r->ignores_hosts = r->pasted.allows_deviations = true;
 }
 
 void line_reader_at(struct line_reader *r, size_t line)
@@ -178,7 +190,7 @@ static bool may_excuse(struct line_reader *r, struct bytes line, struct bytes fo
 	    (!r->count && line_may_be_for_host(line)))
 		return pasted_prompt(line) || has_prompts(r, following) || r->has_fronted ||
 		       r->has_shell_ahead;
-	if (!may_be_foreign(line) || unknown_after_prompt(r, line))
+	if (r->commands.deviates || !may_be_foreign(line) || unknown_after_prompt(r, line))
 		return false;
 	return (has_prompts(r, following) || (r->has_fronted && is_prose(line))) &&
 	       !line_is_mistyped(line) && !line_is_unfinished_command(line);
@@ -233,9 +245,10 @@ bool line_reader_needs_output(const struct line_reader *r, struct bytes line)
 
 static bool parse(struct line_reader *r, struct bytes text, struct buf *err)
 {
-	r->command.text = text;
-	if (r->has_own_commands)
+	if (r->has_own_commands) {
+		command_line_peek(&r->command, text);
 		return true;
+	}
 	if (!command_line_read(&r->command, text, err) ||
 	    (r->is_typed && command_mode() != IN_CONNECT && !escape_check(text, err)))
 		return false;
@@ -328,13 +341,30 @@ static bool join_to_whatif(struct line_reader *r, size_t i, struct buf *err)
 	return command_line_read(&r->command, pasted_command(c, i), err);
 }
 
+/* `head -0` and cat also stand for >/dev/null and 2>/dev/null, which keep the command's status. */
+static bool has_filter(const struct words *cut)
+{
+	const struct pipe *last = &cut->pipes[cut->npipes ? cut->npipes - 1 : 0];
+
+	return cut->npipes && last->kind != PIPE_CAT && (last->kind != PIPE_HEAD || last->count);
+}
+
+static bool reject_filtered_exit(struct line_reader *r, struct buf *err)
+{
+	r->has_filtered_exit = true;
+	r->is_filtered = false; /* the next $? is that of this rejection */
+	buf_puts(err, "a filter such as grep sets no exit status: remove the filter, or record its "
+		      "output and use --verify");
+	return false;
+}
+
 static bool parse_all(struct line_reader *r, struct buf *err)
 {
 	const struct pasted_commands *c = &r->commands;
 
 	if (!count_expansion(r, c->v.n ? buf_bytes(&c->text) : BYTES(""), err))
 		return false;
-	bool follows_edit = false;
+	bool follows_edit = false, follows_filter = r->is_filtered, has_filtered_exit = false;
 	for (size_t i = 0; i < c->v.n; i++) {
 		if (!check_words(r, i, err) || !parse(r, pasted_command(c, i), err) ||
 		    (follows_edit && !may_follow_edit(r->command.row, err)))
@@ -342,8 +372,10 @@ static bool parse_all(struct line_reader *r, struct buf *err)
 		if (r->command.row == &cmd_whatif && i + 1 < c->v.n && !join_to_whatif(r, i, err))
 			return false;
 		follows_edit = r->command.row && r->command.row->takes_line && r->command.nargs > 1;
+		has_filtered_exit |= follows_filter && script_status_takes_last(&r->command, i > 0);
+		follows_filter = has_filter(&r->command.cut);
 	}
-	return true;
+	return !has_filtered_exit || reject_filtered_exit(r, err);
 }
 
 static void note_doubtful_password(struct line_reader *r, struct bytes line)
@@ -466,6 +498,7 @@ bool line_reader_read(struct line_reader *r, struct bytes line, struct bytes fol
 {
 	r->count = r->next = r->commands.v.n = r->status.in_line = 0;
 	r->is_plain = r->is_misread = r->has_quit = r->commands.with_files = false;
+	r->has_filtered_exit = r->commands.deviates = false;
 	if (r->is_typed)
 		r->repeated = r->commands.expanded = 0;
 	if (!r->has_fronted && pasted_quotation_mark(line))
@@ -530,24 +563,6 @@ static void note_exit(struct line_reader *r)
 	r->note.exit_line = r->has_fronted && is_exit ? r->line : 0;
 }
 
-/* `head -0` and cat also stand for >/dev/null and 2>/dev/null, which keep the command's status. */
-static bool has_filter(const struct words *cut)
-{
-	const struct pipe *last = &cut->pipes[cut->npipes ? cut->npipes - 1 : 0];
-
-	return cut->npipes && last->kind != PIPE_CAT && (last->kind != PIPE_HEAD || last->count);
-}
-
-bool line_reader_check_exit(struct line_reader *r, struct buf *err)
-{
-	if (!r->has_quit || !r->follows_filter || !script_status_uses_last(r))
-		return true;
-	r->has_quit = false;
-	buf_puts(err, "a filter such as grep sets no exit status: remove the filter, or record its "
-		      "output and use --verify");
-	return false;
-}
-
 static bool has_host(const struct line_reader *r)
 {
 	return !r->is_plain && r->commands.v.v[r->next - 1].has_host;
@@ -587,7 +602,6 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 	if (!r->is_typed && !r->note.ignored_hosts.lines && has_host(r) &&
 	    container_chooses_member(&r->command))
 		line_list_add(&r->note.ignored_hosts, r->line);
-	r->follows_filter = r->is_filtered;
 	r->is_filtered = has_filter(&r->command.cut);
 	if (r->has_quit)
 		note_exit(r);

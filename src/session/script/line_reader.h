@@ -25,21 +25,20 @@ struct shell;
 /* The bytes that @repeat and variables may add to a script. */
 enum { SCRIPT_EXPANSION_MAX = 1000 << 20 };
 
-/* Starts zeroed.  The caller may set the first four fields, and those of `commands` that say so. */
+/* Starts zeroed.  The caller may set the first three fields, and those of `commands` that say so. */
 struct line_reader {
 	const char *path; /* the script's path, for `new --from`; NULL: it has none */
 	/* A person types the lines, and must be told of each that is not a command. */
 	bool is_typed;
-	/* A lenient release (release.h) stored the script, so its containers are only noted. */
-	bool ignores_hosts;
-	bool has_own_commands; /* the caller parses them: of `command`, only the text is set */
+	bool has_own_commands; /* the caller parses them, so `command` may lack its row */
 
 	struct command_line command; /* the one that line_reader_next returned last */
 	size_t count;		     /* commands in the line, whatever their conditions */
 	bool is_plain;		     /* it is one command without shell syntax */
 	bool is_misread; /* it was rejected, and the lines after it must not run either */
 	bool has_quit;	 /* it has returned `quit`: the script ends */
-	bool is_filtered, follows_filter; /* that command has a filter; the one before it had one */
+	/* It was rejected only because its `exit` would pass on the status of a filter. */
+	bool has_filtered_exit;
 	struct transcript_note note;
 	struct script_status status;
 
@@ -51,7 +50,10 @@ struct line_reader {
 	size_t key_line, doubtful_line; /* the last word that may be a key, and a key or value */
 	uint64_t repeated;		/* bytes that @repeat has added */
 	bool is_output, has_commands;
-	bool follows_answer;		/* the previous line repeated a line of the output */
+	bool
+	    ignores_hosts; /* a lenient release (release.h) stored the script: containers are only noted */
+	bool is_filtered;    /* the command that line_reader_next returned last has a filter */
+	bool follows_answer; /* the previous line repeated a line of the output */
 	bool was_fronted, was_prompted; /* the fields of `pasted` before the line */
 	/* Some line of the script is fronted (shell/paste/paste.h), or has a prompt. */
 	bool has_fronted, has_prompts;
@@ -60,6 +62,12 @@ struct line_reader {
 };
 
 void line_reader_free(struct line_reader *r);
+
+/* Makes the reader accept what the release that stored the script accepted.  An empty version means this
+ * release. */
+void line_reader_set_release(struct line_reader *r, struct bytes version);
+/* Does the same for a script that some release has accepted and stored, such as that of a journal. */
+void line_reader_trust(struct line_reader *r);
 
 /* Sets the number, from 1, of the line that is read or skipped next. */
 void line_reader_at(struct line_reader *r, size_t line);
@@ -78,11 +86,9 @@ const struct command_line *line_reader_next(struct line_reader *r, bool succeede
 /* Returns the next command whatever its condition, or NULL, for a caller that checks the commands
  * before any runs. */
 const struct command_line *line_reader_next_any(struct line_reader *r);
-/* Call it before running the command that line_reader_next returned.  Returns false, with a message in
- * `err`, for an `exit` that would pass on the status of a filter. */
-bool line_reader_check_exit(struct line_reader *r, struct buf *err);
-/* Call it likewise, with the shell that would run the command.  Returns false, with a message in `err`, if
- * another member would respond for the command's container or host (container.h). */
+/* Call it before running the command that line_reader_next returned, with the shell that would run it.
+ * Returns false, with a message in `err`, if another member would respond for the command's container or
+ * host (container.h). */
 bool line_reader_check_host(const struct line_reader *r, const struct shell *sh, struct buf *err);
 /* Returns false if line_reader_check_host accepts the command in every state of the shell. */
 bool line_reader_needs_host_check(const struct line_reader *r);

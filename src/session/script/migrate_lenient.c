@@ -27,13 +27,12 @@ static void replace_filtered_exit(struct migration *m, const struct scope *s,
 {
 	struct line_reader *r = &m->transcript;
 	scoped(buf) ignored = {0};
-	bool is_rejected = false;
 
 	line_reader_at(r, it->line);
-	if (line_reader_read(r, it->text, scope_following(s, it->text), false, &ignored))
-		while (!is_rejected && line_reader_next(r, true))
-			is_rejected = !line_reader_check_exit(r, &ignored);
-	if (is_rejected)
+	line_reader_read(r, it->text, scope_following(s, it->text), false, &ignored);
+	while (line_reader_next(r, true))
+		;
+	if (r->has_filtered_exit)
 		put_quit(m, it->text);
 }
 
@@ -124,7 +123,8 @@ static struct buf without_doubts(const struct migration *m, struct bytes text)
 /* Only the exercise knows whether its lines are a program. */
 static bool may_be_valid_program(const struct migration *m, struct bytes text)
 {
-	scoped(line_reader) r = {.commands.expansion_limit = MIGRATED_EXPANSION_MAX};
+	scoped(line_reader) r = {.commands.expansion_limit = MIGRATED_EXPANSION_MAX,
+				 .pasted.allows_deviations = true};
 	scoped(buf) ignored = {0};
 
 	return m->is_program && line_reader_read(&r, text, BYTES(""), true, &ignored);
@@ -143,7 +143,7 @@ static bool repair_line(struct migration *m, struct bytes text, struct bytes fol
 	r->pasted.fronted = r->was_fronted;
 	r->pasted.prompted = r->was_prompted;
 	bool is_valid = line_reader_read(r, buf_bytes(repaired), following, false, &ignored) ||
-			may_be_valid_program(m, buf_bytes(repaired));
+			r->has_filtered_exit || may_be_valid_program(m, buf_bytes(repaired));
 
 	if (is_valid) {
 		migration_copy_to(m, text.p, text.n);

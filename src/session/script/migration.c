@@ -104,6 +104,7 @@ bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *chang
 {
 	struct migration m = {.rest = buf_bytes(text),
 			      .transcript.commands.expansion_limit = MIGRATED_EXPANSION_MAX,
+			      .transcript.pasted.allows_deviations = true,
 			      .has_all_output = is_recording};
 	scoped(buf) ignored = {0};
 	struct scope s;

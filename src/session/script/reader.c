@@ -29,6 +29,7 @@ void reader_init(struct reader *r, const char *name, int fd)
 void reader_free(struct reader *r)
 {
 	unclosed_free(&r->unclosed);
+	buf_free(&r->release);
 	free(r->buf);
 	r->buf = NULL;
 }
@@ -108,7 +109,7 @@ static int take_over(struct reader *r)
 	}
 	script_decode(&text);
 	if (is_regular_file(r->fd)) {
-		r->is_of_lenient_release = release_is_lenient(release_of(buf_bytes(&text)));
+		buf_put_bytes(&r->release, release_of(buf_bytes(&text)));
 		migrate_file(&text);
 	}
 	free(r->buf);

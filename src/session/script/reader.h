@@ -21,7 +21,7 @@ struct reader {
 	struct unclosed_lines unclosed;
 	struct quotations quotations;
 	bool begun, eof, has_command;
-	bool is_of_lenient_release; /* release.h; known after reader_find_question */
+	struct buf release; /* that a file names (release.h); known after reader_find_question */
 };
 
 void reader_init(struct reader *r, const char *name, int fd);

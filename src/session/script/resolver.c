@@ -1,6 +1,5 @@
 #include "session/script/resolver.h"
 
-#include "session/script/release.h"
 #include "session/script/stage.h"
 
 void resolver_init(struct resolver *r, const struct scope *source, struct resolver_mode mode)
@@ -11,9 +10,8 @@ void resolver_init(struct resolver *r, const struct scope *source, struct resolv
 					  .settings = source->settings},
 			       .source = source,
 			       .mode = mode,
-			       .reader = {.path = source->name,
-					  .ignores_hosts = release_is_lenient(source->release),
-					  .commands.of_lesson = true}};
+			       .reader = {.path = source->name, .commands.of_lesson = true}};
+	line_reader_set_release(&r->reader, source->release);
 	vec_reserve(&r->script.items, source->items.n);
 }
 
@@ -96,7 +94,7 @@ static struct bytes explicit_exit(const struct resolver *r)
 /* The line's recorded output goes with its first command. */
 static void add_command(struct resolver *r, struct scope_item it, const struct command_line *l)
 {
-	if (r->reader.has_quit && script_status_uses_last(&r->reader)) {
+	if (script_status_takes_last(l, r->reader.next > 1)) {
 		it.text = explicit_exit(r);
 	} else if (l->text.p != it.text.p) {
 		char *text = memcpy(xmalloc_unscanned(l->text.n + 1), l->text.p, l->text.n);
@@ -126,8 +124,6 @@ static bool read_commands(struct resolver *r, const struct scope_item *it, struc
 		    line_reader_next(&r->reader, !has_condition || r->stage->sh->exit_status == 0);
 		if (!l)
 			return true;
-		if (!line_reader_check_exit(&r->reader, err))
-			return false;
 		if (!check_host(r, err))
 			return false;
 		if (r->mode.allows && !r->mode.allows(r->mode.arg, l, err))

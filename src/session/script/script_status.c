@@ -23,14 +23,15 @@ bool script_status_is_invalid_exit(const struct command_line *l)
 }
 
 /* As in `get a || exit`. */
-static bool passes_status_on(const struct line_reader *r)
+static bool passes_status_on(const struct command_line *l, bool follows_in_line)
 {
-	return r->next > 1 && !r->command.nargs && bytes_is(r->command.cut.words.v[0], "exit");
+	return follows_in_line && !l->nargs && bytes_is(l->cut.words.v[0], "exit");
 }
 
-bool script_status_uses_last(const struct line_reader *r)
+bool script_status_takes_last(const struct command_line *l, bool follows_in_line)
 {
-	return passes_status_on(r) || command_line_has_argument(&r->command, "$?");
+	return l->row == &cmd_quit &&
+	       (passes_status_on(l, follows_in_line) || command_line_has_argument(l, "$?"));
 }
 
 enum handler { HANDLER_NONE, HANDLER_COMMAND, HANDLER_TRUE };
@@ -92,8 +93,9 @@ void script_status_ran(struct line_reader *r, int status, bool is_usage_error,
 	enum handler handler = status ? handler_of(r) : HANDLER_NONE;
 
 	if (r->has_quit)
-		s->exit = passes_status_on(r) ? s->last
-					      : script_status_exit_operand(&r->command, s->last);
+		s->exit = passes_status_on(&r->command, r->next > 1)
+			      ? s->last
+			      : script_status_exit_operand(&r->command, s->last);
 	s->last = handler == HANDLER_TRUE ? 0 : status;
 	if (handler == HANDLER_NONE &&
 	    script_status_is_rejection(status, is_usage_error, printed)) {

@@ -32,8 +32,9 @@ bool script_status_is_rejection(int status, bool is_usage_error, struct output p
 /* Returns true if a rejection of the command that line_reader_next returned last would not count.
  * `recorded` is the recorded output of its line. */
 bool script_status_excuses(const struct line_reader *r, struct bytes recorded);
-/* Returns true if the `exit` that line_reader_next returned last takes the previous command's status. */
-bool script_status_uses_last(const struct line_reader *r);
+/* Returns true for an `exit` or `quit` that takes the previous command's status.  `follows_in_line` says
+ * that it is not the first command of its line. */
+bool script_status_takes_last(const struct command_line *l, bool follows_in_line);
 /* Call it after each command that line_reader_next has returned, with its exit status and its output.
  * `is_usage_error` counts even if a filter has removed the error from the output. */
 void script_status_ran(struct line_reader *r, int status, bool is_usage_error,

@@ -239,7 +239,7 @@ static bool copy_own(struct reading *r, struct buf *out, size_t from, bool *shel
 		r->doubt = doubt_after_narration(r->s);
 	while (r->s.n && r->s.p[0] != '\n') {
 		char c = r->s.p[0];
-		bool background = start && c == '&' && r->s.n > 1 && r->s.p[1] != '&';
+		bool background = start && c == '&' && !bytes_starts(r->s, BYTES("&&"));
 		if (start && is_redirection(r->s) && !expects_operator(buf_bytes(out)) &&
 		    (!in_program || bytes_starts(r->s, BYTES("<<"))) &&
 		    !pasted_takes_text(bytes_from(buf_bytes(out), from)))

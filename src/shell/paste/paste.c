@@ -11,6 +11,7 @@
 #include <ctype.h>
 #include <inttypes.h>
 
+#include "base/blanks.h"
 #include "base/go/number.h"
 #include "shell/interpreter/syntax/command_line.h"
 #include "shell/interpreter/syntax/parse.h"
@@ -57,6 +58,19 @@ static void reading_free(struct reading *r)
 
 static bool read_list(struct reading *r, struct pasted_commands *out);
 
+/* Notes whether the commands from n on, which are those of sh -c "...", need a shell of their own. */
+static void note_inner_deviation(struct reading *r, const struct pasted_commands *out, size_t n)
+{
+	for (size_t i = n; i < out->v.n; i++) {
+		const struct command_row *row = command_row_of(pasted_command(out, i));
+
+		if (row && row->layer == LAYER_QUIT)
+			r->deviation = DEVIATION_EXIT;
+		else if (r->stops_on_error && i > n && out->v.v[i].when == PASTED_ALWAYS)
+			r->deviation = DEVIATION_ERREXIT;
+	}
+}
+
 /* The text of sh -c "..." is read the same way, and its first command reads what sh would. */
 static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
 		       struct pasted_commands *out)
@@ -71,6 +85,8 @@ static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
 	bool ok = r->depth < DEEPEST ||
 		  pasted_refuse(r, "shells are nested too deeply: the limit is %d", DEEPEST);
 
+	size_t n = out->v.n;
+
 	buf_put_bytes(&inner.input, buf_bytes(&r->input));
 	while (ok && inner.s.n) {
 		ok = read_list(&inner, out);
@@ -81,6 +97,10 @@ static bool read_inner(struct reading *r, struct pasted *p, struct bytes text,
 		inner.here = NULL;
 	}
 	r->filtered = inner.filtered;
+	if (inner.deviation)
+		r->deviation = inner.deviation;
+	else if (ok)
+		note_inner_deviation(r, out, n);
 	return ok;
 }
 
@@ -198,6 +218,13 @@ static bool read_own(struct reading *r, struct pasted_commands *out)
 	return ok;
 }
 
+static bool is_at_ampersand(const struct reading *r)
+{
+	struct bytes rest = without_leading_blanks(r->s);
+
+	return bytes_starts(rest, BYTES("&")) && !bytes_starts(rest, BYTES("&&"));
+}
+
 static bool read_variables(struct reading *r, enum pasted_when when)
 {
 	struct bytes powershell = BYTES("$env:");
@@ -211,7 +238,11 @@ static bool read_variables(struct reading *r, enum pasted_when when)
 	if (exported && !pasted_is_assignment(r->s))
 		return pasted_refuse(r,
 				     "invalid assignment: expected $env:NAME=VALUE without spaces");
-	return pasted_cut_words(r) && (!r->p || pasted_set_variables(r, exported));
+	if (!pasted_cut_words(r))
+		return false;
+	if (is_at_ampersand(r))
+		r->deviation = DEVIATION_ASSIGNMENT;
+	return !r->p || pasted_set_variables(r, exported);
 }
 
 static bool refuse_compound(struct reading *r)
@@ -264,7 +295,9 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 {
 	size_t from = out->text.n, n = out->v.n, expanded = r->expanded;
 
-	r->silent = r->filtered = r->has_host = false;
+	bool follows_exec = r->has_exec;
+
+	r->silent = r->filtered = r->has_host = r->stops_on_error = false;
 	r->errors = ERRORS_SHOWN;
 	r->doubt = DOUBT_NONE;
 	r->source = BYTES("");
@@ -281,6 +314,8 @@ static bool read_command(struct reading *r, struct pasted_commands *out, enum pa
 		    EXPANDED_MAX);
 	if (!ok || out->text.n == from)
 		return ok;
+	if (r->depth ? follows_exec : r->has_exec) /* the text of sh -c may end with it */
+		r->deviation = DEVIATION_EXEC;
 	if (out->v.n == n) /* else sh -c has added its own */
 		vec_push(&out->v,
 			 (struct pasted_span){.when = when,
@@ -339,13 +374,20 @@ static bool read_operator(struct reading *r, struct pasted_commands *out, enum p
 /* Commands up to the end of the line; what follows are lines that the last one reads. */
 static bool read_list(struct reading *r, struct pasted_commands *out)
 {
+	bool is_chained = false; /* && or || precedes the command */
+
 	for (enum pasted_when when = PASTED_ALWAYS, next;; when = next) {
 		pasted_skip_blanks(r);
 		if (!r->s.n || r->s.p[0] == '\n')
 			return true;
 		size_t n = out->v.n;
-		if (!read_command(r, out, when) || !read_operator(r, out, &next))
+		if (!read_command(r, out, when))
 			return false;
+		if (is_at_ampersand(r) && (is_chained || out->v.n > n + 1))
+			r->deviation = DEVIATION_BACKGROUND;
+		if (!read_operator(r, out, &next))
+			return false;
+		is_chained = next != PASTED_ALWAYS;
 		if (out->v.n > n)
 			out->v.v[out->v.n - 1].n = out->text.n - out->v.v[out->v.n - 1].at;
 		else if (when == PASTED_ALWAYS && next == PASTED_IF_OK)
@@ -393,6 +435,37 @@ static bool check_doubt(struct reading *r, enum pasted_doubt doubt)
 	    doubt == DOUBT_SEMICOLON ? ';' : '&');
 }
 
+static const char *deviation_error(enum deviation deviation)
+{
+	switch (deviation) {
+	case DEVIATION_BACKGROUND:
+		return "only a single command can run in the background: remove the `&`, or give "
+		       "each command its own";
+	case DEVIATION_ASSIGNMENT:
+		return "a shell sets no variable in the background: remove the `&`";
+	case DEVIATION_EXEC:
+		return "exec would replace the shell, which is not simulated: remove it";
+	case DEVIATION_OPTION:
+		return "options of env and command are not supported: remove them; `unset NAME` "
+		       "removes a variable";
+	case DEVIATION_ERREXIT:
+		return "a shell's -e is not supported: remove it, and join the commands with &&";
+	case DEVIATION_EXIT:
+		return "exit is not supported inside another shell: remove it, or move it out of "
+		       "the "
+		       "quotes";
+	case DEVIATION_NONE:
+		break;
+	}
+	return NULL;
+}
+
+static bool check_deviation(struct reading *r, struct pasted_commands *out)
+{
+	out->deviates = r->deviation && r->p && !r->p->allows_deviations;
+	return !out->deviates || pasted_refuse(r, "%s", deviation_error(r->deviation));
+}
+
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err)
 {
 	scoped(buf) bare = {0}, joined = {0};
@@ -405,6 +478,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 	scoped(reading) r = {
 	    .p = p, .err = err, .s = text, .is_copy = text.p == bare.p || text.p == joined.p};
 	out->v.n = 0;
+	out->deviates = false;
 	buf_clear(&out->text);
 	bool ok = read_list(&r, out);
 	struct bytes rest = r.s;
@@ -421,6 +495,7 @@ bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *ou
 	}
 	for (size_t i = 0; ok && p && i < out->v.n; i++)
 		ok = check_doubt(&r, out->v.v[i].doubt);
+	ok = ok && check_deviation(&r, out);
 	ok = ok && (!p || p->is_program || out->expansion_limit || pasted_attach_files(out, err));
 	if (ok && p && (text.n || prompt)) { /* a fence of Markdown does not end a transcript */
 		variables_commit(&p->variables);

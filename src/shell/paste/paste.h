@@ -27,6 +27,9 @@ struct pasted {
 	/* Set by the caller for the program of a safe exercise, which expands variables when it runs:
 	 * $ stays, an assignment is a command, and there are no conditions. */
 	bool is_program;
+	/* Set by the caller for text that an earlier release has stored: a line that a shell would run
+	 * differently is accepted. */
+	bool allows_deviations;
 	struct buf answer; /* the last command's output that no pasted line has matched yet */
 };
 void pasted_free(struct pasted *p);
@@ -56,6 +59,7 @@ struct pasted_commands {
 	bool of_lesson;	    /* set by the caller: they are from a lesson, not typed by the user */
 	const char *script; /* set by the caller: the file that `run` has them from; NULL: none */
 	bool with_files;    /* the content of host files was embedded in them */
+	bool deviates;	    /* they were rejected because a shell would run them differently */
 	/* Set by the caller for untrusted text: no file is read, and variables may add only so many
 	 * bytes to all lines together.  0: the text is trusted. */
 	size_t expansion_limit;
@@ -79,7 +83,8 @@ bool pasted_is_plain(struct bytes text);
 /* Translates one command line, with its further lines, and replaces the commands in `out`.  There
  * may be none, as for NAME=VALUE.  On failure returns false with a message in `err`, and sets no
  * variable.  A command with a doubt is such a failure, but `out` is then complete.  With p NULL, it
- * is a trial parse, in which every variable counts as set and a doubt is no failure. */
+ * is a trial parse, in which every variable counts as set, and neither a doubt nor a deviation from a shell
+ * is a failure. */
 bool pasted_read(struct pasted *p, struct bytes text, struct pasted_commands *out, struct buf *err);
 /* Returns the length of the first command line.  An open quote, a final &&, a here-document or a
  * loop make it span several lines.  Sets *open if it is incomplete. */

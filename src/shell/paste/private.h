@@ -13,6 +13,17 @@ struct shell_word {
 	bool in_prefix;	     /* it and all words before it are NAME=VALUE */
 };
 
+/* Valid shell syntax whose commands would not run here as they do in a shell. */
+enum deviation : uint8_t {
+	DEVIATION_NONE,
+	DEVIATION_BACKGROUND, /* `A && B &`, `sh -c 'A; B' &`: A would run in the foreground */
+	DEVIATION_ASSIGNMENT, /* `X=1 &`: X would be set */
+	DEVIATION_EXEC,	      /* `exec A`: the script would continue */
+	DEVIATION_OPTION,     /* `env -u X A`, `command -v A`: the option would be ignored */
+	DEVIATION_ERREXIT,    /* `sh -ec 'A; B'`: B would run after an error */
+	DEVIATION_EXIT	      /* `sh -c 'A || exit'`: the whole script would end */
+};
+
 struct reading {
 	struct pasted *p; /* NULL: a trial parse, in which every variable counts as set */
 	struct bytes s;	  /* the text that is still unread */
@@ -21,13 +32,16 @@ struct reading {
 	struct buf words_text;
 	const char *here; /* where the next here-document begins; NULL: there was none so far */
 	struct buf input; /* the command's standard input */
-	bool has_input, silent;	 /* silent: its output goes to /dev/null */
-	enum error_route errors; /* ERRORS_PIPED: to where its output went before any >/dev/null */
-	bool filtered;		 /* a pipe follows the command */
-	bool has_host;		 /* see struct pasted_span */
-	enum pasted_doubt doubt; /* likewise */
-	struct bytes source;	 /* likewise */
-	size_t expanded;	 /* bytes that variables have added; see pasted_value */
+	bool has_input, silent;	  /* silent: its output goes to /dev/null */
+	enum error_route errors;  /* ERRORS_PIPED: to where its output went before any >/dev/null */
+	bool filtered;		  /* a pipe follows the command */
+	bool has_host;		  /* see struct pasted_span */
+	enum pasted_doubt doubt;  /* likewise */
+	struct bytes source;	  /* likewise */
+	enum deviation deviation; /* the last one found in the text */
+	bool has_exec;		  /* `exec` has preceded a command of the text */
+	bool stops_on_error;	  /* the command is `sh -ec TEXT` */
+	size_t expanded;	  /* bytes that variables have added; see pasted_value */
 	bool is_copy; /* s is not the caller's text, but a rewritten copy or the text of sh -c */
 	int depth;    /* the nesting of sh -c */
 };

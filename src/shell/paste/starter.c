@@ -112,6 +112,16 @@ static bool suggest_fault(struct reading *r)
 	return false;
 }
 
+/* Whether word i is an option of env or command. */
+static bool is_ignored_option(const struct reading *r, size_t i)
+{
+	struct bytes w = pasted_word(r, i);
+	struct bytes program = i ? without_path(pasted_word(r, i - 1)) : BYTES("");
+
+	return (is_option(w) || bytes_is(w, "-")) &&
+	       (bytes_is(program, "env") || bytes_is(program, "command"));
+}
+
 bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct buf *script)
 {
 	bool names = false, ssh = false; /* names: of hosts and containers, which may be any word */
@@ -128,6 +138,7 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 		}
 		if (w.n && is_script(r, i)) {
 			buf_put_bytes(script, w);
+			r->stops_on_error = pasted_has_any(pasted_word(r, i - 1), "e");
 			return true;
 		}
 		if (found || (!names && is_own_kubectl(r, i)))
@@ -143,6 +154,9 @@ bool pasted_find_etcdctl(struct reading *r, struct pasted *p, size_t *at, struct
 					     (int)w.n, w.p);
 		if (bytes_is(without_path(w), "timeout"))
 			return pasted_refuse(r, PASTED_TIMEOUT_ERROR);
+		if (is_ignored_option(r, i))
+			r->deviation = DEVIATION_OPTION;
+		r->has_exec |= !names && bytes_is(w, "exec");
 		take_variable(p, w);
 		r->has_host |= runs_elsewhere(w);
 		ssh = ssh || bytes_is(w, "ssh");
