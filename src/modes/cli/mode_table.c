@@ -83,7 +83,7 @@ static bool check_update(const struct run_options *o, struct buf *err)
 	struct config usual;
 
 	config_init(&usual);
-	if (o->cfg.members != usual.members || o->cfg.seed != usual.seed)
+	if (o->cfg.members != usual.members || o->cfg.is_seed_pinned)
 		return invalid(err, "--update does not record --members or --seed: begin the "
 				    "script with a line such as `new --members=5 --seed=2`");
 	if (o->cfg.check == CHECK_OFF)

@@ -52,7 +52,13 @@ static bool set_members(struct arguments *a, const char *value, struct buf *)
 
 static bool set_seed(struct arguments *a, const char *value, struct buf *)
 {
-	return set_config(a, "seed", value);
+	struct config *cfg = &a->common.run.cfg;
+
+	cfg->is_seed_pinned = false; /* the last --seed counts */
+	bool ok = set_config(a, "seed", value);
+
+	cfg->is_seed_pinned = a->mode == MODE_RUN || a->mode == MODE_SERVE;
+	return ok;
 }
 
 static bool set_check(struct arguments *a, const char *value, struct buf *)
@@ -215,8 +221,9 @@ const struct option_row option_table[] = {
      .help = "set the cluster size, 1 to 9",
      .details = "A built-in demo keeps its own size, and says so; the option then applies to `new`."},
     {.name = "seed", .modes = CLUSTER, .value = "N", CUSTOM(set_seed),
-     .initial = "1", .expected = "a number from 0 to 9223372036854775807", .example = "2",
-     .help = "set the random seed"},
+     .expected = "a number from 0 to 9223372036854775807", .example = "2",
+     .help = "set the random seed (default 1)",
+     .details = "For `run` and `serve`, it overrides any seed that a script names. An exercise keeps its own."},
     {.name = "check", .modes = CLUSTER & ~THEME, .value = "WHEN", CUSTOM(set_check),
      .choices = "off|step",
      .help = "set when to check invariants",

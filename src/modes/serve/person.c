@@ -219,14 +219,15 @@ static enum session_result change(struct serving *sv, const struct command_line 
 				  struct buf *err)
 {
 	bool past = !player_is_at_end(sv->feed.player);
-	const char *pinned = script_overriding_version(sv, l);
+	const char *pinned = script_overridden_setting(sv, l);
 
 	if (!passwords_can_hide(l, err))
 		return SESSION_ERROR;
 	if (pinned) {
-		buf_printf(err,
-			   "--etcd=%s fixes the version: start serve without it to choose another",
-			   pinned);
+		buf_printf(err, "--%s=", pinned);
+		config_get(&serving_world(sv)->cfg, pinned, err);
+		buf_printf(err, " fixes the %s: start serve without it to choose another",
+			   strcmp(pinned, "etcd") == 0 ? "version" : pinned);
 		return SESSION_ERROR;
 	}
 	if (selects_kine(l)) {

@@ -2,6 +2,7 @@
  * the recording stands alone. */
 #include <errno.h>
 
+#include "base/go/number.h"
 #include "base/os/message.h"
 #include "base/split.h"
 #include "etcd/api/version.h"
@@ -13,57 +14,78 @@
 #include "session/script/script_file.h"
 #include "shell/interpreter/spelling.h"
 
-/* Returns the name of the version that --etcd puts in the place of `word`; NULL if `word` stays. */
-static const char *pinned_version(const struct serving *sv, struct bytes word)
+/* Returns the value that argument i of `new` or `set` gives the setting, which ends the argument; or nothing. */
+static struct bytes value_in(const struct command_line *l, size_t i, const char *setting)
 {
-	unsigned pinned = serving_world(sv)->cfg.pinned_version;
+	scoped(buf) flag = {0};
+	struct bytes word = l->args[i];
 
-	for (unsigned version = ETCD_OLDEST; pinned && version <= ETCD_NEWEST; version++)
-		if (version != pinned && bytes_is(word, etcd_release(version)->name))
-			return etcd_release(pinned)->name;
-	return NULL;
-}
-
-/* Returns the version that argument i of `new` or `set` names, which ends the argument; or nothing. */
-static struct bytes version_in(const struct command_line *l, size_t i)
-{
-	struct bytes word = l->args[i], flag = BYTES("--etcd=");
-
-	if (l->row->sets && l->nargs == 2 && i == 1 && bytes_is(l->args[0], "etcd"))
+	if (l->row->sets && l->nargs == 2 && i == 1 && bytes_is(l->args[0], setting))
 		return word;
 	if (l->row != &cmd_new)
 		return BYTES("");
-	if (bytes_starts(word, flag))
-		return bytes_from(word, flag.n);
-	return i && bytes_is(l->args[i - 1], "--etcd") ? word : BYTES("");
+	buf_printf(&flag, "--%s", setting);
+	if (i && bytes_eq(l->args[i - 1], buf_bytes(&flag)))
+		return word;
+	buf_putc(&flag, '=');
+	return bytes_starts(word, buf_bytes(&flag)) ? bytes_from(word, flag.n) : BYTES("");
 }
 
-const char *script_overriding_version(const struct serving *sv, const struct command_line *l)
+static bool is_other_version(const struct config *cfg, struct bytes word)
 {
-	const char *pinned = NULL;
+	for (unsigned version = ETCD_OLDEST; cfg->pinned_version && version <= ETCD_NEWEST;
+	     version++)
+		if (version != cfg->pinned_version && bytes_is(word, etcd_release(version)->name))
+			return true;
+	return false;
+}
 
-	for (size_t i = 0; !pinned && i < l->nargs; i++)
-		pinned = pinned_version(sv, version_in(l, i));
-	return pinned;
+static bool is_other_seed(const struct config *cfg, struct bytes word)
+{
+	uint64_t seed;
+
+	return cfg->is_seed_pinned && go_parse_uint(word, 10, &seed, NULL) && seed != cfg->seed;
+}
+
+/* Returns the setting whose option, --etcd or --seed, overrides argument i; NULL if the argument stays. */
+static const char *overridden_at(const struct serving *sv, const struct command_line *l, size_t i)
+{
+	const struct config *cfg = &serving_world(sv)->cfg;
+
+	if (is_other_version(cfg, value_in(l, i, "etcd")))
+		return "etcd";
+	return is_other_seed(cfg, value_in(l, i, "seed")) ? "seed" : NULL;
+}
+
+const char *script_overridden_setting(const struct serving *sv, const struct command_line *l)
+{
+	const char *setting = NULL;
+
+	for (size_t i = 0; !setting && i < l->nargs; i++)
+		setting = overridden_at(sv, l, i);
+	return setting;
 }
 
 /* Appends argument i of `new`, after a space. */
 static void put_argument(const struct serving *sv, const struct command_line *l, size_t i,
 			 struct buf *out)
 {
-	struct bytes word = l->args[i], version = version_in(l, i);
-	const char *pinned = pinned_version(sv, version);
+	struct bytes word = l->args[i];
+	const char *setting = overridden_at(sv, l, i);
 
 	buf_putc(out, ' ');
-	if (pinned)
-		buf_printf(out, "%.*s%s", (int)(word.n - version.n), word.p, pinned);
-	else
+	if (!setting) {
 		spelling_put_word(out, word);
+		return;
+	}
+	buf_add(out, word.p, word.n - value_in(l, i, setting).n);
+	config_get(&serving_world(sv)->cfg, setting, out);
 }
 
 static bool rewrite_new(const struct serving *sv, const struct command_line *l, struct buf *out)
 {
-	if (!sv->settings.n && !serving_world(sv)->cfg.pinned_version)
+	if (!sv->settings.n && !serving_world(sv)->cfg.pinned_version &&
+	    !script_overridden_setting(sv, l))
 		return false;
 	if (sv->settings.n)
 		buf_add(out, sv->settings.p, strcspn(sv->settings.p, "\n"));
@@ -74,16 +96,18 @@ static bool rewrite_new(const struct serving *sv, const struct command_line *l, 
 	return true;
 }
 
-static bool rewrite_version(const struct serving *sv, const struct command_line *l, struct buf *out)
+static bool rewrite_set(const struct serving *sv, const struct command_line *l, struct buf *out)
 {
-	const char *pinned = script_overriding_version(sv, l);
+	const char *setting = script_overridden_setting(sv, l);
 
-	if (pinned)
-		buf_printf(out, "set etcd %s", pinned);
-	return pinned != NULL;
+	if (!setting)
+		return false;
+	buf_printf(out, "set %s ", setting);
+	config_get(&serving_world(sv)->cfg, setting, out);
+	return true;
 }
 
-/* A replay does not have the program's options, with which `new` begins, nor --etcd. */
+/* A replay does not have the program's options, with which `new` begins, nor --etcd and --seed. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out)
 {
 	if (l->row == &cmd_new)
@@ -92,7 +116,7 @@ bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf
 		sv->chose_lease_ids = true;
 	if (l->row == &cmd_new)
 		return rewrite_new(sv, l, out);
-	return rewrite_version(sv, l, out) || passwords_hide(&sv->passwords, l, out);
+	return rewrite_set(sv, l, out) || passwords_hide(&sv->passwords, l, out);
 }
 
 /* Commands of the screen do nothing here, as in `etcdscope run`. */

@@ -215,8 +215,8 @@ void status_report_cluster(const struct serving *sv, struct buf *out);
 /* script.c */
 /* Appends a command as a recording needs it; false: it is good as it is.  Updates chose_lease_ids. */
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out);
-/* Returns the version of --etcd if the command names another one, or else NULL. */
-const char *script_overriding_version(const struct serving *sv, const struct command_line *l);
+/* Returns "etcd" or "seed" if the command names another value than that option has, or else NULL. */
+const char *script_overridden_setting(const struct serving *sv, const struct command_line *l);
 /* Runs and records a script.  False: err has "NAME:LINE: what is wrong". */
 bool script_feed(struct serving *sv, const char *path, struct buf *err);
 

@@ -610,7 +610,7 @@ bool config_set(struct config *c, const char *name, const char *value, struct bu
 	}
 	if (fields[i].offset == offsetof(struct config, etcd_version))
 		set_version(c, (uint32_t)v);
-	else
+	else if (fields[i].offset != offsetof(struct config, seed) || !c->is_seed_pinned)
 		store(c, &fields[i], v);
 	c->snapshot_count_given |= fields[i].offset == offsetof(struct config, snapshot_count);
 	return true;

@@ -19,6 +19,7 @@ enum check_when { CHECK_OFF, CHECK_STEP };
 struct config {
 	uint32_t members; /* 1..9 */
 	uint64_t seed;
+	bool is_seed_pinned;	 /* not a setting: config_set leaves `seed` as it is */
 	uint32_t etcd_version;	 /* etcd/api/version.h */
 	uint32_t pinned_version; /* not a setting: see config_pin_version; 0: none */
 	bool pre_vote, check_quorum;

@@ -73,7 +73,7 @@ advises --seed=2 'new --members=5 --seed=2' ''
 advises --check=off 'set check off' ''
 advises -wjson 'export ETCDCTL_WRITE_OUT=json' ''
 advises --trace=raft 'trace raft' --trace
-try run --update --members=3 --seed=1 -w simple --check=step f.scope
+try run --update --members=3 -w simple --check=step f.scope
 is 'options that change no output' "$status" 0
 
 finish

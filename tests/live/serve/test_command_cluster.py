@@ -104,6 +104,14 @@ class Version(WrappedCase):
             self.assertEqual((status, output, "--etcd=3.6 fixes the version" in errors), (2, "", True), errors)
         self.output("ctl set etcd 3.6; ctl new --etcd=3.6", "--etcd=3.6")
 
+    def test_seed_overrides_the_script_and_is_recorded(self):
+        for i, (seed, line) in enumerate([("2", "new --seed=7"), ("1", "new --seed 7 --members=5"), ("2", "set seed 7")]):
+            self.file("s.scope", line + "\n")
+            live = self.output("ctl set seed", "--seed=" + seed, "--record=%d" % i, "s.scope")
+            self.assertEqual(set(re.findall(r"seed[= ]+(\d+)", live + read(self.file(str(i))))), {seed}, line)
+        status, _, errors = self.sh("ctl new --seed=7", "--seed=2")
+        self.assertEqual((status, "--seed=2 fixes the seed" in errors), (2, True), errors)
+
     def test_invalid_version_in_the_script_is_still_rejected(self):
         self.file("s.scope", "set etcd 3.9\n")
         self.assertEqual(self.sh("true", "--etcd=3.5", "s.scope")[0], 2)
