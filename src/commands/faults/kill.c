@@ -7,8 +7,9 @@
 #include "commands/faults/arguments.h"
 #include "commands/faults/pause_client.h"
 #include "shell/interpreter/background.h"
+#include "shell/interpreter/timed_fault.h"
 
-enum { KILL_FLAG_POWER, KILL_FLAG_TERM, KILL_FLAG_AT, KILL_FLAGS };
+enum { KILL_FLAG_POWER, KILL_FLAG_TERM, KILL_FLAG_AT, KILL_FLAG_AFTER, KILL_FLAGS };
 
 static const struct flag_row flags[KILL_FLAGS] = {
     [KILL_FLAG_POWER] = {.name = "power",
@@ -21,17 +22,20 @@ static const struct flag_row flags[KILL_FLAGS] = {
     [KILL_FLAG_AT] =
 	{.name = "at",
 	 .type = FLAG_STRING,
-	 .values = "append|fsync|send|commit|apply|reply",
-	 .help = "delay the kill until just before the member next performs the given operation"},
+	 .values = "append|fsync|send|commit|apply|reply|never",
+	 .help = "delay the kill until just before the member next performs the given operation; "
+		 "never cancels such a kill"},
+    [KILL_FLAG_AFTER] = TIMED_FAULT_FLAG,
 };
 
 static bool read_point(struct shell *s, struct job *j, struct bytes w, enum kill_point *at)
 {
-	for (int i = KILL_NOW; i <= KILL_REPLY; i++)
+	for (int i = KILL_NOW; i <= KILL_NEVER; i++)
 		if (bytes_is(w, kill_point_name((enum kill_point)i)))
 			return *at = (enum kill_point)i, true;
 	return command_refuse(
-	    s, j, "invalid --at \"%.*s\": expected append, fsync, send, commit, apply or reply",
+	    s, j,
+	    "invalid --at \"%.*s\": expected append, fsync, send, commit, apply, reply or never",
 	    (int)w.n, w.p);
 }
 
@@ -114,6 +118,15 @@ static unsigned count(const bool members[MEMBERS_MAX])
 	return n;
 }
 
+static void kill_or_disarm(struct shell *s, unsigned member, enum kill_how how, enum kill_point at)
+{
+	if (at != KILL_NEVER)
+		sim_kill(s->w, member, how, at);
+	else if (!sim_disarm_kill(s->w, member))
+		command_note(s, "S%u had no `kill --at` to cancel; `interrupt` cancels --after",
+			     member);
+}
+
 static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 {
 	enum kill_how how = flag_bool(p, KILL_FLAG_POWER)  ? KILL_POWER
@@ -123,6 +136,8 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	enum kill_point at;
 	struct endpoint_targets endpoints = endpoint_targets_read(s, p);
 
+	if (timed_fault_schedule(s, j, p))
+		return;
 	command_end(j);
 	if (flag_bool(p, KILL_FLAG_POWER) && flag_bool(p, KILL_FLAG_TERM))
 		command_note(s, "--term was ignored, because --power was also given");
@@ -144,10 +159,10 @@ static void run_kill(struct shell *s, struct job *j, const struct parsed *p)
 	kube_strike_targets(s, p, how == KILL_TERM ? KUBE_TERMINATE : KUBE_KILL);
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (members[m - 1])
-			sim_kill(s->w, m, how, at);
+			kill_or_disarm(s, m, how, at);
 }
 
-enum { RESTART_STATE, RESTART_FORCE, RESTART_FLAGS };
+enum { RESTART_STATE, RESTART_FORCE, RESTART_AFTER, RESTART_FLAGS };
 
 static const struct flag_row restart_flags[RESTART_FLAGS] = {
     [RESTART_STATE] = {.name = "initial-cluster-state",
@@ -159,6 +174,7 @@ static const struct flag_row restart_flags[RESTART_FLAGS] = {
     [RESTART_FORCE] = {.name = "force-new-cluster",
 		       .type = FLAG_BOOL,
 		       .help = "restart as a one-member cluster, removing all other members"},
+    [RESTART_AFTER] = TIMED_FAULT_FLAG,
 };
 
 static bool read_state(struct shell *s, struct job *j, struct bytes w, bool *existing)
@@ -177,6 +193,8 @@ static void run_restart(struct shell *s, struct job *j, const struct parsed *p)
 	bool members[MEMBERS_MAX] = {0}, existing, alone = flag_bool(p, RESTART_FORCE);
 	struct endpoint_targets endpoints = endpoint_targets_read(s, p);
 
+	if (timed_fault_schedule(s, j, p))
+		return;
 	command_end(j);
 	if (!command_arguments(s, j, p, 1, MEMBERS_MAX) ||
 	    !read_state(s, j, flag_text(p, RESTART_STATE), &existing) ||

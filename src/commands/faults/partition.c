@@ -5,8 +5,9 @@
 #include "commands/faults/arguments.h"
 #include "commands/faults/faults.h"
 #include "commands/simulator/name_list.h"
+#include "shell/interpreter/timed_fault.h"
 
-enum { CUT_ONEWAY, CUT_FLAGS };
+enum { CUT_ONEWAY, CUT_AFTER, CUT_FLAGS };
 
 static const struct flag_row cut_flags[CUT_FLAGS] = {
     [CUT_ONEWAY] = {.name = "oneway",
@@ -15,6 +16,7 @@ static const struct flag_row cut_flags[CUT_FLAGS] = {
 		    .help = "make the cut asymmetric, or one-way: drop only the packets from the "
 			    "first <end> to the second; the other direction stalls after 300 ms, "
 			    "because TCP gets no acknowledgements"},
+    [CUT_AFTER] = TIMED_FAULT_FLAG,
 };
 
 /* The parts of a partition: 0 is for those who are not named. */
@@ -96,6 +98,8 @@ static void run_partition(struct shell *s, struct job *j, const struct parsed *p
 {
 	struct parts parts = {{0}};
 
+	if (timed_fault_schedule(s, j, p))
+		return;
 	if (!read_parts(s, j, p, &parts) || !follower_is_distinct(s, j, p->args.v, p->args.n))
 		return;
 	if (!separates(s->w, &parts))
@@ -112,6 +116,8 @@ static void run_cut(struct shell *s, struct job *j, const struct parsed *p)
 {
 	unsigned a, b;
 
+	if (timed_fault_schedule(s, j, p))
+		return;
 	if (!command_arguments(s, j, p, 2, 2) || !command_link_end(s, j, p->args.v[0], &a) ||
 	    !command_link_end(s, j, p->args.v[1], &b))
 		return;
@@ -126,6 +132,8 @@ static void run_cut(struct shell *s, struct job *j, const struct parsed *p)
 
 static void run_heal(struct shell *s, struct job *j, const struct parsed *p)
 {
+	if (timed_fault_schedule(s, j, p))
+		return;
 	if (!command_arguments(s, j, p, 0, 0))
 		return;
 	sim_heal(s->w);
@@ -146,6 +154,8 @@ const struct command_row cmd_partition = {
     .example = "partition S1,S2 S3",
     .offers = {{OFFER_CONNECTED_MEMBER, "@", "cut it off from the others"}},
     .arguments = "@member ...",
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .run = run_partition,
 };
 
@@ -174,6 +184,8 @@ const struct command_row cmd_heal = {
     .description = "Latency and message loss are not affected. To remove them, use `net --reset`.",
     .example = "heal",
     .offers = {{OFFER_CUT_OFF_MEMBER, "", "repair all links"}},
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .run = run_heal,
 };
 

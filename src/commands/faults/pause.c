@@ -7,6 +7,7 @@
 #include "commands/simulator/kube.h"
 #include "commands/faults/arguments.h"
 #include "commands/simulator/rows.h"
+#include "shell/interpreter/timed_fault.h"
 
 /* Whether the member can be paused, or resumed.  If not, the job has failed. */
 static bool is_possible(struct shell *s, struct job *j, unsigned m, bool pause)
@@ -24,7 +25,7 @@ static void pause_run(struct shell *s, struct job *j, const struct parsed *p, bo
 {
 	bool members[MEMBERS_MAX] = {0};
 
-	if (!command_arguments(s, j, p, 1, MEMBERS_MAX))
+	if (timed_fault_schedule(s, j, p) || !command_arguments(s, j, p, 1, MEMBERS_MAX))
 		return;
 	if (!kube_read_targets(s, j, p, pause ? KUBE_PAUSE : KUBE_RESUME, members))
 		return;
@@ -61,6 +62,8 @@ const struct command_row cmd_pause_member = {
 	"The member's connections stay open, and messages for it queue until it is resumed.",
     .example = "pause-member S1",
     .arguments = "@process ...",
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .run = run_pause,
 };
 
@@ -75,11 +78,15 @@ const struct command_row cmd_resume_member = {
     .example = "resume-member S1",
     .offers = {{OFFER_PAUSED_MEMBER, "@", "let it run again"}},
     .arguments = "@process ...",
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .run = run_resume,
 };
 
 static void pause_client_or_member(struct shell *s, struct job *j, const struct parsed *p)
 {
+	if (timed_fault_schedule(s, j, p))
+		return;
 	if (p->args.n == 1 && !names_process(s->w, p->args.v[0]) && names_client(s, p->args.v[0]))
 		pause_client(s, j, p->args.v[0]);
 	else
@@ -94,11 +101,15 @@ const struct command_row cmd_pause_process = {
     .usage = "pause <client> | <wN> | <member>...",
     .example = "pause S1",
     .arguments = "@process|@job|@watcher ...",
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .run = pause_client_or_member,
 };
 
 static void resume_client_or_member(struct shell *s, struct job *j, const struct parsed *p)
 {
+	if (timed_fault_schedule(s, j, p))
+		return;
 	if (p->args.n && !command_find_watcher(s, p->args.v[0]) &&
 	    names_process(s->w, p->args.v[0])) {
 		j->row = &cmd_resume_member;
@@ -125,6 +136,8 @@ const struct command_row cmd_resume = {
     .example = "resume w1",
     .offers = {{OFFER_CUT_WATCHER, "@", "reconnect it"}},
     .arguments = "@watcher|@job|@process ...",
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .run = resume_client_or_member,
 };
 

@@ -7,6 +7,7 @@
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/spelling.h"
+#include "shell/interpreter/timed_fault.h"
 
 bool names_client(const struct shell *s, struct bytes word)
 {
@@ -50,6 +51,10 @@ static bool can_pause(struct shell *s, struct job *j, const struct job *target, 
 	if (paused)
 		return command_refuse(s, j, "%s is already paused: `resume %s` continues it", name,
 				      paused->name);
+	if (job_is_timed_fault(target))
+		return command_refuse(
+		    s, j, "%s is a timed fault, not a client: `interrupt %s` cancels it", name,
+		    name);
 	if (row_asks_api_server(target->row))
 		return command_refuse(
 		    s, j, "%s runs kubectl, which cannot be paused: expected a command of etcdctl",

@@ -6,6 +6,7 @@
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/spelling.h"
 #include "shell/interpreter/syntax/block.h"
+#include "shell/interpreter/timed_fault.h"
 
 enum { WHATIF_OPEN, WHATIF_WRITE_OUT, WHATIF_FLAGS };
 
@@ -179,7 +180,12 @@ static struct whatif *explore(struct shell *s, struct command_texts *t, const st
 	struct whatif_query query = {buf_bytes(&t->first), buf_bytes(&t->second),
 				     needs_every_moment(p)};
 
-	if (!t->is_past || past)
+	if (!err->n && (timed_fault_next(s) || (past && timed_fault_next(past))))
+		buf_puts(
+		    err,
+		    "whatif tries one fault at a time, so no fault with --after may be pending: "
+		    "`wait` for it or `interrupt` it, and name a command, as in `whatif put k v`");
+	else if (!t->is_past || past)
 		w = whatif_new(past ? past : s, query, &host->waiter, err);
 	else if (!err->n)
 		buf_puts(err, "no command has sent a request or advanced the clock yet: name one, "

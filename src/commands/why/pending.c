@@ -6,13 +6,28 @@
 #include "commands/why/vacancy.h"
 #include "commands/why/why.h"
 #include "shell/interpreter/job.h"
+#include "shell/interpreter/timed_fault.h"
 
 enum { LINES_MAX = 6 };
+
+static void put_timed_fault(struct buf *out, const struct job *j)
+{
+	timed_fault_put_command(out, j);
+	buf_puts(out, " is due at ");
+	time_put_clock(out, j->until_ms);
+	if (j->number)
+		buf_printf(out, ", unless you type `interrupt r%" PRIu64 "`", j->number);
+	buf_puts(out, ". ");
+}
 
 bool why_job_waits(struct buf *out, const struct shell *s, const struct job *j)
 {
 	struct obstacle obstacle = why_job_obstacle(s, j);
 
+	if (job_is_timed_fault(j)) {
+		put_timed_fault(out, j);
+		return true;
+	}
 	if (world_paused_client(s->w, j->command))
 		return why_lock_waits(out, s, j) || why_job_is_paused(out, s, j);
 	if (!obstacle.kind) {
@@ -92,7 +107,8 @@ bool why_pending(struct buf *out, const struct shell *s)
 	for (size_t i = s->bg.n; i > 0 && lines < LINES_MAX; i--) {
 		const struct job *j = s->bg.v[i - 1];
 
-		if (j->number || (j->text.n && world_paused_client(s->w, j->command)))
+		if (j->number || job_is_timed_fault(j) ||
+		    (j->text.n && world_paused_client(s->w, j->command)))
 			lines += end_line(out, why_job_waits(out, s, j) ||
 						   why_kubectl_waits(out, s->w, j));
 	}

@@ -5,6 +5,8 @@
 #include "etcd/grpc/words.h"
 #include "modes/serve/serving.h"
 #include "session/script/escape.h"
+#include "commands/faults/faults.h"
+#include "shell/interpreter/timed_fault.h"
 
 /* ---- what comes out ---- */
 
@@ -28,11 +30,27 @@ static void take_answer(void *arg, uint64_t number, const struct response *r)
 		vec_push(&f->news.answers, (struct answer){number, r});
 }
 
+static void take_strike(void *arg, const struct job *j, struct bytes output)
+{
+	struct feed *f = arg;
+
+	if (!f->present)
+		return;
+	f->has_healed |= j->row == &cmd_heal;
+	if (!j->failed)
+		return;
+	timed_fault_put_command(&f->fault_errors, j);
+	buf_puts(&f->fault_errors, " failed when it was due: ");
+	buf_put_bytes(&f->fault_errors, output);
+}
+
 static void discard_news(void *arg)
 {
 	struct feed *f = arg;
 
 	f->news.answers.n = f->news.notes.n = 0;
+	buf_clear(&f->fault_errors);
+	f->has_healed = false;
 	f->heard_events = player_world(f->player)->events;
 }
 
@@ -41,6 +59,7 @@ void feed_begin(struct feed *f, struct player *p, struct shell_hooks hooks)
 	*f = (struct feed){.player = p, .recording.fd = -1};
 	hooks.notes = take_notes;
 	hooks.answered = take_answer;
+	hooks.struck = take_strike;
 	hooks.notes_arg = f;
 	player_set_hooks(p, hooks, "simple");
 	player_on_discard(p, discard_news, f);
@@ -55,6 +74,7 @@ void feed_free(struct feed *f)
 	vec_free(&f->marks);
 	vec_free(&f->news.answers);
 	vec_free(&f->news.notes);
+	buf_free(&f->fault_errors);
 	buf_free(&f->line);
 }
 

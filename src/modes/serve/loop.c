@@ -8,6 +8,8 @@
 #include "shell/interpreter/rules.h"
 #include "sim/invariants/check.h"
 #include "modes/serve/serving.h"
+#include "modes/serve/control/cut.h"
+#include "shell/interpreter/timed_fault.h"
 
 enum {
 	READING_US = 3000,
@@ -51,7 +53,9 @@ static void count_time(struct serving *sv)
 static int64_t idle_us(const struct serving *sv)
 {
 	const struct world *w = serving_world(sv);
-	int64_t ms = sim_pending(w) ? 0 : sim_next_ms(w) - w->now_ms;
+	int64_t next_ms =
+	    min_i64(sim_next_ms(w), timed_fault_next_ms(player_shell(sv->feed.player)));
+	int64_t ms = sim_pending(w) ? 0 : next_ms - w->now_ms;
 
 	return (ms < SWEEP_MS ? ms : SWEEP_MS) * 1000 - sv->pace.owed_us;
 }
@@ -105,6 +109,15 @@ static void watch_memory(struct serving *sv)
 	sv->full = full;
 }
 
+static void follow_timed_faults(struct serving *sv)
+{
+	if (sv->feed.has_healed)
+		cut_heal(sv);
+	sv->feed.has_healed = false;
+	buf_put_bytes(&sv->told, buf_bytes(&sv->feed.fault_errors));
+	buf_clear(&sv->feed.fault_errors);
+}
+
 /* Answers that a member gave before it died still leave, so ports follow last. */
 void loop_settle(struct serving *sv)
 {
@@ -116,6 +129,7 @@ void loop_settle(struct serving *sv)
 	sockets_write(&sv->net);
 	if (!present)
 		return;
+	follow_timed_faults(sv);
 	follow_members(sv);
 	watch_rules(sv);
 }

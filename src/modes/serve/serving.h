@@ -37,6 +37,9 @@ struct feed {
 	bool present;			  /* a line runs for the first time */
 	uint64_t heard_events;		  /* the world's count when notes were last taken */
 	struct news news;
+	/* What timed faults have done since loop_settle last looked. */
+	struct buf fault_errors;
+	bool has_healed;
 	struct buf line; /* the one that is being put together */
 };
 

@@ -14,6 +14,7 @@
 #include "session/player/live.h"
 #include "shell/interpreter/rules.h"
 #include "sim/invariants/check.h"
+#include "session/script/unstruck_faults.h"
 
 /* --- the journal follows */
 
@@ -211,6 +212,8 @@ int session_finish(struct session *s, bool is_piped, int status)
 		lines.exit = s->script_exit;
 	if (lines.exit || !status)
 		status = script_status_of(&lines);
+	if (is_piped)
+		unstruck_faults_tell(player_shell(s->player), NULL);
 	if (is_piped && !holds_at_end(s))
 		s->has_violation = true;
 	if (!status && is_piped && s->has_violation)

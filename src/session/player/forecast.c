@@ -5,7 +5,6 @@
 #include "base/minmax.h"
 #include "session/player/live.h"
 #include "session/player/state.h"
-#include "sim/invariants/check.h"
 
 const char *happening_name(enum happening what)
 {
@@ -82,22 +81,6 @@ bool player_is_held(const struct player *p)
 	return is_at_present(p) && is_held(p->stage.sh);
 }
 
-/* The copy writes to its own trace, which the caller frees, and checks no invariants. */
-static struct shell *copy_for_forecast(struct shell *original)
-{
-	struct shell *sh = shell_copy(original);
-
-	sh->trace = sh->w->trace = trace_new(TRACE_STORY);
-	sh->trace->heap = sh->w->heap;
-	sh->trace->now_ms = sh->w->now_ms;
-	sh->account.next_record = 0;
-	sh->hooks = (struct shell_hooks){0};
-	sh->keeps_results = false;
-	check_free(sh->checker);
-	sh->checker = NULL;
-	return sh;
-}
-
 static bool is_instant_over(const struct shell *sh)
 {
 	return !sim_pending(sh->w) || shell_instant_is_long(sh);
@@ -110,10 +93,9 @@ struct forecast player_forecast(const struct player *p)
 
 	if (!player_can_wait(p))
 		return next;
-	struct shell *sh = copy_for_forecast(p->stage.sh);
+	struct shell *sh = shell_copy_for_forecast(p->stage.sh);
 	struct trace *trace = sh->trace;
 
-	sh->w->cfg.stepping = false;
 	put_wait_command(&command, FORECAST_MS);
 	shell_begin(sh, buf_bytes(&command), &ignored);
 	while (shell_busy(sh) && !next.what) {
@@ -137,7 +119,7 @@ void player_wait(struct player *p, int64_t ms)
 uint64_t player_events_until(const struct player *p, trace_goal *is_met, uint64_t look_back)
 {
 	enum { EVENTS_MAX = 1 << 16 };
-	struct shell *sh = copy_for_forecast(p->stage.sh);
+	struct shell *sh = shell_copy_for_forecast(p->stage.sh);
 	struct trace *trace = sh->trace;
 	uint64_t kept = p->trace->end - p->trace->first, events = 0;
 	scoped(buf) ignored = {0};

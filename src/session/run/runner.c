@@ -18,6 +18,7 @@
 #include "session/player/whatif.h"
 #include "session/run/to_host.h"
 #include "session/script/unknown_lease.h"
+#include "session/script/unstruck_faults.h"
 #include "shell/interpreter/pipes.h"
 
 static bool pictures_session(const struct command_line *l)
@@ -414,6 +415,7 @@ bool runner_end(struct runner *r, struct buf *err)
 	struct violation v;
 
 	transcript_note_tell(&r->reader.note, r->reader.path);
+	unstruck_faults_tell(stage_of(r)->sh, r->reader.path);
 	if (shell_check_end(r->player ? player_mutable_shell(r->player) : r->stage.sh, &v))
 		return true;
 	buf_printf(err, "%s is broken: %s (event %" PRIu64 ", %" PRId64 ".%03d s)", v.rule, v.text,

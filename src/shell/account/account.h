@@ -88,6 +88,7 @@ enum client_result_kind {
 	CLIENT_STOPPED_RENEWING, /* `lease keep-alive` has ended, because it takes its lease for gone */
 	CLIENT_GOT_LOCK,	 /* `lock` or `elect` has stopped waiting, and acts as the holder */
 	CLIENT_RAN_UNLOCKED,	 /* `lock` has started its command although its key was gone */
+	CLIENT_STRUCK,		 /* a timed fault has taken effect */
 	CLIENT_CANCELED		 /* a watcher was canceled */
 };
 
@@ -103,6 +104,7 @@ struct client_result {
 	const struct command_row *row;
 	const char *client; /* its client's name; NULL: it has none */
 	int64_t lost_lease; /* the lease that it could no longer renew; 0: none */
+	const char *fault;  /* CLIENT_STRUCK: its command, with members for roles */
 	uint64_t call;	    /* CLIENT_FAILED: the request that its error is about; 0: none */
 };
 

@@ -257,7 +257,8 @@ void accounting_note_progress(struct shell *s, const struct job *j)
 
 	if (j == s->fg && j->command == running_command(s))
 		update_command(s); /* while exit_status is that of the held command */
-	if (last && last->command == j->command && last->kind == CLIENT_FAILED)
+	if (last && last->command == j->command &&
+	    (last->kind == CLIENT_FAILED || last->kind == CLIENT_STRUCK))
 		return;
 	if (j->wait == WAIT_NOTHING && (j->failed || s->exit_status))
 		add_result(s, j, CLIENT_FAILED, 0);

@@ -37,6 +37,7 @@ static const char *job_status(const struct world *w, const struct job *j)
 		return "paused";
 	switch (j->wait) {
 	case WAIT_CALLS:
+	case WAIT_TO_STRIKE:
 		return "pending";
 	case WAIT_SIGNAL:
 		return j->row->holds ? "acquired" : "pending";
@@ -76,9 +77,9 @@ static void put_job(struct buf *out, const struct world *w, const struct job *j)
 }
 
 /* A set-up's commands have no numbers.  A watch that is being created is listed as its watcher. */
-static bool has_only_name(const struct job *j)
+static bool is_listed_without_number(const struct job *j)
 {
-	return j->is_named && !j->number && j->wait != WAIT_WATCHER;
+	return !j->number && (j->is_named || j->wait == WAIT_TO_STRIKE) && j->wait != WAIT_WATCHER;
 }
 
 void background_list(const struct shell *s, struct buf *out)
@@ -86,7 +87,7 @@ void background_list(const struct shell *s, struct buf *out)
 	size_t before = out->n, position = 0;
 
 	for (size_t i = 0; i < s->bg.n; i++)
-		if (has_only_name(s->bg.v[i]))
+		if (is_listed_without_number(s->bg.v[i]))
 			put_job(out, s->w, s->bg.v[i]);
 	for (const struct job *j; (j = background_next(s, &position));)
 		put_job(out, s->w, j);

@@ -21,9 +21,10 @@ enum job_wait {
 	WAIT_TIME,    /* until until_ms has been lived through */
 	WAIT_LEADER,
 	WAIT_QUIET,
-	WAIT_STORE,   /* until `changed` says that what it waits for has happened */
-	WAIT_SIGNAL,  /* until it is interrupted, or its session has expired */
-	WAIT_WATCHER, /* until its watcher has been created or refused */
+	WAIT_STORE,	/* until `changed` says that what it waits for has happened */
+	WAIT_SIGNAL,	/* until it is interrupted, or its session has expired */
+	WAIT_WATCHER,	/* until its watcher has been created or refused */
+	WAIT_TO_STRIKE, /* until until_ms: it is a timed fault (timed_fault.h) */
 	WAIT_TO_BEGIN /* for nothing: its client has logged in, and its command begins once more */
 };
 

@@ -18,6 +18,7 @@
 #include "shell/interpreter/rules.h"
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/streams.h"
+#include "shell/interpreter/timed_fault.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/trace/observe.h"
 
@@ -88,6 +89,7 @@ static bool job_ready(const struct shell *s, struct job *j)
 	switch (j->wait) {
 	case WAIT_NOTHING:
 	case WAIT_TO_BEGIN:
+	case WAIT_TO_STRIKE:
 		return false;
 	case WAIT_CALLS:
 		return answers_are_in(s, j);
@@ -220,6 +222,8 @@ static void put_to_sleep(struct shell *s, struct job *j)
 		return;
 	if (j->wait == WAIT_TIME)
 		agenda_set(&z->on_time, j->turn, j->until_ms);
+	else if (job_is_timed_fault(j))
+		agenda_set(&z->timed_faults, j->turn, j->until_ms);
 	else if (j->wait == WAIT_STORE && j->relay && !job_ready(s, j))
 		idmap_set(&z->on_relay, j->relay, j->turn);
 	else if (j->wait != WAIT_SIGNAL || j->expired)
@@ -257,11 +261,46 @@ void shell_poll_background(struct shell *s)
 	}
 }
 
+/* Timed faults. */
+
+static bool fault_is_due(const struct shell *s)
+{
+	return timed_fault_next_ms(s) <= s->w->now_ms;
+}
+
+static bool instant_continues(const struct shell *s)
+{
+	return sim_pending(s->w) || fault_is_due(s);
+}
+
+/* The job leaves the background first, so that its command cannot name it. */
+static void strike(struct shell *s)
+{
+	struct job *j = shell_edit_job(s, timed_fault_next(s));
+
+	sleepers_forget(&s->sleepers, j->turn);
+	queue_remove(&s->bg, shell_job_place(s, j->turn));
+	j->resume = timed_fault_strike;
+	resume_late(s, j);
+	shell_recycle(s, j);
+}
+
+/* Runs the next event of this instant, or else a timed fault.  Returns false if neither is due. */
+static bool continue_instant(struct shell *s)
+{
+	if (rules_step(s))
+		return true;
+	if (!fault_is_due(s))
+		return false;
+	strike(s);
+	return true;
+}
+
 /* Ends. */
 
 void shell_settle_or_flush(struct shell *s, bool settle)
 {
-	s->settling = settle && sim_pending(s->w);
+	s->settling = settle && instant_continues(s);
 	if (!s->settling)
 		shell_flush_notes(s);
 }
@@ -424,6 +463,8 @@ static int64_t next_stop(const struct shell *s, int64_t limit)
 		ms = limit;
 	if (s->fg && s->fg->wait == WAIT_TIME && s->fg->until_ms < ms)
 		ms = s->fg->until_ms;
+	if (timed_fault_next_ms(s) < ms)
+		ms = timed_fault_next_ms(s);
 	if (agenda_first(&s->sleepers.on_time).at < ms)
 		ms = agenda_first(&s->sleepers.on_time).at;
 	return ms < s->w->now_ms || s->sleepers.due.n ? s->w->now_ms : ms;
@@ -432,7 +473,7 @@ static int64_t next_stop(const struct shell *s, int64_t limit)
 /* One event; the clock moves first if nothing is left at this instant. */
 static void run_event(struct shell *s, int64_t limit)
 {
-	if (rules_step(s))
+	if (continue_instant(s))
 		return;
 	int64_t before = s->w->now_ms;
 	sim_advance(s->w, next_stop(s, limit));
@@ -511,10 +552,10 @@ static void drive(struct shell *s)
 
 static void settle(struct shell *s)
 {
-	bool more = rules_step(s);
+	bool more = continue_instant(s);
 
 	shell_poll_background(s);
-	if (more || sim_pending(s->w))
+	if (more || instant_continues(s))
 		return;
 	s->settling = false;
 	shell_flush_notes(s);
@@ -574,7 +615,7 @@ static bool step_reached(const struct shell *s, bool seen)
 	case STEP_REQUEST:
 		return !open;
 	case STEP_COMMAND:
-		return !open && !sim_pending(s->w);
+		return !open && !instant_continues(s);
 	case STEP_UNTIL:
 		return seen;
 	}

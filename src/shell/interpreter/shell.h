@@ -31,6 +31,8 @@ struct shell_hooks {
 	void (*notes)(void *arg, const struct world *w);
 	/* A real client's request rN (`grpc`) has its answer; with notes_arg. */
 	void (*answered)(void *arg, uint64_t number, const struct response *r);
+	/* A timed fault has run, or j->failed.  `output` is what it has printed.  With notes_arg. */
+	void (*struck)(void *arg, const struct job *j, struct bytes output);
 	void *notes_arg;
 	/* The URLs at which `serve` listens, from S1 on; "" until a port is open.  May be NULL. */
 	const char *const *served_urls;
@@ -132,6 +134,9 @@ struct shell {
 struct shell *shell_new(const struct config *cfg, struct trace *trace);
 /* A checkpoint.  Freezes the heap, so both go on independently. */
 struct shell *shell_copy(struct shell *s);
+/* A copy in which to look ahead: it does not step, checks no invariants and calls no hooks.  It has a trace of
+ * its own, which the caller frees after the copy. */
+struct shell *shell_copy_for_forecast(struct shell *s);
 void shell_free(struct shell *s);
 
 enum shell_result {

@@ -43,6 +43,22 @@ struct shell *shell_copy(struct shell *s)
 	return c;
 }
 
+struct shell *shell_copy_for_forecast(struct shell *original)
+{
+	struct shell *sh = shell_copy(original);
+
+	sh->trace = sh->w->trace = trace_new(TRACE_STORY);
+	sh->trace->heap = sh->w->heap;
+	sh->trace->now_ms = sh->w->now_ms;
+	sh->account.next_record = 0;
+	sh->hooks = (struct shell_hooks){0};
+	sh->keeps_results = false;
+	check_free(sh->checker);
+	sh->checker = NULL;
+	sh->w->cfg.stepping = false;
+	return sh;
+}
+
 void shell_free(struct shell *s)
 {
 	if (!s)

@@ -38,6 +38,7 @@ void sleepers_forget(struct sleepers *z, uint64_t turn)
 	drop(&z->awake, turn);
 	drop(&z->due, turn);
 	agenda_remove(&z->on_time, turn);
+	agenda_remove(&z->timed_faults, turn);
 }
 
 /* Empties the list. */
@@ -89,6 +90,7 @@ void sleepers_copy(struct sleepers *dst, const struct sleepers *src)
 	queue_copy(&dst->awake, &src->awake);
 	queue_copy(&dst->due, &src->due);
 	agenda_copy(&dst->on_time, &src->on_time);
+	agenda_copy(&dst->timed_faults, &src->timed_faults);
 	idmap_copy(&dst->on_call, &src->on_call);
 	idmap_copy(&dst->on_relay, &src->on_relay);
 }
@@ -98,6 +100,7 @@ void sleepers_free(struct sleepers *z)
 	queue_free(&z->awake);
 	queue_free(&z->due);
 	agenda_free(&z->on_time);
+	agenda_free(&z->timed_faults);
 	idmap_free(&z->on_call);
 	idmap_free(&z->on_relay);
 	vec_free(&z->ended);

@@ -15,15 +15,16 @@ struct sleepers {
 	turn_list awake;
 	turn_list due; /* jobs whose time has come; they resume once no event is pending */
 	struct agenda on_time;
-	struct idmap on_call;  /* from a call to the job that waits for it */
-	struct idmap on_relay; /* from a relay to the job that waits for its inbox */
+	struct agenda timed_faults; /* they are never woken (timed_fault.h) */
+	struct idmap on_call;	    /* from a call to the job that waits for it */
+	struct idmap on_relay;	    /* from a relay to the job that waits for its inbox */
 	/* Read positions in the world's rings of these names. */
 	uint64_t calls_ended, inboxes_filled;
 	id_list ended; /* scratch space */
 };
 
 void sleepers_wake(struct sleepers *z, uint64_t turn);
-/* Removes the job from `awake`, `due` and `on_time`.  Call it after the job has been checked,
+/* Removes the job from `awake`, `due` and the agendas.  Call it after the job has been checked,
  * whether it ends or sleeps again.  Its entries in the two maps may stay. */
 void sleepers_forget(struct sleepers *z, uint64_t turn);
 /* Wakes the jobs whose wait has ended.  Returns the lowest turn above `after` that may resume now,

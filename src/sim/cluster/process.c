@@ -120,9 +120,9 @@ const char *kill_point_name(enum kill_point at)
 	static const char *const names[] = {
 	    [KILL_NOW] = "",	   [KILL_APPEND] = "append", [KILL_FSYNC] = "fsync",
 	    [KILL_SEND] = "send",  [KILL_COMMIT] = "commit", [KILL_APPLY] = "apply",
-	    [KILL_REPLY] = "reply"};
+	    [KILL_REPLY] = "reply", [KILL_NEVER] = "never"};
 
-	return at <= KILL_REPLY ? names[at] : ""; /* beyond: what only the world asks for */
+	return at <= KILL_NEVER ? names[at] : ""; /* beyond: what only the world asks for */
 }
 
 void sim_kill(struct world *w, unsigned member, enum kill_how how, enum kill_point at)
@@ -142,6 +142,16 @@ void sim_kill(struct world *w, unsigned member, enum kill_how how, enum kill_poi
 		process_die(w, m, how);
 	}
 	roster_admit_successors(w);
+}
+
+bool sim_disarm_kill(struct world *w, unsigned member)
+{
+	struct member *m = world_member(w, member);
+	bool is_armed = m->kill_at > KILL_NOW && m->kill_at <= KILL_REPLY;
+
+	if (is_armed)
+		m->kill_at = KILL_NOW;
+	return is_armed;
 }
 
 void process_run_stop(struct world *w)

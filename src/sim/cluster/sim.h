@@ -120,12 +120,15 @@ enum kill_point {
 	KILL_SEND,
 	KILL_COMMIT,
 	KILL_APPLY,
-	KILL_REPLY
+	KILL_REPLY,
+	KILL_NEVER /* only as a word of `kill --at` */
 };
 /* Ends the member's process, now or at the kill point.  A successor (sim_has_successor) then
  * replaces the member, and pointers to the old one become invalid.  An event or sim_resume_member
  * that ends the process does the same. */
 void sim_kill(struct world *w, unsigned member, enum kill_how how, enum kill_point at);
+/* Cancels a kill that waits for its kill point.  Returns false if the member has none. */
+bool sim_disarm_kill(struct world *w, unsigned member);
 /* "fsync"; "" for KILL_NOW. */
 const char *kill_point_name(enum kill_point at);
 /* A member that has been removed for good does not come back; one whose disk it cannot use stays

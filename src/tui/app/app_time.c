@@ -12,6 +12,7 @@
 #include "session/player/forecast.h"
 #include "session/player/whatif.h"
 #include "tui/panes/story/commentary.h"
+#include "shell/interpreter/timed_fault.h"
 
 static void move(struct app *a, bool (*how)(struct player *), const char *at_end)
 {
@@ -322,6 +323,8 @@ const struct command_row cmd_pause = {
 	"frozen with it. `pause w1` is `stall w1`, and `pause S1` is `pause-member S1`.",
     .example = "pause",
     .arguments = "@process|@job|@watcher ...",
+    .flags = timed_fault_flags,
+    .nflags = 1,
     .on_screen = do_pause,
 };
 

@@ -71,6 +71,7 @@ const struct lock_change *new_lock_change(const struct narrator *n)
 static void put_predicate(struct buf *out, const struct client_result *r, bool is_plural)
 {
 	switch (r->kind) {
+	case CLIENT_STRUCK:
 	case CLIENT_FINISHED:
 		buf_puts(out, " finished. ");
 		break;

@@ -573,6 +573,7 @@ static void tell_signaled_client(struct narrator *n)
 
 void tell_cluster_changes(struct narrator *n)
 {
+	tell_struck_faults(n);
 	if (!n->is_for_why || n->account->command.start.row->group != GROUP_FAULTS) {
 		tell_starts(n);
 		tell_links(n);
@@ -592,6 +593,7 @@ void tell_details(struct narrator *n)
 							      tell_client_causes,
 							      tell_abandoned_lease,
 							      tell_next_step,
+							      tell_pending_faults,
 							      tell_joins,
 							      tell_expiry_causes,
 							      tell_lock_change,

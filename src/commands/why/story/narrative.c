@@ -255,16 +255,16 @@ static void put_idle_time(struct buf *out, const struct shell *sh)
 		   world_member(sh->w, world_counters_member(sh->w))->store.current_rev);
 }
 
-/* For a command without any effect on the cluster.  Such a `kill` is deferred, or names a job. */
+/* For a command without any effect on the cluster. */
 static bool ended_background_command(const struct shell *sh)
 {
-	const struct command_row *row = sh->account.command.start.row;
+	const struct command_account *own = &sh->account.command;
+	const struct trace_record *fault = account_effect(&sh->account, EFFECT_OTHER_FAULT);
 
-	for (unsigned i = 1; row == &cmd_kill && i <= sh->w->nmembers; i++)
-		if (world_member(sh->w, i)->kill_at != KILL_NOW)
-			return false;
-	return !sh->account.command.error.text.n &&
-	       (row == &cmd_interrupt || row == &cmd_terminate || row == &cmd_kill);
+	if (own->error.text.n)
+		return false;
+	return own->start.row == &cmd_interrupt || own->start.row == &cmd_terminate ||
+	       own->start.signaled || (fault && fault->fault.kind == FAULT_CLIENT_KILL);
 }
 
 static void tell_results(struct narrator *n)

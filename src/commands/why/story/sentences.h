@@ -110,6 +110,11 @@ void tell_missed_events(struct narrator *n);
  * an event for any of these, tells that for the first one. */
 void tell_held_watches(struct narrator *n);
 
+/* timed_faults.c */
+void tell_struck_faults(struct narrator *n);
+/* Tells the next one, and how many there are.  `why` lists them itself. */
+void tell_pending_faults(struct narrator *n);
+
 /* unchanged.c.  These tell something only after a `wait` or a fault. */
 /* Tells which leases keep-alives have renewed. */
 void tell_renewed_leases(struct narrator *n);

@@ -9,6 +9,7 @@
 #include "session/run/run.h"
 #include "shell/interpreter/rules.h"
 #include "sim/invariants/check.h"
+#include "shell/interpreter/timed_fault.h"
 
 #define DIRECTORY_NAME "/etcdscope-XXXXXX"
 #define SOCKET_NAME "/control"
@@ -117,6 +118,7 @@ static void check_at_end(struct serving *sv)
 	if (!player_is_at_end(p))
 		player_seek(p, player_end(p));
 	loop_settle(sv);
+	timed_faults_put_unstruck(&sv->told, player_shell(p));
 	if (sv->violated || shell_check_end(player_mutable_shell(p), &v))
 		return;
 	rules_put(&sv->told, &v);

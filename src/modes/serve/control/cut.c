@@ -107,6 +107,13 @@ bool cut_command(struct serving *sv, const struct command_line *l, struct buf *e
 {
 	const struct world *w = serving_world(sv);
 
+	for (size_t i = 0; i < l->nargs && command_line_has_argument(l, "--after"); i++)
+		if (is_real_client(sv, l->args[i])) {
+			buf_puts(err,
+				 "the cut of one real client cannot be timed: omit --after, or "
+				 "cut off all clients, as in `cut client S1 --after=1s`");
+			return true;
+		}
 	if (l->nargs == 1 && !bytes_starts(l->args[0], BYTES("-")) &&
 	    !command_member(w, l->args[0])) {
 		cut_client(sv, l->args[0], 0, err);
