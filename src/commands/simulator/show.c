@@ -10,6 +10,7 @@
 #include "commands/simulator/kube.h"
 #include "commands/simulator/limits.h"
 #include "commands/simulator/links.h"
+#include "commands/simulator/logs_view.h"
 #include "commands/simulator/show.h"
 #include "commands/simulator/store_numbers.h"
 #include "base/go/number.h"
@@ -357,6 +358,30 @@ static void wal(const struct show_call *q)
 	picture_or_member(q, "wal ");
 }
 
+static void print_logs(const struct show_call *q, enum logs_format format)
+{
+	if (command_mode() == IN_CONNECT) {
+		command_fail(q->s, q->j, STATUS_BAD_ARGS,
+			     "a client cannot read a real member's log: read it on that machine, "
+			     "and pipe it into `etcdscope why`");
+		return;
+	}
+	unsigned member = q->p->args.n == 2 ? command_need_member(q->s, q->j, q->p->args.v[1]) : 0;
+
+	if (!q->j->failed)
+		logs_view_print(q->s, member, format);
+}
+
+static void logs(const struct show_call *q)
+{
+	print_logs(q, LOGS_SIMPLE);
+}
+
+static void logs_json(const struct show_call *q)
+{
+	print_logs(q, LOGS_JSON);
+}
+
 /* Any name that is not in the table: a member, its role, or an endpoint. */
 static void member_or_endpoint(const struct show_call *q)
 {
@@ -392,7 +417,7 @@ enum { VIEWS = sizeof views / sizeof *views };
 /* The pane that has what a word names; else the word itself. */
 static struct bytes usual_name(struct bytes word)
 {
-	static const char *const names[][2] = {{"log|logs|raft|cluster|status", "members"},
+	static const char *const names[][2] = {{"log|raft|cluster|status", "members"},
 					       {"keys", "store"},
 					       {"watchers|watches", "watch"},
 					       {"lease", "leases"}};

@@ -166,15 +166,10 @@ static bool needs_every_moment(const struct parsed *p)
 				       : is_json(p);
 }
 
-/* The members' Raft logs lead to the shell's own trace, also in copies of the shell. */
 static struct whatif *explore(struct shell *s, struct command_texts *t, const struct parsed *p,
 			      const struct whatif_host *host, struct buf *err)
 {
-	struct trace unused = {0}, *trace = s->trace ? s->trace : &unused;
-	enum trace_level level = trace->level;
 	struct whatif *w = NULL;
-
-	trace->level = TRACE_NONE;
 	struct shell *past =
 	    t->is_past && host->rewind ? host->rewind(host->arg, &t->first, err) : NULL;
 	struct whatif_query query = {buf_bytes(&t->first), buf_bytes(&t->second),
@@ -193,7 +188,6 @@ static struct whatif *explore(struct shell *s, struct command_texts *t, const st
 	if (w)
 		w->is_past = t->is_past;
 	shell_free(past);
-	trace->level = level;
 	return w;
 }
 

@@ -49,6 +49,7 @@ enum etcd_behavior {
 	ETCD_LEARNER_REJECTS_AT_ONCE   = IN(0,  0,  1,  1), /* FailedPrecondition, not Unavailable */
 	ETCD_CLIENT_RETRIES_LEARNER    = IN(0,  1,  1,  1), /* any request, given several endpoints */
 	ETCD_JOIN_NEEDS_READ           = IN(0,  1,  1,  1), /* from a peer: etcd issue 18385 */
+	ETCD_LOGS_ALARMS               = IN(1,  1,  0,  0), /* when they are raised or disarmed */
 	ETCD_CORRUPT_ALARM_HAS_MEMBER  = IN(0,  0,  1,  1), /* else ID 0: etcd issue 14849 */
 	ETCD_ALARM_ENDS_WITH_SPACE     = IN(1,  1,  1,  0), /* as text, in a status and in etcdctl */
 

@@ -295,6 +295,11 @@ void raft_free(struct raft *r)
 	free(r);
 }
 
+void raft_set_logger(struct raft *r, struct raft_logger logger)
+{
+	r->logger = logger;
+}
+
 struct raft *raft_copy(const struct raft *from, struct storage *storage)
 {
 	struct raft *r = xmalloc(sizeof *r);

@@ -154,6 +154,8 @@ void raft_free(struct raft *r);
 /* A copy that goes on independently, reading the given copy of the storage; what is in the heap is
  * shared (call heap_freeze once for the whole world). */
 struct raft *raft_copy(const struct raft *r, struct storage *storage);
+/* Sends the log lines elsewhere; a copy begins with the logger of its original. */
+void raft_set_logger(struct raft *r, struct raft_logger logger);
 /* Mistakes that it makes from now on (etcd/api/bug.h); none at first. */
 void raft_set_bugs(struct raft *r, uint32_t bugs);
 

@@ -453,7 +453,8 @@ static bool may_write(struct member *m, const struct entry *e)
 {
 	if (e->index <= m->applied || !e->payload || server_fits_file(m, e->payload->req))
 		return true;
-	server_fail(m, "cannot commit tx (write S%u.etcd/member/snap/db: no space left on device)",
+	server_fail(m, FAILURE_TO_COMMIT,
+		    "cannot commit tx (write S%u.etcd/member/snap/db: no space left on device)",
 		    m->number);
 	return false;
 }
@@ -467,7 +468,7 @@ const struct entry *server_apply(struct member *m, struct server_env *env,
 	if (m->disk.full && !may_write(m, e))
 		return NULL;
 	if (e->type != ENTRY_NORMAL && e->index > m->applied && !server_keeps_a_voter(m, e)) {
-		server_fail(m, "removed all voters");
+		server_fail(m, FAILURE_OF_RAFT, "removed all voters");
 		return NULL;
 	}
 	m->apply_head++;

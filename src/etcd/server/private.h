@@ -139,7 +139,8 @@ void server_applied_all(struct member *m, struct server_env *env);
 
 /* ready.c */
 /* The process cannot go on: the world ends it after this event. */
-void server_fail(struct member *m, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void server_fail(struct member *m, enum failure_kind kind, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
 /* An entry or a snapshot has been applied, for which sending may wait. */
 void server_go_on(struct member *m, struct server_env *env);
 

@@ -42,7 +42,7 @@ void server_cause_at(const struct member *m, struct server_env *env, enum work_k
 	env->work->v[env->work->n - 1].due_ms = due_ms;
 }
 
-void server_fail(struct member *m, const char *fmt, ...)
+void server_fail(struct member *m, enum failure_kind kind, const char *fmt, ...)
 {
 	struct buf text = {0};
 	va_list ap;
@@ -50,6 +50,7 @@ void server_fail(struct member *m, const char *fmt, ...)
 	va_start(ap, fmt);
 	buf_vprintf(&text, fmt, ap);
 	va_end(ap);
+	m->failure_kind = kind;
 	m->failure = heap_dup(m->heap, text.p, text.n);
 	buf_free(&text);
 }
@@ -418,7 +419,7 @@ static bool is_outrun(const struct member *m, const struct message *msg)
 enum raft_error server_step(struct member *m, struct server_env *env, const struct message *msg)
 {
 	if (has_lost_its_log(m, msg)) {
-		server_fail(m,
+		server_fail(m, FAILURE_OF_RAFT,
 			    "tocommit(%llu) is out of range [lastIndex(%llu)]. Was the raft log "
 			    "corrupted, truncated, or lost?",
 			    (unsigned long long)msg->commit,
@@ -426,12 +427,13 @@ enum raft_error server_step(struct member *m, struct server_env *env, const stru
 		return RAFT_OK;
 	}
 	if (conflicts_with_commit(m, msg)) {
-		server_fail(m, "entry %llu conflict with committed entry [committed(%llu)]",
+		server_fail(m, FAILURE_OF_RAFT,
+			    "entry %llu conflict with committed entry [committed(%llu)]",
 			    (unsigned long long)msg->index, (unsigned long long)msg->index);
 		return RAFT_OK;
 	}
 	if (is_outrun(m, msg)) {
-		server_fail(m, "need non-empty snapshot");
+		server_fail(m, FAILURE_OF_RAFT, "need non-empty snapshot");
 		return RAFT_OK;
 	}
 	enum raft_error e = raft_step(m->raft, msg);

@@ -250,6 +250,9 @@ struct lost_lease {
 	struct bytes first_key; /* empty: it had none */
 };
 
+/* Why a process has ended by itself. */
+enum failure_kind : uint8_t { FAILURE_OF_RAFT, FAILURE_TO_COMMIT, FAILURE_TO_SAVE_SNAPSHOT };
+
 enum { LOCK_CHANGES = 16 };
 
 struct member {
@@ -351,8 +354,9 @@ struct member {
 	const struct lost_lease *lost_lease; /* the latest that it saw as leader; NULL: none */
 	const char *failure; /* why the process ends or ended by itself, or refuses to start, in
 				etcd's words; in the heap; NULL: it does not */
-	enum start_refusal refusal; /* of its last start */
-	uint8_t kill_at, kill_how;  /* enum kill_point, kill_how of sim.h: it dies just before it
+	enum failure_kind failure_kind; /* of the latest that was not a refusal */
+	enum start_refusal refusal;	/* of its last start */
+	uint8_t kill_at, kill_how; /* enum kill_point, kill_how of sim.h: it dies just before it
 				      would next do that */
 };
 

@@ -41,7 +41,7 @@ static struct snapshot applied_position(const struct member *m)
 static void save_snapshot(struct member *m)
 {
 	if (m->disk.full) {
-		server_fail(m,
+		server_fail(m, FAILURE_TO_SAVE_SNAPSHOT,
 			    "save snapshot error: write S%u.etcd/member/snap: no space left on "
 			    "device",
 			    m->number);

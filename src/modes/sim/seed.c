@@ -178,6 +178,7 @@ struct seed_result seed_run(struct seed *s, bool check, struct buf *story)
 	struct trace *trace = story ? trace_new(TRACE_STORY) : NULL;
 	struct run r = {.w = world_new(&s->cfg, trace, actor_kinds), .tally = s->tally, .ok = true};
 
+	logs_turn_off(r.w);
 	s->settling.n = 0;
 	r.w->numbering = true;
 	r.check = check ? check_new(r.w) : NULL;

@@ -1,5 +1,6 @@
 /* How a cluster begins: settled, or as etcd boots it; and settings that change. */
 #include "sim/cluster/private.h"
+#include "sim/cluster/logs/messages.h"
 
 static void introduce(struct world *w, unsigned number)
 {
@@ -14,8 +15,24 @@ static void introduce(struct world *w, unsigned number)
 static void start(struct world *w, unsigned number, const struct raft_config *cfg, uint64_t leader)
 {
 	roster_configure(w, w->members[number - 1]);
-	server_start(w->members[number - 1], cfg, sim_logger(w, number), leader, w->now_ms,
+	server_start(w->members[number - 1], cfg, logs_raft_logger(w, number), leader, w->now_ms,
 		     w->cfg.election_ms);
+	log_start(w, w->members[number - 1], LOGGED_WITHOUT_WAL);
+}
+
+static void log_contacts(struct world *w)
+{
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		log_connections(w, w->members[i]);
+		log_leader(w, w->members[i]);
+	}
+}
+
+/* The members of a settled cluster have logged their start and their contacts long ago. */
+static void settle_logs(struct world *w)
+{
+	log_contacts(w);
+	logs_clear(w);
 }
 
 /* S1 leads, entry 1 is applied everywhere (README.md, "Initial state"). */
@@ -37,6 +54,7 @@ static void settled_start(struct world *w)
 		w->members[n - 1] = server_new(n, member_ids[n - 1], w->heap, &w->origin);
 		start(w, n, &cfg, member_ids[0]);
 	}
+	settle_logs(w);
 }
 
 static bool has_booted(const struct world *w)
@@ -68,6 +86,7 @@ static void booted_start(struct world *w)
 			raft_tick(w->members[n - 1]->raft);
 		server_poll(w->members[n - 1], &env);
 	}
+	log_contacts(w);
 	/* Snapshots can wait: whoever looks at the cluster sees its log from the first entry on. */
 	w->settings.snapshot_count = UINT64_MAX;
 	while ((!has_booted(w) && w->now_ms < deadline_ms) || sim_pending(w)) {
@@ -108,6 +127,7 @@ static void begin_cluster(struct world *w)
 	actors_free(w);
 	memset(w->endpoints, 0, sizeof w->endpoints);
 	w->sole_endpoint = 0;
+	logs_clear(w);
 	begin_members(w);
 	configure_compactors(w, NULL);
 }
@@ -151,6 +171,7 @@ static struct world *new_in(struct heap *heap, const struct config *cfg, struct 
 		trace->event = 0;
 		trace_truncate(trace, 0);
 	}
+	w->logs.raft_level = trace ? LOG_DEBUG : LOG_INFO;
 	take_settings(w, cfg);
 	w->next_call = w->next_number = w->next_stream = 1;
 	w->next_lease = cfg->next_lease ? cfg->next_lease : 1;
@@ -179,6 +200,7 @@ void sim_begin_with(struct world *w, const struct store_image *image)
 		    server_new_restored(n, member_ids[n - 1], w->heap, &w->origin, image);
 		start(w, n, &cfg, member_ids[0]);
 	}
+	settle_logs(w);
 	configure_compactors(w, NULL);
 }
 

@@ -1,6 +1,7 @@
 /* What can happen to a disk, and what a process finds on it when it starts. */
 #include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
+#include "sim/cluster/logs/messages.h"
 
 /* ---- a start ---- */
 
@@ -10,6 +11,7 @@ static bool refuse(struct world *w, struct member *m, enum start_refusal cause, 
 	m->failure = why;
 	m->refusal = cause;
 	m->touched++;
+	log_refused_start(w, m);
 	observe_fault_text(w, FAULT_REFUSED_START, m->number, why);
 	return false;
 }
@@ -27,6 +29,7 @@ bool disk_lets_start(struct world *w, struct member *m)
 			    "0000000000000000-0000000000000000.wal",
 			    m->number);
 		observe_log(w, m, "repaired WAL error (%s)", why);
+		log_repaired_wal(w, m, why);
 		observe_fault_text(w, FAULT_DISK, m->number,
 				   "repaired: the last record of the WAL was torn");
 		return true;

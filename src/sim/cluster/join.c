@@ -1,6 +1,7 @@
 #include "sim/cluster/join.h"
 
 #include "sim/cluster/private.h"
+#include "sim/cluster/logs/messages.h"
 
 /* Whether `peer` handles what `m` sends.  A leader counts itself in this way. */
 static bool responds_to(const struct world *w, const struct member *peer, const struct member *m)
@@ -67,6 +68,7 @@ void join_tick(struct world *w, struct member *m)
 	m->must_join = false;
 	w->peers[m->number - 1].started = true;
 	m->join_ms = w->now_ms;
+	log_start(w, m, LOGGED_WITHOUT_WAL);
 	peer_connections_review(w);
 	observe_fault_text(w, FAULT_JOIN, m->number, NULL);
 	net_introduce(w, m);

@@ -2,6 +2,7 @@
  * client's limits before the server's.
  */
 #include "sim/cluster/private.h"
+#include "sim/cluster/logs/messages.h"
 
 int64_t limits_next(const struct world *w)
 {
@@ -55,6 +56,8 @@ void limits_run(struct world *w)
 		if (member_up(m) && server_next_limit(m) <= w->now_ms) {
 			int64_t active[MEMBERS_MAX];
 			struct server_env env = roster_env(w, m->number, active);
+			if (m->read_until_ms <= w->now_ms)
+				log_read_timeout(w, m);
 			retry_at_member_limits(w, m);
 			server_check_limits(m, &env);
 			return;

@@ -11,6 +11,7 @@
 #include "etcd/api/version.h"
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/join.h"
+#include "sim/cluster/logs/messages.h"
 
 /* Raft's messages flow as soon as a link is healed, so pauses between retransmissions stay short. */
 enum { LONGEST_PAUSE_MS = 2000 };
@@ -241,6 +242,8 @@ static void send(struct world *w, struct member *m, const struct message *msg)
 	observe_message(w, TRACE_SEND, m->number, to, msg);
 	if (msg->type == MSG_PROP)
 		obstacle_note_forward(w, m->number, to, msg, FORWARD_PENDING);
+	else if (msg->type == MSG_HEARTBEAT)
+		log_heartbeat(w, m, to);
 	bool full = stands_still(w, to) && pause_is_full(w, m->number, to);
 	if (w->faulty && msg->type == MSG_PROP && !full && peer->cluster == m->cluster &&
 	    goes_later(w, m->number, to, msg))
@@ -285,8 +288,10 @@ void net_send_snapshot(struct world *w, struct member *m)
 	struct server_env env = sim_env(w);
 	struct message msg;
 
-	if (server_take_snapshot(m, &env, &msg))
-		send(w, m, &msg);
+	if (!server_take_snapshot(m, &env, &msg))
+		return;
+	log_sent_snapshot(w, m, &msg);
+	send(w, m, &msg);
 }
 
 size_t net_next(const struct world *w)

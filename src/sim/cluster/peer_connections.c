@@ -6,6 +6,7 @@
 #include "base/minmax.h"
 #include "etcd/api/version.h"
 #include "sim/cluster/join.h"
+#include "sim/cluster/logs/messages.h"
 
 static struct peer_connection opened_at(int64_t ms)
 {
@@ -59,6 +60,8 @@ void peer_connections_review(struct world *w)
 	for (unsigned a = 0; a < w->nmembers; a++)
 		for (unsigned b = 0; b < w->nmembers; b++)
 			review_end(w, w->members[a], w->members[b]);
+	for (unsigned a = 0; a < w->nmembers; a++)
+		log_connections(w, w->members[a]);
 }
 
 void peer_connections_reopen(struct world *w, unsigned a, unsigned b)

@@ -73,7 +73,6 @@ void sim_queue(struct world *w, struct work k);
 void sim_cause_at(struct world *w, enum work_kind kind, unsigned member, uint64_t arg,
 		  int64_t due_ms);
 struct raft_config sim_raft_config(const struct world *w, unsigned number);
-struct raft_logger sim_logger(struct world *w, unsigned number);
 
 /* net.c */
 /* Index of the first flight that is not held. */
@@ -240,8 +239,9 @@ void roster_learn_client_urls(struct world *w, struct member *m, const struct me
 bool roster_is_first(const struct world *w, unsigned member);
 
 /* process.c */
-/* again: it has run before. */
-void process_start(struct world *w, unsigned member, bool again);
+/* FIRST_START: it has not run before.  FORCED_RESTART: with --force-new-cluster. */
+enum start_kind { FIRST_START, RESTART, FORCED_RESTART };
+void process_start(struct world *w, unsigned member, enum start_kind kind);
 void process_die(struct world *w, struct member *m, enum kill_how how);
 /* Ends a process that cannot go on.  True: it has. */
 bool process_ends(struct world *w, struct member *m);

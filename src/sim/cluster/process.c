@@ -4,6 +4,7 @@
 #include "sim/cluster/client/obstacle.h"
 #include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
+#include "sim/cluster/logs/messages.h"
 
 /* Returns leader_silence in the heap; NULL if there is none. */
 static const struct obstacle *keep_silence(struct world *w, const struct member *m)
@@ -28,6 +29,7 @@ void process_die(struct world *w, struct member *m, enum kill_how how)
 				    .text = how == KILL_FATAL ? m->failure : NULL,
 				    .silence = keep_silence(w, m)};
 
+	log_exit(w, m, how);
 	m->condition = how == KILL_REMOVED ? MEMBER_REMOVED : MEMBER_DOWN;
 	m->silent = how == KILL_POWER;
 	if (stood_still)
@@ -74,6 +76,8 @@ bool process_strikes(struct world *w, struct member *m, enum kill_point point)
 {
 	if (m->kill_at != point || point == KILL_NOW)
 		return false;
+	if (m->kill_how == KILL_TERM)
+		log_sigterm(w, m);
 	process_die(w, m, (enum kill_how)m->kill_how);
 	return true;
 }
@@ -103,6 +107,7 @@ void process_terminate(struct world *w, struct member *m)
 {
 	struct member *next = raft_role(m->raft) == STATE_LEADER ? successor(w, m) : NULL;
 
+	log_sigterm(w, m);
 	if (!next) {
 		process_die(w, m, KILL_TERM);
 		return;
@@ -173,20 +178,30 @@ static bool lacks_wal(const struct member *m)
 	       ((m->condition == MEMBER_UNSTARTED || m->disk.empty) && !server_last_index(m));
 }
 
-void process_start(struct world *w, unsigned member, bool again)
+static enum logged_start how_it_starts(const struct member *m, enum start_kind kind)
+{
+	if (kind == FORCED_RESTART)
+		return LOGGED_AS_NEW_CLUSTER;
+	return lacks_wal(m) || m->disk.empty ? LOGGED_WITHOUT_WAL : LOGGED_FROM_WAL;
+}
+
+void process_start(struct world *w, unsigned member, enum start_kind kind)
 {
 	struct member *m = world_member(w, member);
 	struct raft_config cfg = sim_raft_config(w, member);
+	enum logged_start how = how_it_starts(m, kind);
 
 	/* The applied index lies beyond the end of the log only after damage.  Raft then hands
 	 * these entries out again, and the server skips them. */
 	cfg.applied = m->applied < server_last_index(m) ? m->applied : server_last_index(m);
 	m->must_join = lacks_wal(m);
-	server_start(m, &cfg, sim_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
+	server_start(m, &cfg, logs_raft_logger(w, member), 0, w->now_ms, w->cfg.election_ms);
 	join_begin(w, m);
+	if (!member_is_joining(m))
+		log_start(w, m, how);
 	compactor_configure(w, m);
 	peer_connections_review(w);
-	observe_fault_text(w, again ? FAULT_RESTART : FAULT_START, member, NULL);
+	observe_fault_text(w, kind == FIRST_START ? FAULT_START : FAULT_RESTART, member, NULL);
 	net_introduce(w, m);
 	/* Whoever still waited for the old process hears from the new one that it knows nothing of
 	 * the request. */
@@ -206,12 +221,13 @@ static void restart(struct world *w, unsigned member, bool existing)
 		return;
 	if (m->disk.empty) {
 		if (disk_lets_join(w, m, existing))
-			process_start(w, member, true);
-	} else if (server_is_removed(m))
-		m->condition = MEMBER_REMOVED; /* "the member has been permanently removed": it
-						  exits at once */
-	else if (disk_lets_start(w, m))
-		process_start(w, member, true);
+			process_start(w, member, RESTART);
+	} else if (server_is_removed(m)) { /* it exits at once */
+		log_removal(w, m);
+		m->condition = MEMBER_REMOVED;
+	} else if (disk_lets_start(w, m)) {
+		process_start(w, member, RESTART);
+	}
 }
 
 void sim_restart(struct world *w, unsigned member)
@@ -234,9 +250,10 @@ bool sim_start(struct world *w, unsigned member)
 	    LEFT_BY_REMOVAL) { /* it is who it was, and the others turn it away */
 		observe_log(w, m, "the member has been permanently removed from the cluster");
 		observe_log(w, m, "the data-dir used by this member must be removed.");
+		log_removal(w, m);
 	}
 	if (m->disk.left_over)
 		return false;
-	process_start(w, member, false);
+	process_start(w, member, FIRST_START);
 	return true;
 }

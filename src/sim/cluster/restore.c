@@ -66,7 +66,7 @@ void sim_start_from(struct world *w, unsigned member, const struct data_dir *dir
 	if (!cluster)
 		observe_fault_format(w, FAULT_RESTORE, member,
 				     "from revision %" PRId64 ", %" PRId64 " forgotten", rev, lost);
-	process_start(w, member, false);
+	process_start(w, member, FIRST_START);
 }
 
 void sim_restart_alone(struct world *w, unsigned member)
@@ -98,5 +98,5 @@ void sim_restart_alone(struct world *w, unsigned member)
 	else
 		observe_fault_format(w, FAULT_FORCE_NEW_CLUSTER, member, "%" PRIu64 " discarded",
 				     discarded);
-	process_start(w, member, true);
+	process_start(w, member, FORCED_RESTART);
 }

@@ -462,24 +462,3 @@ struct raft_config sim_raft_config(const struct world *w, unsigned number)
 	    .pre_vote = w->cfg.pre_vote,
 	};
 }
-
-static void log_line(void *arg, enum log_level level, const char *text)
-{
-	const struct trace_sink *sink = arg;
-	struct trace *t = sink->trace;
-
-	if (t->level < TRACE_RAFT || (level < LOG_INFO && t->level < TRACE_ALL))
-		return;
-	trace_add(t, &(struct trace_record){.kind = TRACE_LOG,
-					    .level = level < LOG_INFO ? TRACE_ALL : TRACE_RAFT,
-					    .member = sink->member,
-					    .log_line = heap_dup(t->heap, text, strlen(text))});
-}
-
-struct raft_logger sim_logger(struct world *w, unsigned number)
-{
-	if (!w->trace)
-		return (struct raft_logger){.level = LOG_NONE};
-	return (struct raft_logger){
-	    .level = LOG_DEBUG, .line = log_line, .arg = &w->trace->sinks[number]};
-}

@@ -8,6 +8,7 @@
 #include "sim/cluster/join.h"
 #include "sim/cluster/next.h"
 #include "sim/cluster/trace/compaction.h"
+#include "sim/cluster/logs/messages.h"
 
 /* What a change of a member's raft brings with it: it may die of a commit, its records are made,
  * and watchers look for another leader. */
@@ -19,8 +20,10 @@ static inline void changed(struct world *w, struct member *m, const struct obser
 		return;
 	if (raft_commit(m->raft) > before->raft.commit && process_strikes(w, m, KILL_COMMIT))
 		return;
-	if (observe_after(w, m, before))
-		watch_client_move_all(w);
+	if (!observe_after(w, m, before))
+		return;
+	log_leader(w, m);
+	watch_client_move_all(w);
 }
 
 /* A leader that sends before its WAL write has already appended the entries to its log in memory. */
@@ -41,6 +44,7 @@ static void run_tick(struct world *w, struct member *m)
 		join_tick(w, m);
 		return;
 	}
+	log_tick(w, m);
 	server_tick(m, &env);
 	if (w->cfg.corrupt_check_ms)
 		corrupt_check_tick(w, m);
@@ -136,9 +140,11 @@ static void run_fsync(struct world *w, struct member *m)
 	struct observed before = observe_before(m);
 
 	observe_fsync(w, m);
-	if (m->cycle.fsync_ms > 1000) /* etcd: wal.go, warnSyncDuration */
+	if (m->cycle.fsync_ms > 1000) { /* etcd: wal.go, warnSyncDuration */
 		observe_log(w, m, "sync duration of %gs, expected less than 1s",
 			    m->cycle.fsync_ms / 1000.0);
+		log_slow_fsync(w, m);
+	}
 	server_fsync(m, &env);
 	changed(w, m, &before);
 }
@@ -165,7 +171,7 @@ static void run_send(struct world *w, struct member *m)
 	changed(w, m, &before);
 }
 
-static void log_snapshot(struct world *w, const struct member *m, uint64_t before)
+static void observe_snapshot(struct world *w, const struct member *m, uint64_t before)
 {
 	unsigned long long index = m->snap_index, first = server_first_index(m);
 
@@ -182,7 +188,8 @@ static void run_apply(struct world *w, struct member *m)
 {
 	struct server_env env = sim_env(w);
 	int64_t rev = m->store.current_rev;
-	uint64_t snap = m->snap_index;
+	uint64_t snap = m->snap_index, compacted = m->storage.dummy_index;
+	struct alarm_list alarms = m->alarms;
 	size_t leases = m->lessor.leases.n;
 	struct compaction_sample *compaction = w->trace ? observe_before_compaction(w, m) : NULL;
 	bool was_ready = m->was_ready;
@@ -198,8 +205,12 @@ static void run_apply(struct world *w, struct member *m)
 		observe_compaction(w, m, compaction);
 	if (w->actors.n && m->store.current_rev != rev)
 		actors_applied(w, m, e);
-	if (m->snap_index != snap)
-		log_snapshot(w, m, snap);
+	if (result == APPLY_ACCEPTED && e->payload->req->kind != REQ_PUT)
+		log_applied(w, m, e->payload->req, alarms);
+	if (m->snap_index != snap) {
+		observe_snapshot(w, m, snap);
+		log_saved_snapshot(w, m, snap, m->storage.dummy_index != compacted);
+	}
 	if (e->type != ENTRY_NORMAL)
 		roster_learn(w, m, e);
 	if (e->type != ENTRY_NORMAL && e->payload && e->payload->req->kind == REQ_MEMBER_PROMOTE)
@@ -219,8 +230,10 @@ static void run_install(struct world *w, struct member *m)
 	int64_t rev = m->store.current_rev;
 	const struct snapshot *s = server_install(m, &env);
 
-	if (s)
+	if (s) {
 		observe_install(w, m, s, rev);
+		log_applied_snapshot(w, m, s);
+	}
 	changed(w, m, &before);
 }
 

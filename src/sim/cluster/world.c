@@ -62,6 +62,7 @@ struct world *world_copy(struct world *w)
 	vec_copy(&c->dirs, &w->dirs);
 	copy_watches(c, w);
 	copy_index(&c->index, &w->index);
+	logs_bind(c);
 	actors_copy(c, w);
 	return c;
 }

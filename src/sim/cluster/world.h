@@ -18,6 +18,7 @@
 #include "etcd/server/server.h"
 #include "sim/cluster/client/address.h"
 #include "sim/cluster/config.h"
+#include "sim/cluster/logs/logs.h"
 #include "sim/cluster/trace/call_progress.h"
 #include "sim/cluster/trace/trace.h"
 #include "etcd/watch/watchable.h"
@@ -439,6 +440,7 @@ struct world {
 	struct latest_ids inboxes_filled; /* numbers of relays */
 	VEC(struct lease_stream) lease_streams;
 	VEC(struct paused_client) paused_clients; /* in order of their commands */
+	struct member_logs logs;
 };
 
 /* Looking. */

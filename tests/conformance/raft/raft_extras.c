@@ -20,11 +20,6 @@ void raft_set_randomized_timeout(struct raft *r, uint32_t ticks)
 	r->randomized_election_timeout = ticks;
 }
 
-void raft_set_logger(struct raft *r, struct raft_logger logger)
-{
-	r->logger = logger;
-}
-
 bool raft_ready_under_way(const struct raft *r, struct ready *rd)
 {
 	if (r->ready.under_way)

@@ -7,8 +7,6 @@
 enum raft_error raft_propose_conf_change(struct raft *r, const struct entry *e);
 void raft_forget_leader(struct raft *r);
 uint64_t raft_id(const struct raft *r);
-/* Sends the log lines elsewhere; a copy begins with the logger of its original. */
-void raft_set_logger(struct raft *r, struct raft_logger logger);
 /* Replaces the timeout drawn at the last reset; the next reset draws again.  With 1 the next tick
  * campaigns. */
 void raft_set_randomized_timeout(struct raft *r, uint32_t ticks);

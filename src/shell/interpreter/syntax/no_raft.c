@@ -19,6 +19,7 @@ static const struct {
     {"bug", NULL},
     {"wait", "leader"},
     {"show", "limits"},
+    {"show", "logs"},
     {"show", "metrics"},
     {"show", "quorum"},
     {"show", "latency"},

@@ -5,8 +5,6 @@ struct trace *trace_new(enum trace_level level)
 	struct trace *t = xcalloc(1, sizeof *t);
 
 	t->level = level;
-	for (uint8_t i = 0; i < 10; i++)
-		t->sinks[i] = (struct trace_sink){t, i};
 	return t;
 }
 

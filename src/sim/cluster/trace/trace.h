@@ -222,21 +222,13 @@ static_assert(sizeof(struct trace_record) <= 88, "every event writes records: ke
 
 enum { TRACE_RING = 1 << 16 };
 
-struct trace;
-
-struct trace_sink { /* where raft's log lines of one member go */
-	struct trace *trace;
-	uint8_t member;
-};
-
 /* The newest TRACE_RING records.  It is not part of a world (records are made again by replay); the
  * world only counts them. */
 struct trace {
 	enum trace_level level; /* records above it are not made */
 	int64_t now_ms;		/* of the event under way: set by the simulation */
 	uint64_t event;
-	struct heap *heap; /* where log lines are kept */
-	struct trace_sink sinks[10];
+	struct heap *heap;   /* of its world */
 	uint64_t first, end; /* numbers of the records kept: first .. end - 1 */
 	VEC(struct trace_record) ring;
 };
