@@ -210,6 +210,7 @@ with_etcd = --etcdscope=$(B)/etcdscope --etcd=build/etcd-$(1)
 #real: cluster     random scripts with faults, on clusters [N=10 SEED= ETCD=]
 #real: paused      clients under SIGSTOP [ETCD=]
 #real: joins       members that join late, and the advice for them, on etcd 3.5
+#real: logs        records the logs of conformance/logs again [ETCD=]
 #real: streams     watches, keep-alives and locks under packet loss; needs root [ONLY=PATTERN N=1]
 #real: whatif      cells of whatif for a keep-alive, a lock, reads and retries; needs root
 #real: exercises   solutions of the make and repair exercises, on clusters [ETCD=]
@@ -235,6 +236,8 @@ real-paused: etcd-$(ETCD)
 real-joins: etcd-3.5
 	@tests/live/real/real_cluster.py $(call with_etcd,3.5) tests/live/real/joins/*.scope
 	@$(python) tests/live/real/next_steps.py $(call with_etcd,3.5) '^join-'
+real-logs: etcd-$(ETCD)
+	@$(python) tests/live/real/logs.py build/etcd-$(ETCD) $(ETCD)
 real-streams: etcd-3.5
 	@$(python) tests/live/real/client_faults.py $(call with_etcd,3.5) --runs=$(or $(N),1) $(if $(ONLY),'$(ONLY)')
 real-whatif: etcd-3.5

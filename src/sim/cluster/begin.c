@@ -28,10 +28,13 @@ static void log_contacts(struct world *w)
 	}
 }
 
-/* The members of a settled cluster have logged their start and their contacts long ago. */
+/* The members of a settled cluster have logged their start and their contacts long ago, and S1 has just sent
+ * its heartbeats. */
 static void settle_logs(struct world *w)
 {
 	log_contacts(w);
+	for (unsigned follower = 2; follower <= w->nmembers; follower++)
+		log_heartbeat(w, w->members[0], follower);
 	logs_clear(w);
 }
 

@@ -44,6 +44,22 @@ class Endpoints(WrappedCase):
         self.assertRegex(errors, r'^unknown member "S4".*\nS3 has been removed.*\nthere is no leader.*\nusage: .*\n$')
 
 
+class TimedFaults(WrappedCase):
+    def test_one_strikes_while_a_client_waits(self):
+        script = "ctl kill S2 S3 >/dev/null; ctl restart S2 --after=300ms; etcdctl --dial-timeout=60s --command-timeout=60s put a 1"
+        self.assertEqual(self.output(script.replace("etcdctl", "ETCDCTL_ENDPOINTS=$(ctl show endpoints S1) etcdctl")), "OK\n")
+
+    def test_a_late_failure_is_printed(self):
+        status, _, errors = self.sh("ctl kill S1 --after=1s; ctl kill S1; ctl wait 2", "--clock=manual")
+        self.assertEqual(status, 0)
+        self.assertRegex(errors, r"^etcdscope: `kill S1` failed when it was due: Error: S1 is already down.*\n$")
+
+    def test_one_that_never_struck_is_printed(self):
+        status, _, errors = self.sh("ctl kill leader --after=1h")
+        self.assertEqual(status, 0)
+        self.assertRegex(errors, r"^etcdscope: warning: `kill leader` never took effect: it was due at .*\n$")
+
+
 class ManualClock(WrappedCase):
     def test_only_commands_move_it(self):
         script = "sleep 0.3; ctl wait 2; sleep 0.3; ctl show counters"
