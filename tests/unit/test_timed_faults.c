@@ -67,11 +67,22 @@ static bool check_equivalence(struct shell *timed, struct shell *plain, const ch
 
 static void a_timed_fault_equals_a_wait_and_the_fault(void **)
 {
-	static const char *const faults[] = {
-	    "kill leader",	"kill S2 --power",  "kill leader --term", "kill S1 --at=send",
-	    "restart S1",	"restart S2",	    "pause follower",	  "pause leader",
-	    "resume S3",	"partition leader", "partition S1 | S2",  "cut S1 S2 --oneway",
-	    "cut client leader", "heal",	    "kill r1",		  "pause w1"};
+	static const char *const faults[] = {"kill leader",
+					     "kill S2 --power",
+					     "kill leader --term",
+					     "kill S1 --at=send",
+					     "restart S1",
+					     "restart S2",
+					     "pause follower",
+					     "pause leader",
+					     "resume S3",
+					     "partition leader",
+					     "partition S1 | S2",
+					     "cut S1 S2 --oneway",
+					     "cut client leader",
+					     "heal",
+					     "kill r1",
+					     "pause w1"};
 	static const int times_ms[] = {1, 20, 100, 500, 1000, 1234, 5000};
 	int struck = 0;
 

@@ -88,6 +88,7 @@ static bool kills_client(struct shell *s, struct job *j, const struct parsed *p,
 	} else {
 		uint32_t command = named.job->command;
 
+		j->signaled = named.job->number;
 		shell_kill_job(s, named.job, how == KILL_POWER);
 		end_pause_of_killed(s, command);
 	}

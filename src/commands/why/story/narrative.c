@@ -259,12 +259,11 @@ static void put_idle_time(struct buf *out, const struct shell *sh)
 static bool ended_background_command(const struct shell *sh)
 {
 	const struct command_account *own = &sh->account.command;
-	const struct trace_record *fault = account_effect(&sh->account, EFFECT_OTHER_FAULT);
 
 	if (own->error.text.n)
 		return false;
 	return own->start.row == &cmd_interrupt || own->start.row == &cmd_terminate ||
-	       own->start.signaled || (fault && fault->fault.kind == FAULT_CLIENT_KILL);
+	       own->start.signaled;
 }
 
 static void tell_results(struct narrator *n)
