@@ -134,7 +134,7 @@ static size_t skipped(const char *s, size_t n)
 	return i < n ? i + 1 : n;
 }
 
-/* The ASCII form of an escaped or typographic character, *used bytes long; 0: none. */
+/* The ASCII form of an escaped, typographic or box-drawing character, *used bytes long; 0: none. */
 static char ascii_form(const char *s, size_t n, size_t *used)
 {
 	static const struct {
@@ -144,7 +144,7 @@ static char ascii_form(const char *s, size_t n, size_t *used)
 		     {"\u2018", '\''}, {"\u2019", '\''},  {"\u00a0", ' '},  {"&#34;", '"'},
 		     {"&quot;", '"'},  {"\\u0022", '"'},  {"\\u003c", '<'}, {"\\u003e", '>'},
 		     {"\\u0026", '&'}, {"\\u0027", '\''}, {"\\u003d", '='}, {"\\u0009", ' '},
-		     {"\\r\\n", ' '}};
+		     {"\\r\\n", ' '},  {"│", '|'}};
 
 	if (*s != '\\' && *s != '&' && !(*s & 0x80))
 		return 0;

@@ -18,9 +18,9 @@ void say_quoted(struct buf *out, const char *label, struct bytes text)
 
 	buf_printf(&quoted, "%s: \"", label);
 	if (text.n > 2 * HALF + strlen(" ... ")) {
-		text_safe(&quoted, (struct bytes){text.p, HALF}, false);
+		text_safe(&quoted, text_prefix(text, HALF), false);
 		buf_puts(&quoted, " ... ");
-		text = (struct bytes){text.p + text.n - HALF, HALF};
+		text = bytes_from(text, text_prefix(text, text.n - HALF).n);
 	}
 	text_safe(&quoted, text, false);
 	buf_putc(&quoted, '"');

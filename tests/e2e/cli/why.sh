@@ -124,6 +124,16 @@ has "$work/err" "etcdscope open $work/data verify"
 try why 'probe failed: Error: context deadline exceeded'
 is "status of etcdctl's timeout" $status 0
 
+# The borders of etcdctl 3.7's tables are not words, and a quotation is cut between characters.
+try why '| 127.0.0.1:2379 | false | 1ms | Active Alarm(s): NOSPACE |'
+mv "$work/out" "$work/ascii"
+try why '│ 127.0.0.1:2379 │ false │ 1ms │ Active Alarm(s): NOSPACE │'
+is 'a row of a table of 3.7' "$(cat "$work/out")" "$(cat "$work/ascii")"
+accents=$(printf '%040d' 0 | sed 's/0/é/g')
+try why "x$accents failed at $accents with alarm:NOSPACE"
+has "$work/out" 'Not explained: "xéé'
+is 'broken characters in a quotation' "$(grep -c '\\x' "$work/out")" 0
+
 # etcdctl 3.7.1 logs some timeouts as a reset stream.
 reset='rpc error: code = DeadlineExceeded desc = stream terminated by RST_STREAM with error code: CANCEL'
 for line in '{"level":"warn","msg":"retrying of unary invoker failed","error":"'"$reset"'"}' "Error: $reset"; do
