@@ -99,6 +99,8 @@ enum line_result terminal_read(struct terminal *t, const char *prompt, bool secr
 	t->prompt = prompt;
 	t->secret = secret;
 	enum line_result result = line_read(t->line, line);
+	if (result == LINE_READ && !secret)
+		terminal_draw_whole(t, buf_bytes(line));
 	buf_puts(&t->row, "\r\n");
 	terminal_put(t);
 	terminal_set_modes(t, false);

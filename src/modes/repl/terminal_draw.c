@@ -86,6 +86,13 @@ void terminal_draw(struct terminal *t)
 	terminal_put(t);
 }
 
+void terminal_draw_whole(struct terminal *t, struct bytes line)
+{
+	buf_puts(&t->row, "\r\033[K");
+	put_prompt(t, L"");
+	text_safe(&t->row, line, false);
+}
+
 static int widest(struct bytes rest)
 {
 	struct bytes line;

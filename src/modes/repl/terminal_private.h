@@ -22,6 +22,8 @@ struct terminal {
 
 /* The line, in one row. */
 void terminal_draw(struct terminal *t);
+/* Replaces that row by the prompt and an entered line, in as many rows as it needs. */
+void terminal_draw_whole(struct terminal *t, struct bytes line);
 /* Completions are listed above the line, once. */
 void terminal_list_candidates(struct terminal *t);
 /* A beep and a word about it, above the line. */

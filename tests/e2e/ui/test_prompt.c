@@ -255,6 +255,17 @@ static void whatever_ends_it_restores_the_terminal(void **)
 		assert_int_equal(after_signal(ends[i], true), 256 + ends[i]);
 }
 
+static void a_long_line_stays_whole(void **)
+{
+	struct seen *s = begin();
+
+	enter(s, "put /first 0123456789012345678901234567890123456789012345678901234567890123456789"
+		 "last\r");
+	assert_shows(s, "S1> put /first 01234567890123456789012345678901234567890123456789"
+			"012345678901234\n56789last\nOK\n");
+	leave(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -267,6 +278,7 @@ int main(void)
 	    cmocka_unit_test(a_pasted_page),
 	    cmocka_unit_test(what_does_not_fit_is_refused),
 	    cmocka_unit_test(a_full_line_says_so_once),
+	    cmocka_unit_test(a_long_line_stays_whole),
 	    cmocka_unit_test(a_paste_without_end),
 	    cmocka_unit_test(ctrl_c_stops_a_command),
 	    cmocka_unit_test(whatever_ends_it_restores_the_terminal),
