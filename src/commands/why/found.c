@@ -143,6 +143,30 @@ static int64_t put_deletion(struct buf *out, const struct question *q, const str
 	return with_lease ? lease : 0;
 }
 
+bool why_put_last_change(struct buf *out, const struct question *q, struct bytes key)
+{
+	const struct mvcc *store = &q->m->store;
+	struct key_index_view view;
+
+	if (!mvcc_index_seek(store, key, &view) || !bytes_eq(view.key, key))
+		return false;
+	const struct row *row = view.latest;
+
+	why_put_key(out, key);
+	if (row_is_tombstone(row))
+		put_deletion(out, q, row);
+	else if (row_create(row) == row->main)
+		buf_printf(out, " was created at revision %" PRId64 ". ", row->main);
+	else
+		buf_printf(out,
+			   " was last written at revision %" PRId64
+			   ", and created at revision %" PRId64 ". ",
+			   row->main, row_create(row));
+	if (row_lease(row))
+		buf_printf(out, "It is attached to lease %" PRIx64 ".", (uint64_t)row_lease(row));
+	return true;
+}
+
 /* Explains why a key of the index did not exist at a revision.  Returns the lease whose end it tells, or 0. */
 static int64_t put_absent_key(struct buf *out, const struct question *q,
 			      const struct key_index_view *view, int64_t rev)

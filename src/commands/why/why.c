@@ -389,13 +389,36 @@ static bool explain_member(const struct shell *s, struct bytes name, struct buf 
 	return true;
 }
 
+static struct bytes without_quotes(struct bytes text)
+{
+	bool is_quoted = text.n >= 2 && (text.p[0] == '"' || text.p[0] == '\'') &&
+			 text.p[text.n - 1] == text.p[0];
+
+	return is_quoted ? (struct bytes){text.p + 1, text.n - 2} : text;
+}
+
+/* `why KEY`.  Returns false if the newest store has no row of the key. */
+static bool explain_key(const struct shell *s, struct bytes text, struct buf *out)
+{
+	const struct world *w = endpoint_backend(s->w, world_default_address(s->w));
+	unsigned shown = world_view(w);
+	struct question q = {.account = &s->account,
+			     .w = w,
+			     .m = world_newest_peer(w, world_member(w, shown ? shown : 1))};
+
+	if (!why_put_last_change(out, &q, without_quotes(text)))
+		return false;
+	why_end_line(out);
+	return true;
+}
+
 static void put_valid_arguments(struct buf *out, const struct world *w)
 {
 	buf_puts(out, "`why` takes ");
 	if (!w->sole_endpoint)
 		buf_printf(out, "`leader`, a member (%s), ", command_member_range(w));
 	buf_puts(out, "a watcher (w1), a background command (r2), a running client's name, a lease "
-		      "(lease 1) or the text of an error.\n");
+		      "(lease 1), a key or the text of an error.\n");
 }
 
 static void explain_argument(struct shell *s, struct job *j, struct bytes text, struct buf *out)
@@ -405,7 +428,8 @@ static void explain_argument(struct shell *s, struct job *j, struct bytes text, 
 		return;
 	if (background_named(s, text).count)
 		background_reject(s, j, text);
-	else if (!explain_former_client(s, text, out) && !error_text_explain(text, out, ""))
+	else if (!explain_former_client(s, text, out) && !explain_key(s, text, out) &&
+		 !error_text_explain(text, out, ""))
 		put_valid_arguments(out, s->w);
 }
 
@@ -473,14 +497,16 @@ const struct command_row cmd_why = {
     .name = "why",
     .modes = IN_ANY_MODE,
     .group = GROUP_LOOKING,
-    .usage = "why [leader | <member> | <watcher> | <request> | <client> | lease <ID> | <text>]",
+    .usage =
+	"why [leader | <member> | <watcher> | <request> | <client> | lease <ID> | <key> | <text>]",
     .summary = "Explains the last error, and what is waiting or silent now",
     .description =
 	"`why leader` says who leads, since when and why, or why nobody does. `why S3` says what "
 	"state "
 	"that member is in, and what holds it. "
 	"`why w1` explains one watcher, `why r2` one background command, and `why lease 1` one "
-	"lease. With any other text, it looks up an error message of a real cluster.",
+	"lease. `why /a` tells that key's last change, such as its deletion by a lease. With any "
+	"other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
     .arguments = "@peer|@watcher|@job",
     .takes_text = true,

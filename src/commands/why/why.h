@@ -118,6 +118,9 @@ bool why_range_has_keys(const struct mvcc *store, struct key_range r);
  * VERB them".  Returns false, and appends nothing, if there are none or r is not a single key. */
 bool why_put_longer_keys(struct buf *out, const struct mvcc *store, struct key_range r,
 			 const char *verb);
+/* Appends the last change of a key in q->m's store; q->c is not used.  Returns false, and appends nothing, if
+ * the store has no row of the key. */
+bool why_put_last_change(struct buf *out, const struct question *q, struct bytes key);
 /* Appends why a read found no key, or nothing if the read filters by revisions.  `verb` says what --prefix
  * would do in the user's command: "reads" or "deletes".  A read without a response must name its revision.
  * Returns the lease whose end it has told; 0 if there is none. */
