@@ -94,7 +94,7 @@ all_c    = $(src) $(web) $(main) $(wildcard src/tools/generate/*.c) $(test_c)
 obj = $(patsubst %.c,$(B)/obj/%.o,$(1))
 program   = $(if $(main),$(B)/etcdscope)
 archive   = $(B)/libetcdscope.a
-embedded  = $(B)/demos_builtin.o $(llhttp_objects)
+embedded  = $(B)/demos_builtin.o $(B)/manual_headings.o $(llhttp_objects)
 # Until `make` has built the optimised program, check, update and man start again in the quick build.
 uses_quick = $(if $(wildcard $(archive))$(filter quick,$(notdir $(B))),no,yes)
 
@@ -108,7 +108,7 @@ program: $(program)
 # A file that is rewritten only when what it says is new: objects depend on the flags, archives on the list.
 remember = $(shell mkdir -p $(B) && { printf '%s\n' $(2) | cmp -s - $(B)/.$(1) || printf '%s\n' $(2) >$(B)/.$(1); })
 $(call remember,flags,$(call quoted,$(compile)))
-$(call remember,files,$(call quoted,$(src) $(demos) $(incidents) $(exercises) $(wildcard tests/*/*.c tests/*/*/*.c)))
+$(call remember,files,$(call quoted,$(src) $(demos) $(incidents) $(exercises) $(man) $(wildcard tests/*/*.c tests/*/*/*.c)))
 
 # A compiler's warnings are kept beside the object; `.ci/run` fails if there is one.
 define compile_one
@@ -130,6 +130,12 @@ $(B)/demos_builtin.o: $(B)/demos_builtin.c $(B)/.flags | $(B)/.libraries
 	$(compile_one)
 $(B)/demos_builtin.c: $(demos) $(incidents) $(exercises) $(solutions) src/tools/build/embed.sh $(B)/.files
 	$(Q){ sh src/tools/build/embed.sh demos $(demos) $(incidents) $(exercises) && sh src/tools/build/embed.sh solutions $(solutions); } >$@
+
+# The manual's headings, which `help WORDS` searches.
+$(B)/manual_headings.o: $(B)/manual_headings.c $(B)/.flags | $(B)/.libraries
+	$(compile_one)
+$(B)/manual_headings.c: $(man) src/tools/build/manual-headings.sh $(B)/.files
+	$(Q)sh src/tools/build/manual-headings.sh $(man) >$@
 
 $(archive): $(call obj,$(src)) $(embedded) $(B)/.files
 	$(call say,AR,$@)

@@ -13,8 +13,8 @@
 #include "etcd/api/version.h"
 #include "modes/cli/cli.h"
 #include "modes/commands.h"
+#include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/syntax/own_shell.h"
-#include "shell/interpreter/table.h"
 #include "tui/app/ui.h"
 
 /* A standard descriptor that is closed would be the number of the next file that is opened: results
@@ -47,7 +47,11 @@ static int print_help(const struct arguments *a)
 	struct buf text = {0};
 
 	if (a->topic[0])
-		command_help(bytes_of(a->topic), &text, ETCD_NEWEST);
+		command_help_in((struct help_request){.table = command_table_registered(),
+						      .topic = bytes_of(a->topic),
+						      .version = ETCD_NEWEST,
+						      .is_from_shell = true},
+				&text);
 	else
 		mode_put_help(&text, a->mode);
 	fputs(buf_str(&text), stdout);

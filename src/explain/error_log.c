@@ -509,6 +509,12 @@ static void report_unrelated(struct report *r)
 		put_summary(r, &r->log->findings.v[i]);
 }
 
+static void put_title(struct buf *out, const struct known_error *e, enum error_severity severity)
+{
+	buf_printf(out, "%s%s\n", error_title(e),
+		   severity == SEVERITY_HARMLESS ? " (usually harmless)" : "");
+}
+
 static void report_line(struct report *r)
 {
 	for (size_t i = 0; i < r->log->findings.n; i++) {
@@ -516,9 +522,8 @@ static void report_line(struct report *r)
 		size_t start = r->out->n;
 		if (i && f->error->rank <= RANK_WRAPPER && !f->error->fix)
 			continue; /* it would add nothing */
-		buf_printf(r->out, "%s%s%s\n", i ? "Also in this line: " : "",
-			   error_title(f->error),
-			   severity_of(f) == SEVERITY_HARMLESS ? " (usually harmless)" : "");
+		buf_puts(r->out, i ? "Also in this line: " : "");
+		put_title(r->out, f->error, severity_of(f));
 		if (i)
 			keep_if_room(r, start, f);
 		else
@@ -543,6 +548,20 @@ bool error_log_explain(const struct error_log *l, struct buf *out, const char *p
 	return l->findings.n && finder_saw_etcd(l->finder);
 }
 
+/* `help` offers titles, and most of them are no patterns.  Returns false, and appends nothing, if the text
+ * is no title, or if the log has found that error by its patterns. */
+static bool explain_title(const struct error_log *l, struct bytes text, struct buf *out,
+			  const char *program)
+{
+	const struct known_error *e = error_find_title(text);
+
+	if (!e || (l->findings.n && bytes_is(text, error_title(l->findings.v[0].error))))
+		return false;
+	put_title(out, e, e->severity);
+	say_advice(out, e, program);
+	return true;
+}
+
 /* Treats the text as one line, and then as a fragment of an error. */
 static bool explain_whole(struct pattern_index *index, struct bytes text, struct buf *out,
 			  const char *program)
@@ -553,6 +572,10 @@ static bool explain_whole(struct pattern_index *index, struct bytes text, struct
 
 	plain_line(&plain, text);
 	error_log_line(l, buf_bytes(&plain));
+	if (explain_title(l, text, out, program)) {
+		error_log_free(l);
+		return true;
+	}
 	const struct known_error *e =
 	    l->findings.n ? NULL : error_by_part(index, buf_bytes(&plain));
 	if (e) {

@@ -24,12 +24,19 @@ const char *error_check(const struct known_error *e)
 	return NULL;
 }
 
-const struct known_error *error_with_title(const char *title)
+const struct known_error *error_find_title(struct bytes title)
 {
 	const struct known_error *e;
 
-	for (size_t i = 0; (e = error_at(i)) && strcmp(error_title(e), title) != 0; i++)
+	for (size_t i = 0; (e = error_at(i)) && !bytes_is(title, error_title(e)); i++)
 		;
+	return e;
+}
+
+const struct known_error *error_with_title(const char *title)
+{
+	const struct known_error *e = error_find_title(bytes_of(title));
+
 	check_that(e);
 	return e;
 }

@@ -101,7 +101,9 @@ const struct known_error *error_at(size_t i);
 
 /* The one command that tells the causes of a row apart; NULL: there is none. */
 const char *error_check(const struct known_error *e);
-/* The row must exist. */
+/* Returns the first row with exactly this title, or NULL. */
+const struct known_error *error_find_title(struct bytes title);
+/* The same for a row that must exist. */
 const struct known_error *error_with_title(const char *title);
 
 /* Do two rows give the same answer? */

@@ -13,9 +13,11 @@
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
 #include "session/script/rows.h"
+#include "session/interactive/builtin.h"
 #include "session/interactive/demos.h"
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/files.h"
+#include "session/interactive/lesson_search.h"
 #include "session/interactive/rows.h"
 #include "tui/canvas/theme.h"
 #include "tui/panes/pane.h"
@@ -121,6 +123,7 @@ static const struct command_row *const command_table[] = {
     &cmd_find,
     &cmd_set,
     &cmd_demo,
+    &cmd_reload,
     &cmd_exercise,
     &cmd_submit,
     &cmd_hint,
@@ -200,6 +203,8 @@ static const struct word_list word_lists[] = {
     {.name = "@theme", .put = put_themes},
     {.name = "@file", .put_matching = files_put_matching},
     {.name = "@exercise", .put = exercises_put_names},
+    {.name = "@lesson", .put = lessons_put_searchable},
+    {.name = "@manual", .put = builtin_put_manual_headings},
     {0},
 };
 

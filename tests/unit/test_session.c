@@ -593,6 +593,72 @@ static void a_changed_demo_is_reported_however_it_was_named(void **)
 	}
 }
 
+static void assert_reload(struct session *s, enum session_result result, const char *pattern)
+{
+	scoped(buf) out = {0};
+
+	assert_int_equal(exec(s, "reload", &out), result);
+	if (fnmatch(pattern, buf_str(&out), 0) != 0)
+		fail_msg("reload printed: %s", buf_str(&out));
+}
+
+static void reload_returns_to_the_step(void **)
+{
+	struct session *s = begin_quietly();
+	scoped(buf) err = {0};
+
+	session_keep_lessons(s);
+	assert_reload(s, SESSION_ERROR, "no file is open*");
+	write_file("edited.scope", "#? A\nput a 1\n#? B\nput a 2\n#? C\nput a 3\n");
+	assert_exec(s, "demo edited.scope; goto 2", "");
+	write_file("edited.scope", "#? A\nput a 1\n#? B\nput a 20\n#? C\nput a 3\n");
+	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 2 of 3.");
+	assert_exec(s, "get a", "a\n20\n");
+	assert_exec(s, "put b 1", "OK\n"); /* in a branch of free play */
+	assert_reload(s, SESSION_OK, "Your 2 commands * at step 2 of 3.");
+
+	uint64_t before = hash_of(s);
+	write_file("edited.scope", "#? A\nnonesuch\n");
+	assert_reload(s, SESSION_ERROR, "*edited.scope:2: *");
+	assert_true(hash_of(s) == before);
+	write_file("edited.scope", "#? A\nput a 7\n");
+	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 1 of 1.");
+
+	before = hash_of(s);
+	session_abandon(s);
+	write_file("edited.scope", "#? A\nput a 8\n");
+	s = begin(true, &err);
+	assert_true(hash_of(s) == before);
+	assert_notice(s, "* the session journal-*/edited.scope has changed, * `put a 8`");
+	assert_null(strstr(session_notice(s), "put a 1")); /* of the earlier loads */
+	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 1 of 1.");
+	assert_exec(s, "new", "");
+	assert_reload(s, SESSION_ERROR, "no file is open*");
+	session_free(s);
+	unlink("edited.scope");
+}
+
+static void a_lesson_opened_by_title_is_restored(void **)
+{
+	static const char *const lines[] = {"demo rejoining follower", "demo swap values",
+					    "demo leases"};
+	scoped(buf) out = {0};
+
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		struct session *s = begin_quietly();
+
+		assert_int_equal(exec(s, lines[i], &out), SESSION_OK);
+		assert_int_equal(exec(s, "get a", &out), SESSION_OK);
+		uint64_t before = hash_of(s);
+
+		session_abandon(s);
+		s = begin(true, &out);
+		assert_true(hash_of(s) == before);
+		assert_notice(s, "restored 2 commands of the session journal-*[0-9]");
+		session_free(s);
+	}
+}
+
 static void a_script_comes_back_as_it_was(void **)
 {
 	struct session *s = begin_quietly();
@@ -1404,6 +1470,8 @@ int main(void)
 	    cmocka_unit_test(files_are_found_from_another_folder),
 	    cmocka_unit_test(a_file_that_was_sourced_is_not_needed_again),
 	    cmocka_unit_test(what_cannot_be_restored_is_said_and_kept),
+	    cmocka_unit_test(reload_returns_to_the_step),
+	    cmocka_unit_test(a_lesson_opened_by_title_is_restored),
 	    cmocka_unit_test(a_script_comes_back_as_it_was),
 	    cmocka_unit_test(a_changed_demo_is_reported_however_it_was_named),
 	    cmocka_unit_test(an_empty_journal_hides_no_other),

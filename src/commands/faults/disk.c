@@ -221,7 +221,7 @@ const struct command_row cmd_disk = {
     .name = "disk",
     .group = GROUP_FAULTS,
     .usage = "disk <member or file>... <flags>",
-    .summary = "Injects a disk fault, such as latency, a full disk or corruption",
+    .summary = "Injects a disk fault, such as a slow disk, a full disk or corruption",
     .example = "disk S1 --delay=20ms",
     .arguments = "@disk ...",
     .flags = flags,

@@ -26,13 +26,13 @@ const struct command_row cmd_help = {
     .name = "help",
     .modes = IN_ANY_MODE,
     .group = GROUP_SESSION,
-    .usage = "help [all | flags | script | shell | words | <command> | <term>]",
-    .summary = "Explains a command or a term",
-    .description =
-	"`help all` lists the commands, `help flags` the flags that all etcdctl "
-	"commands share, `help versions` the differences between the simulated etcd versions, "
-	"and `help words` the terms. Any other word or --flag is searched for in "
-	"the descriptions of the commands, terms and settings.",
+    .usage = "help [all | flags | script | shell | words | <command> | <term> | <word>...]",
+    .summary = "Explains a command or a term, or searches for words",
+    .description = "`help all` lists the commands, `help flags` the flags that all etcdctl "
+		   "commands share, `help versions` the differences between etcd's versions, "
+		   "and `help words` the terms. Other words are searched for in the commands, "
+		   "terms, settings, lessons, errors and the manual's headings. Each result is a "
+		   "line to type.",
     .example = "help put",
     .looks = true,
     .arguments = "@topic",

@@ -35,7 +35,8 @@ struct arguments {
 	enum mode mode;
 	bool help, version;
 	bool check_theme;
-	char topic[128]; /* the words after `help`, or several after `demo`; "": none */
+	char topic[512];  /* the words after `help`, or several after `demo`; "": none */
+	const char *step; /* at which `demo` opens; NULL: the start */
 	struct options common;
 	struct open_arguments open;
 	struct serve_options serve;

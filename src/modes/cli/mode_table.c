@@ -67,7 +67,9 @@ static bool check_demo(const struct arguments *a, struct buf *err)
 {
 	return check_journal_name(&a->common, err) &&
 	       (a->common.nwords <= 1 ||
-		invalid(err, "demo takes one number, name or file: etcdscope demo 1"));
+		invalid(
+		    err,
+		    "demo takes one number, name or file, and then a step: etcdscope demo 8 3"));
 }
 
 static bool check_repl(const struct arguments *a, struct buf *err)
@@ -207,7 +209,7 @@ const struct mode_row mode_table[MODE_COUNT] = {
 		     .check = check_screen,
 		     .run = start_screen},
     [MODE_DEMO] = {.name = "demo",
-		   .operands = "[N|NAME|FILE]",
+		   .operands = "[LESSON [STEP]]",
 		   .summary = "step through a demo (default 1)",
 		   .check = check_demo,
 		   .run = start_demo},

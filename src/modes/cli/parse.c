@@ -5,6 +5,7 @@
 
 #include "base/mistakes.h"
 #include "modes/cli/cli.h"
+#include "session/interactive/demos.h"
 #include "session/interactive/files.h"
 
 /* An option as it was typed. */
@@ -300,6 +301,7 @@ static bool read_rest(struct parser *p, bool ended)
 			continue;
 		}
 		ended |= end == OPTIONS_END_AT_OPERAND;
+		ended |= mode == MODE_SCREEN && !o->nwords && asks_for_help(word);
 		in_command |=
 		    end == OPTIONS_END_AT_COMMAND && o->nwords && open_starts_command(word);
 		o->words[o->nwords++] = word;
@@ -356,13 +358,29 @@ static void read_help(struct arguments *a)
 		}
 }
 
-/* `demo leader crash` names one demo. */
+static bool is_number(const char *word)
+{
+	return *word && !word[strspn(word, "0123456789")];
+}
+
+/* A lesson's number or a file.  After a title, a number is part of the title. */
+static bool may_precede_step(const char *word)
+{
+	return is_number(word + (*word == 'i' || *word == 'e')) || files_is_file(word) ||
+	       demos_is_like_path(word);
+}
+
+/* `demo leader crash` names one demo, and `demo 8 3` a step of one. */
 static void read_topic(struct arguments *a)
 {
 	struct options *o = &a->common;
 
 	if (a->mode == MODE_SCREEN && o->nwords && asks_for_help(o->words[0])) {
 		read_help(a);
+	} else if (a->mode == MODE_DEMO && o->nwords == 2 && may_precede_step(o->words[0]) &&
+		   is_number(o->words[1])) {
+		a->step = o->words[1];
+		o->nwords = 1;
 	} else if (a->mode == MODE_DEMO && o->nwords > 1 && !o->restore &&
 		   isalpha((unsigned char)o->words[0][0]) && !files_is_file(o->words[0])) {
 		join_topic(a, 0);

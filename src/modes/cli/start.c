@@ -61,6 +61,18 @@ static struct session *new_session(const struct arguments *a, struct buf *said)
 	return s;
 }
 
+/* Keeps the load's message in `err`, unless the step does not exist. */
+static bool go_to_step(struct session *s, const char *step, struct buf *err)
+{
+	scoped(buf) command = {0}, out = {0}, message = {0};
+
+	buf_printf(&command, "goto %s", step);
+	if (session_exec_binding(s, command.p, &out, &message) != SESSION_ERROR)
+		return true;
+	buf_put_on_new_line(err, buf_bytes(&message));
+	return false;
+}
+
 /* What the screen is to begin with.  Without a name `demo` shows the first one. */
 static bool load(struct session *s, const struct arguments *a, struct buf *err)
 {
@@ -70,6 +82,7 @@ static bool load(struct session *s, const struct arguments *a, struct buf *err)
 	progress_follow(&progress, session_player(s));
 	bool ok = a->mode == MODE_DEMO ? session_load_demo(s, o->nwords ? o->words[0] : "1", err)
 				       : o->nwords == 0 || session_load_file(s, o->words[0], err);
+	ok = ok && (!a->step || go_to_step(s, a->step, err));
 	player_on_the_way(session_player(s), NULL, NULL);
 	if (ok && player_exercise(session_player(s)))
 		session_sync(s, err); /* brings back an unfinished program */

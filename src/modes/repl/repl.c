@@ -105,7 +105,7 @@ static void introduce_script(struct repl *r)
 	const struct player *p = session_player(r->session);
 	struct buf text = {0};
 
-	if (!player_steps(p) || player_exercise(p))
+	if (!player_steps(p) || player_exercise(p) || session_has_reloaded(r->session))
 		return;
 	buf_printf(
 	    &text,

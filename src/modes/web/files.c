@@ -174,6 +174,11 @@ const struct builtin *builtin_demo(size_t i)
 	return i < demos.n ? &demos.v[i] : NULL;
 }
 
+/* A page has no manual. */
+void builtin_put_manual_headings(struct buf *)
+{
+}
+
 /* ---- solutions ---- */
 
 void web_add_solution(void)

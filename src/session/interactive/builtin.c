@@ -14,3 +14,8 @@ const struct builtin *builtin_solution(const char *name)
 			return &builtin_solutions[i];
 	return NULL;
 }
+
+void builtin_put_manual_headings(struct buf *out)
+{
+	buf_puts(out, builtin_manual_headings);
+}

@@ -280,13 +280,7 @@ const char *demos_of_topic(const char *topic)
 						{"quota", "10"},
 						{"operations", "10"},
 						{"snapshots", "11"},
-						{"learners", "12"},
-						{"forwarding", "18"},
 						{"retries", "19"},
-						{"partitions", "20"},
-						{"lease checkpoints", "21"},
-						{"disk latency", "31"},
-						{"kubectl apply", "13"},
 						{"the watch cache", "29"},
 						{"restoring etcd", "35"},
 						{"incidents", "i1"}};
@@ -312,11 +306,16 @@ char *demos_operand(const struct command_line *l)
 	return operand;
 }
 
+bool demos_is_like_path(const char *which)
+{
+	return strchr(which, '/') || scope_has_extension(which);
+}
+
 bool demos_means_file(const struct demo_list *list, const char *which)
 {
 	struct buf ignored = {0};
 	const struct demo *d = demos_named(list, which, &ignored);
-	bool like_path = strchr(which, '/') || scope_has_extension(which);
+	bool like_path = demos_is_like_path(which);
 	bool exists = files_is_file(which);
 
 	buf_free(&ignored);

@@ -21,11 +21,18 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 /* Returns the name or path in a `demo` command: its arguments joined by spaces, with ~ expanded.  The
  * caller frees it. */
 char *demos_operand(const struct command_line *l);
+/* Returns true if the name has a slash or the extension of scripts. */
+bool demos_is_like_path(const char *which);
 /* Is `which` a script's path instead of a demo's name?  An existing *.scope file wins over a demo
  * of that name; any other file does not.  A directory is not a file. */
 bool demos_means_file(const struct demo_list *list, const char *which);
 /* The demo that the README lists under a topic which is not its title, such as "6"; else NULL. */
 const char *demos_of_topic(const char *topic);
+/* Fills the empty `argument` with the number, name or path of the lesson that `demo WHICH` means.  That is
+ * `which` itself, unless it is a topic or has words of a title.  Returns false, with the candidates in `err`,
+ * if such words are ambiguous or misspelt. */
+bool session_resolve_lesson(struct session *s, const char *which, struct buf *argument,
+			    struct buf *err);
 /* The index in session_demos of the demo that was loaded last; SIZE_MAX: none of them. */
 size_t session_current_demo(struct session *s);
 /* The demo after that one, or in the course the next lesson.  The session owns it; NULL: there is none. */

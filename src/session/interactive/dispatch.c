@@ -221,8 +221,10 @@ static bool run_on_cluster(struct session *s, const struct typed *t)
 		return session_edit_program(s, t);
 	bool ok = write_to_host(s, t) && player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
 
-	if (ok && t->l->row == &cmd_new && session_succeeded(s))
+	if (ok && t->l->row == &cmd_new && session_succeeded(s)) {
 		session_end_script_variables(s);
+		buf_clear(&s->open_file);
+	}
 	return ok;
 }
 

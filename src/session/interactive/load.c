@@ -3,10 +3,12 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include "base/decimal.h"
 #include "base/path.h"
 #include "base/text.h"
 #include "session/interactive/course.h"
 #include "session/interactive/exercises.h"
+#include "session/interactive/lesson_search.h"
 #include "session/exercise/grade.h"
 #include "session/exercise/open.h"
 #include "session/player/exercises.h"
@@ -149,6 +151,8 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	scope_next_line(&text, &heading);
 	demos_describe(&d, heading);
 	s->loads++;
+	s->has_reloaded = false;
+	buf_clear(&s->open_file);
 	s->work_at_risk = 0;
 	s->has_annotations = false;
 	set_title(s, d.number, d.title[0] ? d.title : base_name(name));
@@ -193,6 +197,8 @@ static bool file_has_text(const char *path, struct bytes text)
 /* A lesson that is opened by name may come from a file of the user, or be built in. */
 static void own_lesson_file(struct session *s, const char *path, struct bytes text)
 {
+	if (files_is_file(path))
+		files_absolute(&s->open_file, path);
 	if (file_has_text(path, text))
 		session_owns_authored(s, path);
 }
@@ -202,6 +208,7 @@ void session_wrote_load(struct session *s, const char *path, struct bytes text, 
 	scoped(buf) whole = {0};
 
 	files_absolute(&whole, path);
+	buf_put_bytes(&s->open_file, buf_bytes(&whole));
 	if (!s->executing)
 		journal_load(s->journal, buf_str(&whole), err);
 	journal_script(s->journal, text, err);
@@ -361,25 +368,37 @@ static bool load_course(struct session *s, struct buf *err)
 	return session_load_in_course(s, which.p, err);
 }
 
-bool session_load_demo(struct session *s, const char *which, struct buf *err)
+bool session_resolve_lesson(struct session *s, const char *which, struct buf *argument,
+			    struct buf *err)
 {
 	const struct demo *list;
+	scoped(buf) candidates = {0};
+
+	session_demos(s, &list);
+	bool is_name = find_demo(s, which) || demos_means_file(&s->demos, which) ||
+		       means_exercise(s, which) || strcmp(which, "course") == 0 ||
+		       decimal_is_integer(bytes_of(which));
+
+	if (!is_name && demos_of_topic(which))
+		buf_puts(argument, demos_of_topic(which));
+	else if (!is_name)
+		lesson_find_by_title(s, which, argument, &candidates);
+	if (!argument->n)
+		buf_puts(argument, which);
+	buf_put_bytes(err, buf_bytes(&candidates));
+	return !candidates.n;
+}
+
+static bool load_lesson(struct session *s, const char *which, struct buf *err)
+{
 	scoped(buf) text = {0};
 
-	if (s->host) {
-		buf_puts(err, "demos are not available while serving clients: run `etcdscope demo` "
-			      "in another terminal");
-		return false;
-	}
-	session_demos(s, &list);
 	if (demos_means_file(&s->demos, which))
 		return session_load_file(s, which, err);
 	if (means_exercise(s, which))
 		return session_load_exercise(s, which, err);
 	if (strcmp(which, "course") == 0 && !find_demo(s, which) && session_course_resume(s))
 		return load_course(s, err);
-	if (demos_of_topic(which) && !find_demo(s, which))
-		which = demos_of_topic(which);
 	bool then = was_then(s, &text);
 	const struct demo *d = then ? NULL : demos_named(&s->demos, which, err);
 	bool ok = then || (d && demos_read(d, &text, err));
@@ -395,4 +414,20 @@ bool session_load_demo(struct session *s, const char *which, struct buf *err)
 	if (ok)
 		journal_loaded(s, "demo", which, buf_bytes(&text), err);
 	return ok;
+}
+
+bool session_load_demo(struct session *s, const char *which, struct buf *err)
+{
+	scoped(buf) argument = {0}, candidates = {0};
+
+	if (s->host) {
+		buf_puts(err, "demos are not available while serving clients: run `etcdscope demo` "
+			      "in another terminal");
+		return false;
+	}
+	/* A journal has the lesson's text, whatever its words select now. */
+	if (session_resolve_lesson(s, which, &argument, &candidates) || s->script_then.n)
+		return load_lesson(s, buf_str(&argument), err);
+	buf_put_bytes(err, buf_bytes(&candidates));
+	return false;
 }

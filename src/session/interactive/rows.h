@@ -4,7 +4,7 @@
 
 #include "shell/interpreter/table.h"
 
-extern const struct command_row cmd_demo, cmd_source, cmd_record, cmd_save, cmd_export, cmd_share,
-    cmd_history, cmd_exercise, cmd_hint, cmd_goals;
+extern const struct command_row cmd_demo, cmd_reload, cmd_source, cmd_record, cmd_save, cmd_export,
+    cmd_share, cmd_history, cmd_exercise, cmd_hint, cmd_goals;
 
 #endif

@@ -168,6 +168,7 @@ static bool end(struct session *s, bool keep_journal)
 	paste_forget(&s->paste);
 	recording_free(&s->recording);
 	buf_free(&s->warning);
+	buf_free(&s->open_file);
 	sourced_drop(s);
 	free(s->format);
 	buf_free(&s->notice);

@@ -171,6 +171,8 @@ size_t session_demos(struct session *s, const struct demo **list);
 size_t session_menu(struct session *s, const struct demo **list);
 /* Counts the scripts and demos that have taken the player's place. */
 unsigned session_loads(const struct session *s);
+/* Returns true if the last of them came from `reload`. */
+bool session_has_reloaded(const struct session *s);
 
 struct export_request {
 	const char *form;  /* "txt", "ans", "svg", "cast", or a worksheet's */

@@ -114,10 +114,11 @@ const struct command_row cmd_demo = {
     .name = "demo",
     .group = GROUP_SESSION,
     .layer = LAYER_SESSION,
-    .usage = "demo [number | name | file]",
+    .usage = "demo [number | words of a title | file]",
     .summary = "Lists the demos, or starts one",
     .description = "`demo course` starts or resumes the course. `demo list` lists all lessons, "
-		   "including the exercises.",
+		   "including the exercises. Any of them opens by words of its title, as in `demo "
+		   "disruptive follower`.",
     .example = "demo 1",
     .arguments = "course|list|@demo|@file",
     .on_session = run_demo,

@@ -78,6 +78,8 @@ struct session {
 	struct last_filters *last_filters; /* see session_defer_filters */
 	bool sourcing;			   /* the command comes from a script, through `source` */
 	unsigned loads;			   /* see session_loads */
+	struct buf open_file;	   /* the absolute path that `reload` reads; empty: there is none */
+	bool has_reloaded;	   /* see session_has_reloaded */
 	const char *undo_obstacle; /* why the last typed line cannot be undone; NULL: it can */
 	bool has_violation;	   /* see session_report_failures */
 	int script_exit; /* the status of the last script that failed; piped input ends with it */

@@ -149,6 +149,14 @@ struct name {
 
 enum { ELSEWHERE = sizeof elsewhere / sizeof *elsewhere };
 
+bool command_is_not_simulated(struct bytes word)
+{
+	for (size_t i = 0; i < ELSEWHERE; i++)
+		if (bytes_is(word, elsewhere[i]))
+			return true;
+	return false;
+}
+
 static bool name_at(struct command_table table, size_t i, struct name *n)
 {
 	size_t rows = table.n;

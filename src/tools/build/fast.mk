@@ -24,7 +24,7 @@ HARDENING ?= $(if $(filter Linux,$(shell uname -s)),$(linux_hardening))
 $(call remember,hardening,$(call quoted,$(HARDENING)))
 
 make_fast = $(MAKE) $(jobs) B=$(fast) CFLAGS=$(call quoted,$(CFLAGS) $(HARDENING) $(fast_flags))
-fast_is_current = $(shell [ -e $(fast)/.built ] && [ -z "$$(find src demos $(B)/.flags $(B)/.hardening -newer $(fast)/.built)" ] && echo yes)
+fast_is_current = $(shell [ -e $(fast)/.built ] && [ -z "$$(find src demos man $(B)/.flags $(B)/.hardening -newer $(fast)/.built)" ] && echo yes)
 # Without tests/ the demos alone train it.
 trainer = $(if $(bench),$(fast)/etcdscope-bench)
 

@@ -18,6 +18,9 @@ typed "demo $work/own.scope" 'demo i1; goto x'
 has "$work/out" 'Opened own.scope.'
 has "$work/out" 'Opened Incident 1 '
 
+typed "demo $work/own.scope" reload reload
+is 'introductions with reloads' "$(grep -ac Opened "$work/out")" 1
+
 typed 'demo e1' new "source $work/own.scope" 'demo nonesuch'
 is 'introductions without a demo' "$(grep -ac Opened "$work/out")" 0
 is 'a demo in a pipe' "$(printf 'demo 1\nnext\n' | "$ETCDSCOPE" repl 2>&1)" ''

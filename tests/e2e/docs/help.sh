@@ -26,19 +26,18 @@ done
 grep -v '^Example:' "$TMPDIR/commands" | grep '.\{81\}' && fail 'the help of a command is wider than the screen'
 say 'help par' | grep -q '^Usage: partition ' || fail "help par does not abbreviate partition: $(say 'help par')"
 say 'help split-brain' | grep -q '^check-quorum' || fail 'help does not find a term with a hyphen'
-say 'help slow disk' | grep -q 'disk S1 --delay' || fail 'help slow disk does not name the command'
-say 'help raft mvcc' | grep -q 'expected one' || fail 'help accepts two topics'
-say 'help deadline exceeded' | grep -q '`why`' || fail 'help does not pass an error message on to why'
+say 'help slow disk' | grep -q '^  help disk ' || fail 'help slow disk does not name the command'
+say 'help deadline exceeded' | grep -q '^  why context deadline exceeded$' || fail 'help does not pass an error message on to why'
 say 'next step' | grep -q '^next with an argument' || fail 'the error of next step also blames plain next'
 say 'help set check' | grep -q 'Default: depends on the mode' || fail 'help prints a default that no mode uses'
 [ "$(say set | wc -l)" -le 8 ] || fail 'set lists more than the common settings'
 say 'set watch-batch 5' set | grep -q '^watch-batch  *5 .*1000' || fail 'set omits a changed setting'
-say 'set watch-progress-notify-interval 1m' set 'help set' 'help request' | grep '.\{80\}' && fail 'set or a search is wider than the screen'
+say 'set watch-progress-notify-interval 1m' set 'help set' 'help channel' | grep '.\{80\}' && fail 'set or a search is wider than the screen'
 [ "$(say 'help all' | sed -n '2,7s/^  \([a-z]*\) .*/\1/p' | xargs)" = 'put get compact wait kill partition' ] ||
 	fail 'help all does not begin with the six commands'
 # A word that names nothing, then a name that the search must find.
 for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut asymmetric:cut --keys-only:get w1:drop r2:why; do
-	say "help ${pair%:*}" | grep -q "^ *${pair#*:} " || fail "help ${pair%:*} does not find ${pair#*:}"
+	say "help ${pair%:*}" | grep -qE "^(  help )?${pair#*:} " || fail "help ${pair%:*} does not find ${pair#*:}"
 done
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'
 [ "$(say 'help etcdctl put')" = "$(say 'help put')" ] || fail 'help does not accept the word etcdctl'

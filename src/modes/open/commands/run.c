@@ -156,7 +156,7 @@ static void explain(struct query *q, struct bytes name)
 		if (t.readers[i]->etcdctl && t.rows[i].writes_to_host)
 			t.rows[i].nflags = 0; /* --to-host is the simulator's */
 	}
-	command_help_in(table, name, q->out, q->p.etcd_version);
+	command_help_in((struct help_request){table, name, q->p.etcd_version, false}, q->out);
 	if (bytes_is(name, "get"))
 		buf_puts(
 		    q->out,

@@ -4,7 +4,7 @@
  * and a command that cannot run becomes a comment.  If that command would have replaced the cluster,
  * so do the commands that were typed on its cluster.
  *
- * Scripts and demos are restored from the journal's copy; the notice says which have changed.
+ * Scripts and demos are restored from the journal's copy; the notice says if the last has changed.
  */
 #include "base/os/program.h"
 #include "base/text.h"
@@ -77,7 +77,7 @@ struct restoring {
 	size_t errors;
 	struct buf first_error;
 	struct buf aside;   /* a recording that does not go on */
-	struct buf changed; /* scripts that are not what they were */
+	struct buf changed; /* how the last script differs from its file */
 };
 
 /* Older releases left an empty last line out of the journal. */
@@ -230,11 +230,23 @@ static void tell_change(struct buf *out, const char *name, struct bytes then, st
 	}
 }
 
+/* Appends the file or the demo that a `demo` command names now.  Returns false if it cannot be read. */
+static bool read_lesson(struct session *s, const char *which, struct buf *text)
+{
+	scoped(buf) argument = {0}, ignored = {0};
+
+	session_resolve_lesson(s, which, &argument, &ignored);
+	if (demos_means_file(&s->demos, buf_str(&argument)))
+		return script_read_file(text, buf_str(&argument)) == 0;
+	const struct demo *d = demos_named(&s->demos, buf_str(&argument), &ignored);
+
+	return d && demos_read(d, text, &ignored);
+}
+
 /* Compares a script's text with what its file, or the demo, holds now. */
 static void compare_script(struct restoring *g, const struct record *r)
 {
-	struct buf now = {0}, ignored = {0};
-	const struct demo *list, *d = NULL;
+	scoped(buf) now = {0};
 	const char *name = buf_str(&r->text);
 	char *which = NULL;
 
@@ -248,21 +260,16 @@ static void compare_script(struct restoring *g, const struct record *r)
 			free(which);
 			return; /* the record does not name its lesson */
 		}
-		session_demos(g->s, &list);
 		if (demos_means_file(&g->s->demos, which))
 			name = which;
-		else
-			d = demos_named(&g->s->demos, which, &ignored);
 	}
-	if (d ? demos_read(d, &now, &ignored) : script_read_file(&now, name) == 0) {
+	if (which ? read_lesson(g->s, which, &now) : script_read_file(&now, name) == 0) {
 		migrate(g, &now);
 		tell_change(&g->changed, name, g->s->script_then, buf_bytes(&now));
 	} else {
 		buf_printf(&g->changed, "; %s is missing, so the journal's copy is used", name);
 	}
 	free(which);
-	buf_free(&now);
-	buf_free(&ignored);
 }
 
 /* An older journal has a script's name alone: was the file written after the session had ended? */
@@ -403,6 +410,8 @@ static void restore_record(struct restoring *g, const struct record *r)
 
 	if (replaces_cluster(r))
 		g->lacks_cluster = !ok;
+	if (ok && (r->script.n || r->kind == RECORD_LOAD))
+		buf_clear(&g->changed); /* this load has replaced the earlier scripts */
 	g->commands += ok && r->kind == RECORD_COMMAND;
 	if (!ok)
 		recover(g, r, buf_str(&why));

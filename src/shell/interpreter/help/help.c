@@ -3,6 +3,8 @@
 
 #include <ctype.h>
 
+#include "base/minmax.h"
+#include "base/split.h"
 #include "base/wrap.h"
 #include "shell/interpreter/syntax/parse.h"
 #include "shell/interpreter/table.h"
@@ -10,6 +12,7 @@
 #include "shell/glossary/legend.h"
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/overview.h"
+#include "shell/interpreter/help/pages.h"
 #include "shell/interpreter/help/search.h"
 #include "shell/interpreter/help/version_table.h"
 #include "sim/cluster/config.h"
@@ -18,6 +21,8 @@
 #include "shell/interpreter/screen_setting.h"
 
 enum { FLAG_COLUMNS = 26 };
+
+static const char group_title[] = "Usage: one of these commands; `help COMMAND` describes each\n";
 
 /* A flag's name means the same in every command that has it. */
 static const char *placeholder_of(const char *name)
@@ -201,47 +206,86 @@ static bool names_command(struct command_table table, struct bytes name)
 	return false;
 }
 
-static void help_command(struct command_table table, struct bytes name, struct buf *out,
-			 unsigned version)
-{
-	struct bytes words[2];
-	struct buf err = {0};
-	size_t n = 0, used;
+/* The first words of a topic, which may name a command. */
+struct topic_words {
+	struct bytes first[2];
+	size_t count; /* of all words */
+	bool has_flag;
+};
 
-	for (size_t i = 0; i < name.n && n < 2;) {
-		while (i < name.n && name.p[i] == ' ')
-			i++;
-		size_t from = i;
-		while (i < name.n && name.p[i] != ' ')
-			i++;
-		if (i > from)
-			words[n++] = (struct bytes){name.p + from, i - from};
+static struct topic_words split_topic(struct bytes topic)
+{
+	struct topic_words words = {0};
+
+	for (struct bytes word; bytes_split(&topic, ' ', &word);) {
+		if (!word.n)
+			continue;
+		if (words.count < 2)
+			words.first[words.count] = word;
+		words.count++;
+		words.has_flag |= word.p[0] == '-';
 	}
-	if (n == 0) {
+	return words;
+}
+
+static bool is_abbreviated(const struct command_row *r, const struct bytes *words, size_t n)
+{
+	struct bytes name = bytes_of(r->name);
+
+	if (r->alias && bytes_is(words[0], r->alias))
+		return false;
+	for (size_t i = 0; i < n; i++) {
+		struct bytes full = bytes_take(&name, ' ');
+
+		if (words[i].n < full.n && bytes_starts(full, words[i]))
+			return true;
+	}
+	return false;
+}
+
+static void put_search(const struct help_request *request, struct bytes first_word, struct buf *out)
+{
+	size_t start = out->n;
+	bool has_results = help_search(request, NULL, out);
+
+	put_group(request->table, out, first_word,
+		  has_results ? "\nRelated commands:\n" : group_title);
+	if (out->n == start)
+		buf_puts(out, "unknown topic: `help all` lists the commands, and `help words` the "
+			      "terms\n");
+}
+
+/* For a topic that is no page, term or setting.  An abbreviation counts only if it is the whole topic, so
+ * that `help go back` is a search. */
+static void help_command(const struct help_request *request, struct buf *out)
+{
+	struct command_table table = request->table;
+	struct topic_words words = split_topic(request->topic);
+	scoped(buf) err = {0};
+	size_t used;
+
+	if (words.count == 0) {
 		help_overview(table, out);
 		return;
 	}
 	/* A word that is a command may begin others too: check, check perf. */
-	if (n == 1 && !is_command(table, words[0]) &&
-	    put_group(table, out, words[0],
-		      "Usage: one of these commands; `help COMMAND` describes each\n"))
+	if (words.count == 1 && !is_command(table, words.first[0]) &&
+	    put_group(table, out, words.first[0], group_title))
 		return;
-	const struct command_row *r = command_find_in(table, words, n, &used, &err);
-	const char *advice = command_advice(table, words[0]);
+	const struct command_row *r =
+	    command_find_in(table, words.first, min_size(words.count, 2), &used, &err);
 
-	if (r)
-		put_row_in_mode(out, r, version);
-	else if (advice && (n == 1 || !help_search(table, name, out)))
-		buf_printf(out, "unknown topic: %s\n", advice);
-	else if (!advice && (names_command(table, name) || !help_search(table, name, out)))
-		buf_printf(out, "%s\n",
-			   n > 1 && !names_command(table, words[0])
-			       ? "unknown topic: expected one command, term or setting\n"
-				 "To explain an error, give its whole message to `why`."
-			       : buf_str(&err));
-	if (r && n == 1)
-		put_group(table, out, words[0], "\nRelated commands:\n");
-	buf_free(&err);
+	if (r && (used == words.count || !is_abbreviated(r, words.first, used))) {
+		put_row_in_mode(out, r, request->version);
+		if (words.count == 1)
+			put_group(table, out, words.first[0], "\nRelated commands:\n");
+		else if (used < words.count && !words.has_flag)
+			help_search(request, r, out);
+	} else if (words.count == 1 && command_is_not_simulated(words.first[0])) {
+		buf_printf(out, "%s\n", buf_str(&err));
+	} else {
+		put_search(request, words.first[0], out);
+	}
 }
 
 /* What `help words NAME` asks for: a word that is a command too has its help under its own name. */
@@ -252,62 +296,6 @@ static struct bytes asked_word(struct bytes name)
 	if (!bytes_starts(name, before))
 		return (struct bytes){0};
 	return (struct bytes){name.p + before.n, name.n - before.n};
-}
-
-static const char about_scripts[] =
-    "A script is a text file of commands and their output:\n\n"
-    "  # text        narration\n"
-    "  #? text       a question for the audience; it starts a demo step\n"
-    "  #= text       the answer to the question\n"
-    "  put a 1       a command, as it is typed\n"
-    "  | OK          a line that the command printed\n"
-    "  ~ text        an internal event, as recorded by --trace\n\n"
-    "`save FILE` writes this session as a script; `record FILE` keeps it up to date.\n"
-    "`source FILE` runs a script, and `demo FILE` steps through one.\n"
-    "`etcdscope run --verify FILE` checks the output against the recorded output.\n"
-    "`etcdscope run --update FILE` records the output in FILE.\n"
-    "For the full format, see: man 5 etcdscope-script\n"
-    "Or, from the source tree: man ./man/etcdscope-script.5\n";
-
-static const char about_shell[] =
-    "A line may use these parts of a shell's syntax:\n\n"
-    "  A; B   A && B   A || B   run commands in turn, or on a condition\n"
-    "  A &                      run a command in the background\n"
-    "  sleep 3                  advance the virtual clock, as `wait 3` does\n"
-    "  NAME=VALUE   $NAME       set and use a variable\n"
-    "  echo V | etcdctl put K   give a command its input\n"
-    "  A | grep PATTERN         select lines, with -E -F -v -i -c -o -A -B -C\n"
-    "  A | head   tail   wc -l  keep the first or last lines, or count them\n"
-    "  A >/dev/null   A 2>&1    discard the output, or filter the errors too\n\n"
-    "Quote a value that looks like such syntax: put k '>=1.2'\n"
-    "For all rules and filters, see: man 5 etcdscope-script\n";
-
-static const char about_serve[] =
-    "`etcdscope serve` lets real clients connect, and adds these commands:\n\n"
-    "  show clients | endpoints | activity   list connections, ports or events\n"
-    "  show endpoints MEMBER                 print one URL, as of S2 or leader\n"
-    "  follow CLIENT | PREFIX | off          show only one client or key prefix\n"
-    "  cut CLIENT [MEMBER]                   disconnect a client until `heal`\n\n"
-    "A test, or your own shell, can get a private cluster and send it commands:\n\n"
-    "  etcdscope serve -- sh -c 'etcdscope ctl kill leader'\n\n"
-    "More: etcdscope serve --help, man etcdscope-serve\n";
-
-/* Returns the page for a topic that is no command or term, or NULL. */
-static const char *page_about(struct bytes topic)
-{
-	static const struct {
-		const char *page, *topics[12];
-	} pages[] = {
-	    {about_scripts, {"script", "scripts", "format", "scope"}},
-	    {about_shell,
-	     {"shell", "sleep", "echo", "pipe", "filter", "grep", "head", "tail", "wc", "hexdump"}},
-	    {about_serve, {"serve", "ctl"}}};
-
-	for (size_t i = 0; i < sizeof pages / sizeof *pages; i++)
-		for (const char *const *name = pages[i].topics; *name; name++)
-			if (bytes_is(topic, *name))
-				return pages[i].page;
-	return NULL;
 }
 
 /* For NAME, unless that also selects a command, and for `set NAME`.  NULL: there is none. */
@@ -402,16 +390,19 @@ static bool is_global_flag(struct bytes name)
 	return false;
 }
 
-void command_help_in(struct command_table table, struct bytes topic, struct buf *out,
-		     unsigned version)
+void command_help_in(struct help_request request, struct buf *out)
 {
-	struct bytes name = without_flag_syntax(topic);
-	bool is_flag = name.n != topic.n;
+	struct command_table table = request.table;
+	struct bytes name = without_flag_syntax(request.topic);
+	bool is_flag = name.n != request.topic.n;
 	struct bytes asked = asked_word(name);
 	const struct word *w = name.n ? word_find(asked.n ? asked : name) : NULL;
 	const struct setting *setting = find_setting(table, name);
 	const struct screen_setting *display = find_screen_setting(name);
 
+	request.topic = name;
+	if (help_put_page(out, name))
+		return;
 	if (bytes_is(name, "all")) {
 		help_all(table, out);
 	} else if (bytes_is(name, "words") || bytes_is(name, "glossary")) {
@@ -420,16 +411,14 @@ void command_help_in(struct command_table table, struct bytes topic, struct buf 
 	} else if (bytes_is(name, "legend") || bytes_is(name, "marks")) {
 		legend_put(out);
 	} else if (bytes_is(name, "flags") || (is_flag && is_global_flag(name))) {
-		put_global_flags(out, version);
+		put_global_flags(out, request.version);
 	} else if (choice_index("versions|upgrade|upgrades|" ETCD_VERSION_NAMES, name) >= 0) {
 		put_versions(out);
-	} else if (page_about(name)) {
-		buf_puts(out, page_about(name));
 	} else if (w && (asked.n || !names_command(table, name))) {
 		put_term(out, w);
 		if (!asked.n && is_command(table, name)) {
 			buf_putc(out, '\n');
-			help_command(table, name, out, version);
+			help_command(&request, out);
 		}
 		if (setting) {
 			buf_putc(out, '\n');
@@ -442,7 +431,7 @@ void command_help_in(struct command_table table, struct bytes topic, struct buf 
 	} else if (asked.n) {
 		buf_printf(out, "unknown term: `help words` lists them\n");
 	} else {
-		help_command(table, name, out, version);
+		help_command(&request, out);
 		if (w) { /* a term too, such as lease */
 			buf_putc(out, '\n');
 			put_term(out, w);
@@ -452,5 +441,6 @@ void command_help_in(struct command_table table, struct bytes topic, struct buf 
 
 void command_help(struct bytes name, struct buf *out, unsigned version)
 {
-	command_help_in(command_table_registered(), name, out, version);
+	command_help_in((struct help_request){command_table_registered(), name, version, false},
+			out);
 }

@@ -19,18 +19,26 @@ bool command_table_offers(struct command_table table, const char *name);
  * there is none, returns NULL with a message in `err`. */
 const struct command_row *command_find_in(struct command_table table, const struct bytes *words,
 					  size_t n, size_t *used, struct buf *err);
-/* Returns advice on what to type instead of a word known from other programs, or NULL if there is
- * none. */
-const char *command_advice(struct command_table table, struct bytes word);
+/* Returns true for a command of etcdctl that the simulator lacks. */
+bool command_is_not_simulated(struct bytes word);
+/* Appends the words that other programs use for a command, separated by bars. */
+void command_put_familiar_words(struct buf *out, const char *command);
 /* Appends the error for an unknown first word, with a suggestion.  If the next word, `argument`,
  * names a member, the suggestion's examples use that member. */
 void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
 		     struct buf *err);
 /* Returns true if the word is the first word of an etcdctl command, its beginning, or a likely typo of one. */
 bool command_resembles_etcdctl(struct bytes word);
-/* Appends the output of `help NAME` for that etcd version. */
-void command_help_in(struct command_table table, struct bytes name, struct buf *out,
-		     unsigned version);
+
+struct help_request {
+	struct command_table table;
+	struct bytes topic; /* the words after `help` */
+	unsigned version;   /* of etcd */
+	bool is_from_shell; /* `etcdscope help`, whose results are lines for the user's shell */
+};
+/* Appends the output of `help`. */
+void command_help_in(struct help_request request, struct buf *out);
+
 /* Appends the completions of the word at `cursor`, one a line, and sets *start to the word's
  * offset.  Background commands are not offered. */
 void command_complete_in(struct command_table table, const struct world *w, struct bytes line,

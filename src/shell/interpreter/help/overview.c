@@ -53,6 +53,7 @@ void help_overview(struct command_table table, struct buf *out)
 		 "  help all         list the other commands\n"
 		 "  help COMMAND     show a command's flags and an example\n"
 		 "  help TERM        define a term, such as raft; `help words` lists all terms\n"
+		 "  help WORDS       search all help, as in `help slow disk`\n"
 		 "  help legend      explain the marks of the screen\n"
 		 "  help script      describe the script format\n");
 }

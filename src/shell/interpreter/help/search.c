@@ -1,103 +1,173 @@
 #include "shell/interpreter/help/search.h"
 
-#include <ctype.h>
-#include <strings.h>
-
 #include "base/mistakes.h"
 #include "base/wrap.h"
-#include "shell/glossary/glossary.h"
-#include "sim/cluster/config.h"
+#include "shell/interpreter/help/rank.h"
 
-enum { HITS_SHOWN = 12, NAME_COLUMNS = 24, SHORTEST_TEXT = 3 };
+enum { RESULTS_MAX = 6, LINE_COLUMNS_MAX = 32 };
 
-/* Where an entry matches; earlier ranks are listed first. */
-enum rank { IN_NAME, IN_SUMMARY, IN_DETAILS, NOWHERE };
-
-struct search {
-	struct bytes text;
-	enum rank rank; /* that is being listed */
-	size_t hits;
-	struct buf *out;
+struct results {
+	const struct help_entry *entries[RESULTS_MAX];
+	size_t n;
 };
 
-static bool mentions(const char *help, struct bytes text)
+static bool has_line(const struct help_entry *e, const char *command, const char *argument)
 {
-	for (const char *p = help; p && *p; p++)
-		if ((p == help || !isalnum((unsigned char)p[-1])) &&
-		    strncasecmp(p, text.p, text.n) == 0)
-			return true;
-	return false;
+	return strcmp(e->command, command) == 0 && strcmp(buf_str(&e->argument), argument) == 0;
 }
 
-static enum rank rank_of(struct bytes text, const char *name, const char *summary, bool in_details)
+/* Entries may share a line, such as the command and the term `watch`. */
+static void discard_line(float *scores, const struct help_entries *entries, const char *command,
+			 const char *argument)
 {
-	if (mentions(name, text) || mistakes_are_few(text, mistakes_between(text, bytes_of(name))))
-		return IN_NAME;
-	return mentions(summary, text) ? IN_SUMMARY : in_details ? IN_DETAILS : NOWHERE;
+	for (size_t i = 0; i < entries->all.n; i++)
+		if (has_line(&entries->all.v[i], command, argument))
+			scores[i] = 0;
 }
 
-static void offer(struct search *s, const char *prefix, const char *name, const char *summary,
-		  bool in_details)
+static void take(struct results *results, float *scores, const struct help_entries *entries,
+		 const struct help_entry *e)
 {
-	if (rank_of(s->text, name, summary, in_details) != s->rank)
-		return;
-	s->hits++;
-	if (s->hits > HITS_SHOWN)
-		return;
-	int width = NAME_COLUMNS - (int)strlen(prefix);
-
-	buf_printf(s->out, "  %s%-*s", prefix, width, name);
-	if ((int)strlen(name) > width)
-		buf_printf(s->out, "\n  %*s", NAME_COLUMNS, "");
-	buf_putc(s->out, ' ');
-	say_wrapped(s->out, summary, NAME_COLUMNS + 3);
+	results->entries[results->n++] = e;
+	discard_line(scores, entries, e->command, buf_str(&e->argument));
 }
 
-static bool details_mention(const struct command_row *row, struct bytes text)
+/* A short word is two mistakes away from many names. */
+static size_t mistakes_allowed(struct bytes query)
 {
-	for (size_t i = 0; i < row->nflags; i++)
-		if (mentions(row->flags[i].name, text) || mentions(row->flags[i].help, text))
-			return true;
-	return mentions(row->description, text) || mentions(row->cost, text) ||
-	       mentions(row->versions, text);
+	return query.n >= 8 ? 2 : query.n >= 3 ? 1 : 0;
 }
 
-static void list_rank(struct search *s, struct command_table table)
+/* Returns the command or term whose name the whole query misspells; NULL if there is none. */
+static const struct help_entry *misspelt_topic(const struct help_entries *entries,
+					       struct bytes query)
 {
-	for (size_t i = 0; i < table.n; i++)
-		if (command_is_listed(table.rows[i]))
-			offer(s, "", table.rows[i]->name, table.rows[i]->summary,
-			      details_mention(table.rows[i], s->text));
-	for (size_t page = 0; page < WORD_PAGES; page++)
-		for (size_t i = 0; i < glossary[page]->count; i++) {
-			const struct word *w = &glossary[page]->words[i];
+	const struct help_entry *nearest = NULL;
+	size_t fewest = mistakes_allowed(query) + 1;
 
-			offer(s, "", w->names[0], w->brief, mentions(w->meaning, s->text));
+	for (size_t i = 0; i < entries->all.n; i++) {
+		const struct help_entry *e = &entries->all.v[i];
+
+		if (strcmp(e->command, "help") != 0 || (e->row && !command_is_listed(e->row)))
+			continue;
+		size_t mistakes = mistakes_between(query, buf_bytes(&e->argument));
+
+		if (mistakes < fewest) {
+			nearest = e;
+			fewest = mistakes;
 		}
-	for (size_t i = 0; i < config_nlisted() && command_mode() == IN_SIMULATOR; i++)
-		offer(s, "set ", config_setting(i)->name, config_setting(i)->meaning, false);
-}
-
-/* A short word would match almost everywhere, unless it is a name such as w1. */
-static bool is_searchable(struct bytes text)
-{
-	bool is_name = text.n == 2 && isdigit((unsigned char)text.p[1]);
-
-	return (text.n >= SHORTEST_TEXT || is_name) && !memchr(text.p, 0, text.n);
-}
-
-bool help_search(struct command_table table, struct bytes text, struct buf *out)
-{
-	scoped(buf) list = {0};
-	struct search s = {.text = text, .out = &list};
-
-	for (; is_searchable(text) && s.rank < NOWHERE; s.rank++)
-		list_rank(&s, table);
-	if (s.hits) {
-		buf_puts(out, "unknown topic, but `help NAME` for these names may answer it:\n");
-		buf_put_bytes(out, buf_bytes(&list));
 	}
-	if (s.hits > HITS_SHOWN)
-		buf_printf(out, "  and %zu more\n", s.hits - HITS_SHOWN);
-	return s.hits > 0;
+	return nearest;
+}
+
+static size_t index_of_best(const float *scores, size_t n)
+{
+	size_t best = 0;
+
+	for (size_t i = 1; i < n; i++)
+		if (scores[i] > scores[best])
+			best = i;
+	return best;
+}
+
+static struct results find_results(const struct help_entries *entries, struct bytes query,
+				   const struct command_row *shown)
+{
+	struct results results = {0};
+	float *scores = help_rank(entries, query);
+	const struct help_entry *misspelt = shown ? NULL : misspelt_topic(entries, query);
+
+	if (shown)
+		discard_line(scores, entries, "help", shown->name);
+	float least = scores[index_of_best(scores, entries->all.n)] / 3;
+
+	if (misspelt)
+		take(&results, scores, entries, misspelt);
+	while (results.n < RESULTS_MAX) {
+		size_t best = index_of_best(scores, entries->all.n);
+
+		if (scores[best] <= least)
+			break;
+		take(&results, scores, entries, &entries->all.v[best]);
+	}
+	free(scores);
+	return results;
+}
+
+/* Topics of `help` may be several words; an error's text is one. */
+static void put_for_shell(struct buf *out, const struct help_entry *e)
+{
+	const char *argument = buf_str(&e->argument);
+	const char *special = strcmp(e->command, "why") == 0 ? " " : "'\"()<>*?;&|$#";
+
+	if (!strpbrk(argument, special)) {
+		buf_puts(out, argument);
+		return;
+	}
+	buf_putc(out, '\'');
+	for (; *argument; argument++)
+		if (*argument == '\'')
+			buf_puts(out, "'\\''");
+		else
+			buf_putc(out, *argument);
+	buf_putc(out, '\'');
+}
+
+void help_put_line(struct buf *out, const struct help_entry *e, bool is_for_shell)
+{
+	bool names_program = is_for_shell && strcmp(e->command, "man") != 0;
+
+	buf_printf(out, "%s%s ", names_program ? "etcdscope " : "", e->command);
+	if (is_for_shell)
+		put_for_shell(out, e);
+	else
+		buf_put_bytes(out, buf_bytes(&e->argument));
+}
+
+/* The width of the first column.  A longer line has its title below it. */
+static size_t line_columns(const struct results *results, bool is_for_shell)
+{
+	size_t widest = 0;
+
+	for (size_t i = 0; i < results->n; i++) {
+		scoped(buf) line = {0};
+
+		help_put_line(&line, results->entries[i], is_for_shell);
+		if (results->entries[i]->title.n && line.n > widest)
+			widest = line.n;
+	}
+	return widest < LINE_COLUMNS_MAX ? widest : LINE_COLUMNS_MAX;
+}
+
+static void put_result(struct buf *out, const struct help_entry *e, size_t columns,
+		       bool is_for_shell)
+{
+	scoped(buf) line = {0};
+	const char *title = buf_str(&e->title);
+
+	help_put_line(&line, e, is_for_shell);
+	if (!*title || line.n > columns) {
+		buf_printf(out, "  %s\n", line.p);
+		buf_clear(&line);
+	}
+	if (*title) {
+		buf_printf(out, "  %-*s  ", (int)columns, buf_str(&line));
+		say_wrapped(out, title, columns + strlen("    "));
+	}
+}
+
+bool help_search(const struct help_request *request, const struct command_row *shown,
+		 struct buf *out)
+{
+	scoped(help_entries) entries = {0};
+
+	help_entries_collect(&entries, request->table);
+	struct results results = find_results(&entries, request->topic, shown);
+	size_t columns = line_columns(&results, request->is_from_shell);
+
+	if (results.n)
+		buf_puts(out, shown ? "\nSee also:\n" : "Type one of these:\n");
+	for (size_t i = 0; i < results.n; i++)
+		put_result(out, results.entries[i], columns, request->is_from_shell);
+	return results.n > 0;
 }

@@ -1,11 +1,15 @@
-/* `help WORD` for a word that names nothing: a search of all help. */
+/* `help WORDS` for words that are no topic: a search of all help. */
 #ifndef SHELL_INTERPRETER_HELP_SEARCH_H
 #define SHELL_INTERPRETER_HELP_SEARCH_H
 
-#include "shell/interpreter/help/lookup.h"
+#include "shell/interpreter/help/entries.h"
 
-/* Appends a list of the commands, terms and settings whose help has a word that begins with the
- * text, or whose name is similar to it.  Returns false, and appends nothing, if there is none. */
-bool help_search(struct command_table table, struct bytes text, struct buf *out);
+/* Appends the best results, each a line to type and a title.  `shown` is the command whose page has been
+ * printed, or NULL; the results then follow "See also", and omit it.  Returns false, and appends nothing, if
+ * there is no result. */
+bool help_search(const struct help_request *request, const struct command_row *shown,
+		 struct buf *out);
+/* Appends the line that shows an entry, as it is typed at the prompt or in the user's shell. */
+void help_put_line(struct buf *out, const struct help_entry *e, bool is_for_shell);
 
 #endif

@@ -56,7 +56,15 @@ bool command_table_offers(struct command_table table, const char *name)
 	return false;
 }
 
-const char *command_advice(struct command_table table, struct bytes word)
+void command_put_familiar_words(struct buf *out, const char *command)
+{
+	for (size_t i = 0; i < sizeof familiar / sizeof *familiar; i++)
+		if (strcmp(familiar[i].command, command) == 0)
+			buf_printf(out, "%s|", familiar[i].words);
+}
+
+/* Returns what to type instead of a word that is known from other programs, or NULL. */
+static const char *command_advice(struct command_table table, struct bytes word)
 {
 	for (size_t i = 0; i < sizeof familiar / sizeof *familiar; i++)
 		if (choice_index(familiar[i].words, word) >= 0 &&
