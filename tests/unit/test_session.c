@@ -615,7 +615,7 @@ static void reload_returns_to_the_step(void **)
 	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 2 of 3.");
 	assert_exec(s, "get a", "a\n20\n");
 	assert_exec(s, "put b 1", "OK\n"); /* in a branch of free play */
-	assert_reload(s, SESSION_OK, "Your 2 commands * at step 2 of 3.");
+	assert_reload(s, SESSION_OK, "* at step 2 of 3. Your 2 commands are kept*");
 
 	uint64_t before = hash_of(s);
 	write_file("edited.scope", "#? A\nnonesuch\n");

@@ -23,7 +23,7 @@ static void return_to_step(struct player *p, size_t step)
 
 static void put_confirmation(struct buf *out, const struct player *p, const char *path)
 {
-	buf_puts(out, out->n ? " Reloaded " : "Reloaded ");
+	buf_puts(out, "Reloaded ");
 	text_safe(out, bytes_of(base_name(path)), false);
 	if (player_steps(p))
 		buf_printf(out, " at step %zu of %zu", player_step_number(p), player_steps(p));
@@ -33,6 +33,7 @@ static void put_confirmation(struct buf *out, const struct player *p, const char
 static bool run_reload(struct session *s, const struct typed *t)
 {
 	scoped(buf) path = {0}; /* a copy, because the load replaces open_file */
+	scoped(buf) message = {0};
 	size_t step = step_in_script(s->player);
 
 	if (t->l->nargs)
@@ -46,11 +47,15 @@ static bool run_reload(struct session *s, const struct typed *t)
 		return false;
 	}
 	buf_put_bytes(&path, buf_bytes(&s->open_file));
-	if (!session_load_file(s, path.p, t->err))
+	if (!session_load_file(s, path.p, &message)) {
+		buf_put_bytes(t->err, buf_bytes(&message));
 		return false;
+	}
 	s->has_reloaded = true;
 	return_to_step(s->player, step);
 	put_confirmation(t->err, s->player, path.p);
+	if (message.n)
+		buf_printf(t->err, " %s", message.p);
 	return true;
 }
 

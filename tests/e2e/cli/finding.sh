@@ -15,7 +15,7 @@ one-way partition:help cut
 wtach:help watch
 lease keepalive:help lease keep-alive
 context deadline exceeded:why context deadline exceeded
-etcd_disk_wal_fsync_duration slow fdatasync:why slow fdatasync
+etcd_server_has_leader:why etcdserver: no leader
 END
 say 'help limitations'
 has "$work/out" SIMPLIFICATIONS
@@ -45,8 +45,9 @@ try help packages fit dependencies
 line=$(sed -n 's/^  etcdscope \(why .*\)/\1/p' "$work/out" | head -n 1)
 eval "try $line"
 is 'a title with an apostrophe' "$status $(head -n 1 "$work/out")" "0 etcd's Go packages do not fit their dependencies"
-try open tests/fixtures/recovery/compacted.tar.gz help slow disk
-is 'results that open cannot show' "$(results | grep -cE '^(demo|why|man|help set|help disk)')" 0
+try open tests/fixtures/history-35.db help slow disk
+has "$work/out" '  help fsync '
+is 'results that open cannot show' "$(results | grep -cE '^(demo|why|man|help set |help disk$)')" 0
 
 opened() # OPERAND...
 {

@@ -36,7 +36,7 @@ say 'set watch-progress-notify-interval 1m' set 'help set' 'help channel' | grep
 [ "$(say 'help all' | sed -n '2,7s/^  \([a-z]*\) .*/\1/p' | xargs)" = 'put get compact wait kill partition' ] ||
 	fail 'help all does not begin with the six commands'
 # A word that names nothing, then a name that the search must find.
-for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut asymmetric:cut --keys-only:get w1:drop r2:why; do
+for pair in revison:revision freezes:pause-member xyzzy:unknown oneway:cut asymmetric:cut --keys-only:get w1:watch r2:why; do
 	say "help ${pair%:*}" | grep -qE "^(  help )?${pair#*:} " || fail "help ${pair%:*} does not find ${pair#*:}"
 done
 say 'help all' | grep -q 'pause-member' || fail 'help all is incomplete'

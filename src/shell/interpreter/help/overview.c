@@ -54,8 +54,7 @@ void help_overview(struct command_table table, struct buf *out)
 		 "  help COMMAND     show a command's flags and an example\n"
 		 "  help TERM        define a term, such as raft; `help words` lists all terms\n"
 		 "  help WORDS       search all help, as in `help slow disk`\n"
-		 "  help legend      explain the marks of the screen\n"
-		 "  help script      describe the script format\n");
+		 "  help legend      explain the screen's marks; see also `help script`\n");
 }
 
 /* ---- help all ---- */
