@@ -74,7 +74,8 @@ static int run(int argc, char **argv, struct buf *err)
 	if (a.help)
 		return print_help(&a);
 	if (a.version) {
-		puts("etcdscope " PROGRAM_VERSION " (etcd 3.4.23)");
+		printf("etcdscope " PROGRAM_VERSION " (etcd %s)\n",
+		       etcd_release(ETCD_DEFAULT)->server);
 		return PROGRAM_FINE;
 	}
 	if (a.mode != MODE_OPEN && a.mode != MODE_CONNECT && a.mode != MODE_REAL_RUN)

@@ -130,8 +130,8 @@ check: $(if $(T),selected-programs,test-programs)
 # Rewrites golden output only, never tests/conformance or a release.  Read the diff before committing it.
 update:
 	$(Q)$(progress) $(MAKE) $(jobs) program
-	$(Q)$(B)/etcdscope run --update $(demos) $(incidents) $(own_scripts)
-	@src/tools/generate/remove-release-line.sh $(demos) $(incidents)
+	$(Q)$(B)/etcdscope run --update $(own_scripts)
+	@src/tools/generate/update-lessons.sh $(B)/etcdscope $(demos) $(incidents)
 	ETCDSCOPE=$(B)/etcdscope sh tests/golden/traces/demos.sh --update
 	@src/tools/generate/readme-picture.sh $(B)/etcdscope >$(B)/page && cp $(B)/page man/screen.svg
 	@src/tools/generate/readme-stills.sh $(B)/etcdscope man

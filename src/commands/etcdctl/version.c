@@ -21,7 +21,7 @@ const struct command_row cmd_version = {
     .example = "version",
     .looks = true,
     .cost = "No log entry and no revision.",
-    .versions = "Prints 3.4.23, 3.5.16, 3.6.14 or 3.7.5. `help versions` lists how they differ.",
+    .versions = "Prints the simulated release. `help versions` lists how the versions differ.",
     .run = version_run,
 };
 

@@ -71,7 +71,7 @@ static void add_setting(struct page *p, const struct config *c, const char *name
 	struct config defaults;
 
 	config_init(&defaults);
-	defaults.snapshot_count = etcd_release(c->etcd_version)->snapshot_count;
+	config_set_version(&defaults, c->etcd_version);
 	struct made fallback = as_typed(p, &defaults, setting);
 	add(p, name, fallback, as_typed(p, c, setting), setting, beyond);
 }

@@ -1,5 +1,6 @@
 /* set: lists, shows and changes settings (sim/cluster/config.h has the table). */
 #include "base/wrap.h"
+#include "etcd/api/version.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/rules.h"
@@ -24,27 +25,22 @@ static const char *brief_of(const struct setting *row)
 /* Lists the common settings, and those that differ from their defaults. */
 static void list(struct shell *s)
 {
-	struct buf *out = command_out(s), value = {0}, usual = {0};
-	struct config defaults;
+	struct buf *out = command_out(s);
 
-	config_init(&defaults);
 	for (size_t i = 0; i < config_nlisted(); i++) {
 		const struct setting *row = config_setting(i);
+		scoped(buf) value = {0}, usual = {0};
 
-		buf_clear(&value);
-		buf_clear(&usual);
 		config_get(&s->w->cfg, row->name, &value);
-		config_get(&defaults, row->name, &usual);
+		config_get_default(&s->w->cfg, row->name, &usual);
 		if (brief_of(row))
 			buf_printf(out, "%-25s %-10s %s\n", row->name, buf_str(&value),
 				   brief_of(row));
-		else if (!row->default_by_mode && !bytes_eq(buf_bytes(&value), buf_bytes(&usual)))
+		else if (!row->default_by_mode && !config_is_default(&s->w->cfg, row->name))
 			buf_printf(out, "%-25s %-10s changed from %s\n", row->name, buf_str(&value),
 				   buf_str(&usual));
 	}
 	buf_puts(out, "`help set` names the other settings.\n");
-	buf_free(&value);
-	buf_free(&usual);
 }
 
 static void put_names(struct buf *out)
@@ -84,6 +80,13 @@ static bool has_changed_members(struct shell *s)
 
 	active_faults_update(faults, s->w, NULL);
 	return s->w->files.n || (faults->n && faults->v[0].kind < ACTIVE_CUT);
+}
+
+/* Saved scripts begin with such a line, and may be sourced in a running cluster. */
+static bool repeats_version(const struct shell *s, const struct setting *row, struct bytes value)
+{
+	return strcmp(row->name, "etcd") == 0 &&
+	       bytes_is(value, etcd_release(s->w->cfg.etcd_version)->name);
 }
 
 static void change(struct shell *s, struct job *j, const struct setting *row, const char *value)
@@ -149,7 +152,8 @@ static void set_run(struct shell *s, struct job *j, const struct parsed *p)
 	if (!row)
 		return;
 	if (p->args.n == 2) {
-		change(s, j, row, command_keep(s, p->args.v[1]).p);
+		if (!repeats_version(s, row, p->args.v[1]))
+			change(s, j, row, command_keep(s, p->args.v[1]).p);
 		return;
 	}
 	config_get(&s->w->cfg, row->name, command_out(s));

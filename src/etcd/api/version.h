@@ -18,6 +18,10 @@ enum {
 };
 #define ETCD_VERSION_NAMES "3.4|3.5|3.6|3.7"
 
+/* The version that a cluster runs unless the user chooses another. */
+enum { ETCD_DEFAULT = ETCD_3_6 };
+#define ETCD_DEFAULT_NAME "3.6"
+
 /* The value of a behaviour is the set of versions that have it. */
 #define IN(v34, v35, v36, v37) ((v34) | (v35) << 1 | (v36) << 2 | (v37) << 3)
 /* clang-format off */

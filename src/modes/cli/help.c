@@ -117,8 +117,8 @@ static void put_etcd_versions(struct buf *out)
 	for (unsigned version = ETCD_OLDEST; version <= ETCD_NEWEST; version++)
 		buf_printf(out, " %s%c", etcd_release(version)->server,
 			   version < ETCD_NEWEST ? ',' : '.');
-	buf_puts(out, " To choose, type `set etcd 3.5`.\n"
-		      "The default is 3.6 at a terminal, and 3.4 in demos, scripts and pipes.\n");
+	buf_puts(out, "\nThe default is " ETCD_DEFAULT_NAME
+		      ". To choose another, type `set etcd 3.5`.\n");
 }
 
 static void put_program_help(struct buf *out)

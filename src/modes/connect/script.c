@@ -194,15 +194,18 @@ static bool check_cluster(const struct script *s, const char *name, struct buf *
 {
 	const struct remote *r = &s->remote;
 	bool needs_empty = s->needs_empty_store || (uses_recording(s) && s->writes);
+	bool needs_version = s->version && s->run->mode == RUN_UPDATE;
 
-	if ((s->version || needs_empty) && !r->knows_version)
+	if ((needs_version || needs_empty) && !r->knows_version)
 		buf_printf(err,
 			   "%s cannot run: checking its requirements needs Status, which this user "
 			   "may not read",
 			   name);
-	else if (s->version && s->version != r->version)
-		buf_printf(err, "%s is for etcd %s, and the cluster runs %s", name,
-			   etcd_release(s->version)->name, etcd_release(r->version)->name);
+	else if (needs_version && s->version != r->version)
+		buf_printf(err,
+			   "%s is for etcd %s, and the cluster runs %s: change the version in the "
+			   "script to update it",
+			   name, etcd_release(s->version)->name, etcd_release(r->version)->name);
 	else if (s->needs_one_member && r->nmembers != 1)
 		buf_printf(err, "%s is for one member, and the cluster has %u", name, r->nmembers);
 	else if (needs_empty && !remote_revision(r))
@@ -212,6 +215,9 @@ static bool check_cluster(const struct script *s, const char *name, struct buf *
 			   "%s needs a new cluster at revision 1, and this one is at %" PRId64
 			   "; nothing was written",
 			   name, remote_revision(r));
+	else if (s->version && r->knows_version && s->version != r->version)
+		message_printf("%s: note: the script is for etcd %s, and the cluster runs %s", name,
+			       etcd_release(s->version)->name, etcd_release(r->version)->name);
 	return !err->n;
 }
 

@@ -191,7 +191,7 @@ static struct session *new_session(unsigned version, const char *theme, struct b
 	config_init(&options.cfg);
 	options.cfg.members = 1;
 	options.cfg.check = CHECK_OFF;
-	options.cfg.etcd_version = version;
+	config_set_version(&options.cfg, version);
 	struct session *s = session_new(&options, warning);
 	session_on_export(s, screen_export, session_player(s));
 	return s;

@@ -17,6 +17,7 @@
 #include "session/interactive/rows.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
 #include "shell/interpreter/scratch.h"
@@ -485,6 +486,8 @@ static void run_on_cluster(struct live *lv, const struct command_line *l, struct
 static enum session_result dispatch(struct live *lv, const struct command_line *l, bool confirmed,
 				    struct buf *out, struct buf *err)
 {
+	if (version_set_by(l)) /* saved scripts begin with it */
+		return SESSION_OK;
 	if (l->cut.npipes && (moves_in_time(l->row) || (l->row == &cmd_keys && !lv->console)))
 		buf_printf(err, "%s takes no filter here", l->row->name);
 	else if (moves_in_time(l->row))

@@ -8,6 +8,8 @@
 #include "etcd/api/version.h"
 #include "session/script/from.h"
 #include "session/script/line_reader.h"
+#include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 #include "modes/serve/serving.h"
 #include "session/script/stage.h"
@@ -85,7 +87,7 @@ static void put_argument(const struct serving *sv, const struct command_line *l,
 static bool rewrite_new(const struct serving *sv, const struct command_line *l, struct buf *out)
 {
 	if (!sv->settings.n && !serving_world(sv)->cfg.pinned_version &&
-	    !script_overridden_setting(sv, l))
+	    !script_overridden_setting(sv, l) && !command_lacks_version(l))
 		return false;
 	if (sv->settings.n)
 		buf_add(out, sv->settings.p, strcspn(sv->settings.p, "\n"));
@@ -93,6 +95,7 @@ static bool rewrite_new(const struct serving *sv, const struct command_line *l, 
 		buf_puts(out, "new");
 	for (size_t i = 0; i < l->nargs; i++)
 		put_argument(sv, l, i, out);
+	name_version_in_commands(out, player_default_version(sv->feed.player));
 	return true;
 }
 
@@ -117,6 +120,12 @@ bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf
 	if (l->row == &cmd_new)
 		return rewrite_new(sv, l, out);
 	return rewrite_set(sv, l, out) || passwords_hide(&sv->passwords, l, out);
+}
+
+void script_name_version(struct serving *sv, unsigned version)
+{
+	if (!serving_world(sv)->cfg.pinned_version)
+		feed_printf(&sv->feed, "set etcd %s", etcd_release(version)->name);
 }
 
 /* Commands of the screen do nothing here, as in `etcdscope run`. */
@@ -249,6 +258,9 @@ static bool feed_items(struct serving *sv, const struct scope *s, struct buf *er
 	line_reader_set_release(&r, s->release);
 	if (s->has_questions)
 		player_expect_questions(sv->feed.player);
+	if (script_lacks_version(s) || !scope_first_command(s).n)
+		script_name_version(sv, script_has_old_default(s->text) ? ETCD_OLD_DEFAULT
+									: ETCD_DEFAULT);
 	for (size_t i = 0; ok && i < s->items.n && !r.has_quit; i++) {
 		ok = feed_item(sv, &r, s, &s->items.v[i], &why);
 		if (!ok)

@@ -7,6 +7,7 @@
 
 #include "base/os/message.h"
 #include "base/text_form.h"
+#include "etcd/api/version.h"
 #include "modes/serve/activity/narrate.h"
 #include "modes/serve/control/control.h"
 #include "modes/serve/control/cut.h"
@@ -113,7 +114,9 @@ static bool start_kubelets(struct serving *sv, struct buf *err)
 
 static bool run_script(struct serving *sv, struct buf *err)
 {
-	if (sv->options.script && !script_feed(sv, sv->options.script, err))
+	if (!sv->options.script)
+		script_name_version(sv, ETCD_DEFAULT);
+	else if (!script_feed(sv, sv->options.script, err))
 		return false;
 	if (!ports_can_serve(sv, err))
 		return false;

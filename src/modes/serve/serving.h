@@ -220,6 +220,8 @@ void status_report_cluster(const struct serving *sv, struct buf *out);
 bool script_rewrite(struct serving *sv, const struct command_line *l, struct buf *out);
 /* Returns "etcd" or "seed" if the command names another value than that option has, or else NULL. */
 const char *script_overridden_setting(const struct serving *sv, const struct command_line *l);
+/* Sets and records the first cluster's version, unless --etcd has done so. */
+void script_name_version(struct serving *sv, unsigned version);
 /* Runs and records a script.  False: err has "NAME:LINE: what is wrong". */
 bool script_feed(struct serving *sv, const char *path, struct buf *err);
 

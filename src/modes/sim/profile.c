@@ -97,8 +97,7 @@ void profile_draw(struct config *c, struct plan *plan, const struct seed_options
 	c->election_random = prng_below(g, 2);
 	c->leader_send = (enum leader_send)prng_below(g, SEND_AUTO + 1);
 	c->pre_vote = prng_below(g, 8) != 0;
-	c->etcd_version = ETCD_OLDEST + (uint32_t)prng_below(g, ETCD_NEWEST - ETCD_OLDEST + 1);
-	c->snapshot_count = etcd_release(c->etcd_version)->snapshot_count;
+	config_set_version(c, ETCD_OLDEST + (uint32_t)prng_below(g, ETCD_NEWEST - ETCD_OLDEST + 1));
 	c->boot_etcd = chance(g, 8);
 	draw_limits(c, g);
 	draw_intervals(c, g);
@@ -144,8 +143,7 @@ void profile_print(struct buf *out, const struct config *c)
 		struct buf value = {0};
 
 		config_get(c, name, &value);
-		if (strcmp(buf_str(&value), config_setting((size_t)config_find(name))->fallback) !=
-		    0)
+		if (!config_is_default(c, name) || strcmp(name, "etcd") == 0)
 			buf_printf(out, " --%s=%s", name, buf_str(&value));
 		buf_free(&value);
 	}

@@ -86,7 +86,9 @@ const scriptOf = (work) => atob(work.branches[0].script);
 const COMMENTARY = /^(#(?!\?)|say )/m;
 // The lines of a lesson's script.  Those that are neither a command nor a question are empty.
 const outlineOf = (work) => scriptOf(work).split("\n").map((line) => COMMENTARY.test(line) ? "" : line.trim());
-const stepsOf = (work) => outlineOf(work).filter(Boolean).join("\n");
+// `save` names the etcd version, and so does the engine in the work of an earlier release.
+const withoutVersion = (line) => line.replace(/^set etcd \S+$| --etcd=\S+/, "");
+const stepsOf = (work) => outlineOf(work).map(withoutVersion).filter(Boolean).join("\n");
 const hasSameOutline = (a, b) => outlineOf(a).join("\n") === outlineOf(b).join("\n");
 // Whether a step with a question has an answer or narration, which --no-answers removes.
 const hasAnswers = (work) => scriptOf(work).split(/^#\? ?/m).slice(1).some((step) => /^\S/.test(step) && COMMENTARY.test(step));

@@ -18,6 +18,7 @@ enum attempt_state {
 
 struct attempt {
 	const struct exercise *exercise; /* NULL: none is open */
+	unsigned etcd_version;		 /* unless the set-up names one */
 	struct judge judge;
 	enum attempt_state state;
 	uint32_t goals_met;		      /* bit i is set if goal i is met */

@@ -42,7 +42,7 @@ static bool run_program(struct stage *d, struct attempt old, const struct edited
 	scoped(buf) why = {0};
 	size_t line = 0;
 
-	exercise_open(d, old.exercise);
+	exercise_open(d, old.exercise, old.etcd_version);
 	d->attempt.judge.events = old.judge.events;
 	while (line < p->lines.n && !why.n) {
 		line++;

@@ -244,11 +244,13 @@ static void begin_solution(struct grader *g)
 		reject(g, "too many solutions in one file: expected at most 64");
 	} else if (!s->grade.exercise) {
 		reject(g, buf_str(&err));
-		if (g->reader.command.nargs == 1)
+		if (exercise_check_arguments(&g->reader.command, &err))
 			buf_put_bytes(&s->grade.unknown_name, g->reader.command.args[0]);
 	} else {
-		buf_printf(&s->grade.script, "exercise %s\n", s->grade.exercise->name);
-		exercise_open(&g->stage, s->grade.exercise);
+		unsigned version = exercise_version(&g->stage, &g->reader.command);
+
+		exercise_put_command(&s->grade.script, s->grade.exercise, version);
+		exercise_open(&g->stage, s->grade.exercise, version);
 		g->stage.sh->hooks =
 		    (struct shell_hooks){.picture = s->grade.exercise->draw, .arg = g->stage.sh};
 	}
@@ -492,6 +494,7 @@ static grade_list grade_file(struct grade_request request, struct bytes file)
 	buf_put_bytes(&text, file);
 	script_decode(&text);
 	migrate_file(&text);
+	migrate_version(&text);
 	size_t invalid = text_invalid_line(buf_bytes(&text));
 
 	if (invalid) {

@@ -1,9 +1,11 @@
 #include "session/exercise/open.h"
 
 #include "base/split.h"
+#include "base/text.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "commands/simulator/show.h"
+#include "etcd/api/version.h"
 #include "session/exercise/catalog.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/help/usage.h"
@@ -34,13 +36,15 @@ static bool run_command(struct stage *d, struct bytes text, uint64_t *events, st
 
 /* Returns the command that has failed; NULL if all have run. */
 static const struct exercise_command *run_set_up(struct stage *d, const struct exercise *e,
-						 struct index_range commands, struct buf *err)
+						 struct index_range commands, unsigned version,
+						 struct buf *err)
 {
 	struct config base = d->base;
 	const struct exercise_command *failed = NULL;
 	uint64_t events = 0;
 
 	config_init(&d->base);
+	config_set_version(&d->base, version);
 	d->base.history = base.history;
 	d->numbering = false;
 	stage_replace_world(d, &d->base);
@@ -103,10 +107,10 @@ static struct exercise *check_commands(struct exercise *e)
 	stage_init(&d, &cfg, NULL, false);
 	const struct exercise_command *failed = NULL;
 	for (size_t i = 0; !failed && i < e->set_ups.n; i++)
-		failed = run_set_up(&d, e, e->set_ups.v[i].commands, &err);
-	for (size_t i = 0; !failed && !e->is_stored && i < e->rivals.n; i++)
+		failed = run_set_up(&d, e, e->set_ups.v[i].commands, ETCD_DEFAULT, &err);
+	for (size_t i = 0; !failed && i < e->rivals.n; i++)
 		failed = try_commands(d.sh, e, e->rivals.v[i], &err);
-	for (size_t i = 0; !failed && !e->is_stored && i < e->conditions.n; i++)
+	for (size_t i = 0; !failed && i < e->conditions.n; i++)
 		failed = try_commands(d.sh, e, e->conditions.v[i].commands, &err);
 	if (failed)
 		exercise_fail(e, failed->line, "%s", buf_str(&err));
@@ -121,20 +125,21 @@ struct exercise *exercise_load(const char *path, struct bytes text)
 
 struct exercise *exercise_load_stored(const char *path, struct bytes text)
 {
-	return check_commands(exercise_parse(path, text, true));
+	return exercise_parse(path, text, true);
 }
 
-void exercise_open(struct stage *d, const struct exercise *e)
+void exercise_open(struct stage *d, const struct exercise *e, unsigned version)
 {
-	exercise_open_set_up(d, e, 0);
+	exercise_open_set_up(d, e, 0, version);
 }
 
-void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_up)
+void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_up,
+			  unsigned version)
 {
 	const struct command_result *of_set_up;
 	scoped(buf) ignored = {0};
 
-	run_set_up(d, e, e->set_ups.v[set_up].commands, &ignored);
+	run_set_up(d, e, e->set_ups.v[set_up].commands, version, &ignored);
 	results_take(d->sh, &of_set_up);
 	shell_clear_output(d->sh);
 	d->sh->exit_status = 0;
@@ -142,15 +147,49 @@ void exercise_open_set_up(struct stage *d, const struct exercise *e, size_t set_
 	d->fresh = false;
 	stage_question(d);
 	d->attempt = attempt_new(e, set_up, d->sh);
+	d->attempt.etcd_version = version;
+}
+
+/* Returns the V of `exercise NAME --etcd=V`; 0 for any other line. */
+static unsigned version_in(const struct command_line *l)
+{
+	struct bytes flag = BYTES("--etcd=");
+	scoped(buf) name = {0};
+
+	if (l->nargs == 2 && bytes_starts(l->args[1], flag))
+		buf_put_bytes(&name, bytes_from(l->args[1], flag.n));
+	return etcd_version_named(buf_str(&name));
+}
+
+unsigned exercise_version(const struct stage *d, const struct command_line *l)
+{
+	if (version_in(l))
+		return version_in(l);
+	return d->base.pinned_version ? ETCD_DEFAULT : d->base.etcd_version;
+}
+
+void exercise_put_command(struct buf *out, const struct exercise *e, unsigned version)
+{
+	buf_printf(out, "exercise %s --etcd=%s\n", e->name, etcd_release(version)->name);
+}
+
+bool exercise_check_arguments(const struct command_line *l, struct buf *err)
+{
+	if (l->nargs == 1 || version_in(l))
+		return true;
+	if (l->nargs != 2 || !bytes_starts(l->args[1], BYTES("--etcd")))
+		return usage_reject(err, l->row, l->nargs);
+	buf_puts(err, "invalid argument ");
+	text_quote(err, l->args[1]);
+	buf_puts(err, " for exercise: expected --etcd=" ETCD_VERSION_NAMES);
+	return false;
 }
 
 const struct exercise *exercise_named_by(struct catalog *c, const struct command_line *l,
 					 struct buf *err)
 {
-	if (l->nargs != 1) {
-		usage_reject(err, l->row, l->nargs);
+	if (!exercise_check_arguments(l, err))
 		return NULL;
-	}
 	const struct exercise *e = c ? catalog_named(c, l->args[0]) : NULL;
 	if (e && !e->error)
 		return e;
@@ -169,7 +208,7 @@ static bool open_named(struct stage *d, const struct command_line *l, struct buf
 	const struct exercise *e = exercise_named_by(d->catalog, l, err);
 
 	if (e)
-		exercise_open(d, e);
+		exercise_open(d, e, exercise_version(d, l));
 	return e != NULL;
 }
 
@@ -180,5 +219,6 @@ const struct command_row cmd_open_exercise = {
     .usage = "exercise <name>",
     .summary = "Opens an exercise",
     .example = "exercise stale-read",
+    .starts_cluster = true,
     .on_stage = open_named,
 };

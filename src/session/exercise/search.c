@@ -74,7 +74,7 @@ static void begin_pass(struct search *s, size_t set_up)
 	shell_free(s->start.sh);
 	config_init(&cfg);
 	stage_init(&stage, &cfg, s->trace, false);
-	exercise_open_set_up(&stage, s->exercise, set_up);
+	exercise_open_set_up(&stage, s->exercise, set_up, s->etcd_version);
 	s->set_up = set_up;
 	s->start = (struct run){.sh = stage.sh,
 				.judge = stage.attempt.judge,
@@ -103,6 +103,7 @@ struct search *search_new(const struct attempt *a)
 	struct search *s = xcalloc(1, sizeof *s);
 
 	s->exercise = a->exercise;
+	s->etcd_version = a->etcd_version;
 	s->arena = heap_new();
 	s->trace = a->exercise->reads_trace ? trace_new(TRACE_STORY) : NULL;
 	s->fewest_requests = SIZE_MAX;

@@ -40,6 +40,7 @@ enum search_pass { PASS_ORDERS, PASS_CONTENTION, PASS_FAULTS };
 
 struct search {
 	const struct exercise *exercise;
+	unsigned etcd_version; /* of the attempt */
 	struct command_line lines[PROGRAM_LINES_MAX];
 	struct heap *arena; /* holds the texts of `lines` */
 	size_t nlines;

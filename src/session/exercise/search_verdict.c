@@ -2,6 +2,7 @@
 #include "session/exercise/explain.h"
 #include "session/attempt/pattern.h"
 #include "session/exercise/search_state.h"
+#include "session/script/naming.h"
 
 /* The newest move has started the program once too often.  Returns its line. */
 static size_t put_endless(struct buf *out, const struct move *m)
@@ -55,6 +56,7 @@ static void keep_counterexample(struct search *s, struct run *r,
 	result->line = put_failure(&result->message, s, r);
 	schedule_put_script(&result->counterexample, &r->judge, e->set_ups.v[s->set_up].commands,
 			    r->moves, violated, result->message.p);
+	name_version(&result->counterexample, s->etcd_version);
 	schedule_set_rows(&result->rows, r->moves);
 	if (violated)
 		explain_wrong_result(&result->wrong_result, r->judge, r->sh, violated);

@@ -73,6 +73,8 @@ const struct command_row cmd_exercise = {
     .with_arguments = &cmd_open_exercise,
     .usage = "exercise [name | number]",
     .summary = "Lists the exercises, or opens one",
+    .description = "A saved solution has its etcd version after the name, as in --etcd=3.4. A "
+		   "version in the exercise's set-up overrides that.",
     .example = "exercise stale-read",
     .arguments = "@exercise",
     .on_session = list_exercises,

@@ -1,5 +1,6 @@
 /* The exercise commands that are recorded, and that need more than the player to run. */
 #include "base/go/number.h"
+#include "session/exercise/open.h"
 #include "session/interactive/session_state.h"
 #include "session/interactive/typed.h"
 #include "session/exercise/edit.h"
@@ -9,10 +10,11 @@
 
 bool session_open_exercise(struct session *s, const struct typed *t)
 {
-	if (t->l->nargs != 1)
-		return typed_wrong(t);
+	if (!exercise_check_arguments(t->l, t->err))
+		return false;
+	unsigned version = exercise_version(player_stage(s->player), t->l);
 	char *which = typed_word(t, 0);
-	bool ok = session_load_exercise(s, which, t->err);
+	bool ok = session_load_exercise_on(s, which, version, t->err);
 	free(which);
 	return ok;
 }

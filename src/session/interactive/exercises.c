@@ -6,6 +6,7 @@
 #include "session/interactive/unfinished.h"
 #include "session/exercise/grade.h"
 #include "session/player/exercises.h"
+#include "session/script/naming.h"
 #include "session/script/release.h"
 
 /* A built-in exercise is listed even if a copy has its name. */
@@ -107,6 +108,7 @@ static void put_solution(struct buf *text, const struct player *p, bool has_outp
 		attempt_put_script(text, player_attempt(p));
 	else
 		player_write_so_far(p, text, has_output);
+	name_version(text, player_attempt(p)->etcd_version);
 	release_stamp(text);
 }
 

@@ -12,6 +12,7 @@
 #include "session/interactive/session_state.h"
 #include "session/script/heading.h"
 #include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "shell/output/html.h"
 #include "session/exercise/open.h"
 #include "session/exercise/without_answers.h"
@@ -170,6 +171,23 @@ static void put_annotations(struct buf *out, const struct player *p, size_t bran
 		buf_putc(out, ']');
 }
 
+/* Only the first branch begins a cluster without a command. */
+static void name_version_in_branch(struct buf *script, bool is_first, unsigned version)
+{
+	if (is_first)
+		name_version(script, version);
+	else
+		name_version_in_commands(script, version);
+}
+
+/* A session that was restored from an old journal has another default than the page. */
+static void put_script(struct buf *out, const struct player *p, size_t branch, struct buf *script)
+{
+	if (player_default_version(p) != ETCD_DEFAULT)
+		name_version_in_branch(script, branch == 0, player_default_version(p));
+	go_put_base64(out, buf_bytes(script));
+}
+
 static void put_branch(struct buf *out, const struct player *p, size_t i,
 		       enum lesson_content content)
 {
@@ -184,7 +202,7 @@ static void put_branch(struct buf *out, const struct player *p, size_t i,
 		move_introduction(&script, p);
 	buf_printf(out, "%s{\"parent\": %zu, \"left\": %zu, \"script\": \"", i ? ", " : "", parent,
 		   left);
-	go_put_base64(out, buf_bytes(&script));
+	put_script(out, p, i, &script);
 	buf_putc(out, '"');
 	if (content != LESSON_WITHOUT_ANSWERS)
 		put_annotations(out, p, i);
@@ -214,7 +232,7 @@ static void put_without_attempt(struct buf *out, const struct player *p, const s
 	if (!left)
 		buf_printf(&script, "exercise %s\n", e->name);
 	buf_puts(out, ", \"branches\": [{\"parent\": 0, \"left\": 0, \"script\": \"");
-	go_put_base64(out, buf_bytes(&script));
+	put_script(out, p, 0, &script);
 	buf_printf(out, "\"}], \"here\": 0, \"left\": %zu, \"event\": 0", left);
 }
 
@@ -261,7 +279,7 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 	size_t typed = player_inputs_after_loaded(written);
 	bool is_worked = e && typed != SIZE_MAX && content != LESSON_WITHOUT_ANSWERS;
 
-	buf_puts(out, "{\"format\": 2, ");
+	buf_puts(out, "{\"format\": 3, ");
 	if (is_worked)
 		buf_printf(out, "\"typed\": %zu, ", content == LESSON_LOADED_SCRIPT ? 0 : typed);
 	buf_puts(out, "\"title\": ");
@@ -306,6 +324,27 @@ static bool commands_of(const cJSON *lesson, const cJSON *branch, struct buf *ou
 	return ok;
 }
 
+static const cJSON *first_annotation(const cJSON *branch)
+{
+	return cJSON_GetArrayItem(cJSON_GetObjectItem(branch, "annotations"), 0);
+}
+
+static bool branch_commands(const cJSON *lesson, const cJSON *branch, struct buf *out)
+{
+	enum { LAST_FORMAT_WITH_OLD_DEFAULT = 2 };
+	bool is_first = branch == cJSON_GetArrayItem(cJSON_GetObjectItem(lesson, "branches"), 0);
+	bool ok = commands_of(lesson, branch, out);
+	bool is_old = number_of(lesson, "format") <= LAST_FORMAT_WITH_OLD_DEFAULT;
+	unsigned version = is_old ? ETCD_OLD_DEFAULT : ETCD_DEFAULT;
+
+	if (is_old)
+		name_version_in_branch(out, is_first, version);
+	/* An empty script cannot be loaded. */
+	if (ok && is_first && !out->n && (first_annotation(branch) || branch->next))
+		buf_printf(out, "set etcd %s\n", etcd_release(version)->name);
+	return ok;
+}
+
 /* Goes to the place that "left" and "event" say, in the branch whose number stands under `which`. */
 static void go_to(struct player *p, const cJSON *object, const char *which)
 {
@@ -316,11 +355,6 @@ static void go_to(struct player *p, const cJSON *object, const char *which)
 	size_t end = player_end(p).input;
 	if (left <= end)
 		player_seek(p, (struct player_position){end - left, number_of(object, "event")});
-}
-
-static const cJSON *first_annotation(const cJSON *branch)
-{
-	return cJSON_GetArrayItem(cJSON_GetObjectItem(branch, "annotations"), 0);
 }
 
 /* The branch must be the current one, and the newest. */
@@ -370,7 +404,7 @@ static bool type_branch(struct player *p, const cJSON *lesson, const cJSON *bran
 	size_t commands = 0;
 	scoped(command_line) line = {0};
 	scoped(scope) scope = {0};
-	bool ok = commands_of(lesson, branch, &text) &&
+	bool ok = branch_commands(lesson, branch, &text) &&
 		  scope_parse(&scope, "branch", buf_bytes(&text), err);
 	size_t last = last_before_settings(&scope), run = start_of_run(&scope);
 
@@ -440,15 +474,12 @@ bool lesson_open(struct session *s, struct bytes text, struct buf *err)
 	const char *title = cJSON_GetStringValue(cJSON_GetObjectItem(root, "title"));
 	const cJSON *branch = cJSON_GetArrayItem(cJSON_GetObjectItem(root, "branches"), 0);
 	scoped(buf) script = {0};
-	bool ok = title && commands_of(root, branch, &script);
+	bool ok = title && branch_commands(root, branch, &script);
 
 	if (!ok)
 		buf_puts(err,
 			 "invalid session data: expected a title and branches, each with a script");
 	add_exercise(s, root);
-	if (ok && !script.n &&
-	    (first_annotation(branch) || branch->next)) /* an empty script cannot be loaded */
-		buf_printf(&script, "set etcd %s\n", etcd_release(ETCD_OLDEST)->name);
 	if (ok && script.n) /* else it is free play in which nothing was done */
 		ok = load_first_branch(s, title, buf_bytes(&script), err);
 	if (ok)

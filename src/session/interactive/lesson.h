@@ -9,6 +9,7 @@
  * While a run of a typed `whatif` is open, the optional field "whatif" has the line and the position
  * that make its table again.
  * Releases before 1.0.21 wrote no field "format", and their scripts are migrated (session/script/migrate.h).
+ * A script that names no etcd version runs on 3.6 in format 3, and on 3.4 in earlier formats.
  */
 #ifndef SESSION_LESSON_H
 #define SESSION_LESSON_H

@@ -13,6 +13,7 @@
 #include "session/exercise/open.h"
 #include "session/player/exercises.h"
 #include "session/player/loader.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 #include "session/interactive/files.h"
 #include "session/interactive/session_state.h"
@@ -90,7 +91,7 @@ static bool check_exercise(struct session *s, const struct scope *scope, struct 
 	bool ok = !command_line_peek(&first, scope_first_command(scope)) ||
 		  first.row != &cmd_open_exercise || exercise_named_by(&s->exercises, &first, &why);
 
-	if (!ok && first.nargs == 1 && !catalog_named(&s->exercises, first.args[0])) {
+	if (!ok && first.nargs && !catalog_named(&s->exercises, first.args[0])) {
 		buf_clear(&why);
 		put_unknown_exercise(&why, first.args[0], scope->name);
 	}
@@ -168,7 +169,9 @@ static bool load_script(struct session *s, const char *name, struct bytes text, 
 	return true;
 }
 
-bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err)
+/* `version` is the etcd version for an exercise. */
+static bool load_text(struct session *s, const char *name, struct bytes text, unsigned version,
+		      struct buf *err)
 {
 	scoped(buf) line = {0};
 
@@ -183,7 +186,14 @@ bool session_load_text(struct session *s, const char *name, struct bytes text, s
 		return false;
 	}
 	buf_printf(&line, "exercise %s\n", catalog_add(&s->exercises, e)->name);
+	if (version != player_default_version(s->player))
+		name_version_in_commands(&line, version);
 	return load_script(s, name, buf_bytes(&line), err);
+}
+
+bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err)
+{
+	return load_text(s, name, text, player_default_version(s->player), err);
 }
 
 static bool file_has_text(const char *path, struct bytes text)
@@ -304,7 +314,8 @@ static void journal_loaded(struct session *s, const char *command, const char *w
 	session_remember_place(s);
 }
 
-bool session_load_exercise(struct session *s, const char *which, struct buf *err)
+bool session_load_exercise_on(struct session *s, const char *which, unsigned version,
+			      struct buf *err)
 {
 	const struct exercise *e = session_exercise_named(s, which);
 
@@ -316,12 +327,17 @@ bool session_load_exercise(struct session *s, const char *which, struct buf *err
 		return false;
 	}
 	struct bytes text = s->script_then.n ? s->script_then : e->source;
-	bool ok = session_load_text(s, e ? e->path : which, text, err);
+	bool ok = load_text(s, e ? e->path : which, text, version, err);
 	if (ok && e)
 		own_lesson_file(s, e->path, text);
 	if (ok)
 		journal_loaded(s, "exercise", which, text, err);
 	return ok;
+}
+
+bool session_load_exercise(struct session *s, const char *which, struct buf *err)
+{
+	return session_load_exercise_on(s, which, player_default_version(s->player), err);
 }
 
 /* NULL: no demo has that name. */

@@ -20,17 +20,12 @@
 
 static void write_settings(struct session *s, const struct session_options *o, struct buf *err)
 {
-	struct config plain;
-	struct buf value = {0}, usual = {0};
-
-	config_init(&plain);
 	for (size_t i = 0; i < config_nsettings(); i++) {
 		const char *name = config_setting(i)->name;
-		buf_clear(&value);
-		buf_clear(&usual);
+		scoped(buf) value = {0};
+
 		config_get(&o->cfg, name, &value);
-		config_get(&plain, name, &usual);
-		if (strcmp(buf_str(&value), buf_str(&usual)) != 0)
+		if (!config_is_default(&o->cfg, name))
 			journal_setting(s->journal, name, buf_str(&value), err);
 	}
 	if (o->format && strcmp(o->format, "simple") != 0)
@@ -40,8 +35,6 @@ static void write_settings(struct session *s, const struct session_options *o, s
 				etcd_release(o->chosen_version)->name, err);
 	if (o->informer)
 		journal_setting(s->journal, "informer", "on", err);
-	buf_free(&value);
-	buf_free(&usual);
 }
 
 /* --- birth and death */

@@ -9,6 +9,7 @@
 #include "session/interactive/typed.h"
 #include "session/interactive/write/passwords.h"
 #include "commands/history/rows.h"
+#include "session/script/naming.h"
 
 /* --- demo */
 
@@ -72,7 +73,11 @@ static bool run_share(struct session *s, const struct typed *t)
 {
 	if (t->l->nargs)
 		return typed_wrong(t);
-	player_write(s->player, t->out, false);
+	scoped(buf) script = {0};
+
+	player_write(s->player, &script, false);
+	name_version(&script, player_default_version(s->player));
+	buf_put_bytes(t->out, buf_bytes(&script));
 	if (branch_has_password(s->player, 0))
 		session_warn_of_password(s, "this script", "contains");
 	return true;

@@ -114,6 +114,9 @@ bool session_take_settings(struct session_options *o, const struct left_journal 
 bool session_keep_typed(struct session *s, struct buf *told, struct buf *err);
 /* Puts a script in the place of what the player shows; name is its title if the text says none. */
 bool session_load_text(struct session *s, const char *name, struct bytes text, struct buf *err);
+/* Like session_load_exercise, with this etcd version unless the set-up names one. */
+bool session_load_exercise_on(struct session *s, const char *which, unsigned version,
+			      struct buf *err);
 /* The present branch with its outputs, as a script. */
 bool session_write_branch(struct session *s, const char *path, struct buf *err);
 /* own_files.c: a file that the session wrote or opened may be written over while it is unchanged;
@@ -208,10 +211,8 @@ void session_keep_unplayed(struct session *s, bool on);
 void session_choose_unplayed(struct session *s, const struct command_line *l);
 /* Calls player_reset_stepping, and records a change in the journal. */
 void session_reset_stepping(struct session *s, bool on);
-/* The etcd version of a new session at a terminal: the saved choice, or else 3.6. */
+/* The etcd version of a new session at a terminal: the saved choice, or else the default. */
 unsigned session_start_version(const struct session *s);
-/* True if the cluster is unused, and has its version only by that default. */
-bool session_has_default_cluster(const struct session *s);
 /* Runs the lines with which free play starts, on a player without history. */
 void session_set_up(struct session *s);
 /* Decides whether the command inherits a `stepping on` that the user did not type, and whether

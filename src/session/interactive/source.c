@@ -5,12 +5,13 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "etcd/api/version.h"
 #include "session/interactive/files.h"
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/player/live.h"
 #include "session/player/long_runs.h"
+#include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 #include "session/interactive/typed.h"
 #include "session/interactive/write/commands.h"
@@ -318,30 +319,15 @@ static bool read_script(struct sourced *script, struct buf *err)
 	return false;
 }
 
-static bool sets_version(const struct scope *scope)
+static void use_old_default(struct session *s, const struct typed *t)
 {
-	scoped(command_line) l = {0};
-	bool sets = false;
+	const struct scope *script = &s->sourced->scope;
 
-	for (size_t i = 0; !sets && i < scope->items.n; i++)
-		sets = scope->items.v[i].kind == ITEM_COMMAND &&
-		       command_line_peek(&l, scope->items.v[i].text) && l.row->sets &&
-		       l.nargs > 1 && bytes_is(l.args[0], "etcd");
-	return sets;
-}
-
-/* A script that names no version expects the default of scripts, not that of terminals. */
-static void use_version_of_scripts(struct session *s, const struct typed *t)
-{
-	scoped(buf) line = {0};
-	struct config defaults;
-
-	if (!session_has_default_cluster(s) || sets_version(&s->sourced->scope))
+	if (!script_has_old_default(script->text) || !script_lacks_version(script) ||
+	    player_world(s->player)->cfg.etcd_version == ETCD_OLD_DEFAULT)
 		return;
-	config_init(&defaults);
-	buf_printf(&line, "set etcd %s", etcd_release(defaults.etcd_version)->name);
 	s->sourcing = true;
-	session_run(s, buf_bytes(&line), t->out, t->err);
+	session_run(s, BYTES(SET_OLD_DEFAULT), t->out, t->err);
 	s->sourcing = false;
 }
 
@@ -360,7 +346,7 @@ static bool run_source(struct session *s, const struct typed *t)
 		s->sourced->reader = new_reader(s->sourced);
 		s->sourced->names.is_in_set_up = s->sourced->scope.has_questions;
 		read_to_command(s); /* a title must stay the first line */
-		use_version_of_scripts(s, t);
+		use_old_default(s, t);
 		return resume(s, t->out, t->err);
 	}
 	sourced_drop(s);

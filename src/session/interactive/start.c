@@ -7,6 +7,7 @@
 #include "commands/simulator/rows.h"
 #include "etcd/api/version.h"
 #include "session/interactive/session_state.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 #include "session/player/lessons.h"
 
@@ -14,16 +15,7 @@ unsigned session_start_version(const struct session *s)
 {
 	const char *saved = session_setting(s, "etcd");
 
-	return saved ? etcd_version_named(saved) : ETCD_3_6;
-}
-
-bool session_has_default_cluster(const struct session *s)
-{
-	const struct command_row *last = player_command_row(s->player);
-
-	return s->chosen_version && !session_setting(s, "etcd") && player_is_fresh(s->player) &&
-	       player_world(s->player)->cfg.etcd_version == s->chosen_version &&
-	       (last == &cmd_new || !player_is_after_typed(s->player));
+	return saved ? etcd_version_named(saved) : ETCD_DEFAULT;
 }
 
 void session_set_up(struct session *s)
@@ -58,25 +50,6 @@ bool session_choose_version(struct session *s, unsigned version, struct buf *err
 	return true;
 }
 
-/* The X of `set etcd X`; 0 for any other line. */
-static unsigned version_set_by(const struct command_line *l)
-{
-	if (!l->row || !l->row->sets || l->nargs != 2 || !bytes_is(l->args[0], "etcd"))
-		return 0;
-	for (unsigned version = ETCD_OLDEST; version <= ETCD_NEWEST; version++)
-		if (bytes_is(l->args[1], etcd_release(version)->name))
-			return version;
-	return 0;
-}
-
-static bool is_new_without_version(const struct command_line *l)
-{
-	for (size_t i = 0; i < l->nargs; i++)
-		if (bytes_is(l->args[i], "--etcd") || bytes_starts(l->args[i], BYTES("--etcd=")))
-			return false;
-	return l->row == &cmd_new;
-}
-
 bool session_takes_version(struct session *s, const struct command_line *l, struct buf *err)
 {
 	return session_is_typed_at_terminal(s) && version_set_by(l) &&
@@ -85,7 +58,7 @@ bool session_takes_version(struct session *s, const struct command_line *l, stru
 
 bool session_repeats_version(const struct session *s, const struct command_line *l)
 {
-	return s->chosen_version && version_set_by(l) == s->chosen_version && !s->loads &&
+	return version_set_by(l) == player_world(s->player)->cfg.etcd_version && !s->loads &&
 	       !player_is_after_typed(s->player);
 }
 
@@ -101,7 +74,7 @@ bool session_make_explicit(const struct session *s, const struct command_line *l
 
 	if (!session_is_typed_at_terminal(s))
 		return false;
-	if (s->chosen_version && is_new_without_version(l))
+	if (s->chosen_version && l->row == &cmd_new && command_lacks_version(l))
 		buf_printf(text, "new --etcd=%s", etcd_release(s->chosen_version)->name);
 	else if (is_back_without_unit(l) && player_is_after_addition(s->player))
 		buf_puts(text, "back command");

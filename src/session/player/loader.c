@@ -3,6 +3,7 @@
 #include "session/player/exercises.h"
 #include "session/player/live.h"
 #include "session/player/state.h"
+#include "session/script/migrate.h"
 
 static struct player *new_rehearsal(const struct player_loader *l)
 {
@@ -64,7 +65,9 @@ void player_loader_init(struct player_loader *l, const struct player *p, const s
 		      (struct resolver_mode){.arg = l,
 					     .rehearse = rehearse,
 					     .allows = allows,
-					     .opens_exercise = &cmd_open_exercise});
+					     .opens_exercise = &cmd_open_exercise,
+					     .starts_on_old_default =
+						 p->cfg.etcd_version == ETCD_OLD_DEFAULT});
 }
 
 bool player_loader_read(struct player_loader *l, size_t items, struct buf *err)

@@ -136,6 +136,8 @@ void player_limit_memory(struct player *p, size_t bytes);
 
 /* The present stage; valid until the player moves. */
 const struct stage *player_stage(const struct player *p);
+/* Returns the etcd version of the clusters for which no command names one. */
+unsigned player_default_version(const struct player *p);
 /* The shell, for a host that feeds it directly.  Each move back replaces it. */
 struct shell *player_mutable_shell(struct player *p);
 void player_set_title(struct player *p, const char *title);

@@ -6,6 +6,7 @@
 #include "session/player/exercises.h"
 #include "session/player/branches.h"
 #include "session/player/detour.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 
 static bool has_flag(const struct command_line *l, const char *name)
@@ -21,19 +22,24 @@ static bool has_flag(const struct command_line *l, const char *name)
 	return false;
 }
 
-/* Appends " --NAME=VALUE" for each setting that differs from a script's default and that the command
- * does not name.  `history` and `check` are on in every session. */
+/* The version is named in the finished script, where a title can stay above it. */
+static bool needs_flag(const struct config *cfg, const struct setting *s)
+{
+	if (strcmp(s->name, "etcd") == 0)
+		return cfg->pinned_version != 0;
+	return !s->default_by_mode && !config_is_default(cfg, s->name);
+}
+
+/* Appends " --NAME=VALUE" for each option of the session that the command does not name. */
 static void write_flags(const struct config *cfg, const struct command_line *l, struct buf *out)
 {
-	scoped(buf) value = {0};
-
 	for (size_t i = 0; i < config_nsettings(); i++) {
-		const struct setting *s = config_setting(i);
-		buf_clear(&value);
-		config_get(cfg, s->name, &value);
-		if (strcmp(buf_str(&value), s->fallback) != 0 && strcmp(s->name, "history") != 0 &&
-		    strcmp(s->name, "check") != 0 && !has_flag(l, s->name))
-			buf_printf(out, " --%s=%s", s->name, buf_str(&value));
+		const char *name = config_setting(i)->name;
+
+		if (!needs_flag(cfg, config_setting(i)) || has_flag(l, name))
+			continue;
+		buf_printf(out, " --%s=", name);
+		config_get(cfg, name, out);
 	}
 }
 
@@ -281,6 +287,11 @@ size_t player_commands(const struct player *p)
 	return n;
 }
 
+unsigned player_default_version(const struct player *p)
+{
+	return p->stage.base.etcd_version;
+}
+
 void player_write(const struct player *p, struct buf *out, bool with_output)
 {
 	write_until(p, player_written_inputs(p), out, with_output);
@@ -359,6 +370,7 @@ void player_write_all(struct player *p, struct buf *out)
 	if (!all_done)
 		player_jump(p, player_end(p), false);
 	player_write(p, out, true);
+	name_version(out, player_default_version(p));
 	if (!all_done)
 		player_jump(p, at, false);
 	branch_forget(p->b, fresh);

@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 
+#include "base/minmax.h"
 #include "commands/etcdctl/rows.h"
 #include "commands/kubectl/rows.h"
 #include "commands/simulator/check.h"
@@ -204,8 +205,16 @@ bool explanatory_difference(const struct command_line *command, struct bytes rec
 	return results_agree(command, recorded, actual, output);
 }
 
-bool differs_within_explanations(const explanation_ranges *ranges, struct bytes recorded,
-				 struct bytes actual, struct output output)
+static bool starts_alike(struct bytes a, struct bytes b, size_t width)
+{
+	return bytes_eq((struct bytes){a.p, min_size(a.n, width)},
+			(struct bytes){b.p, min_size(b.n, width)});
+}
+
+/* Of a picture's first and last line, only `picture_width` bytes are compared. */
+static bool agree_around_explanations(const explanation_ranges *ranges, struct bytes recorded,
+				      struct bytes actual, struct output output,
+				      size_t picture_width)
 {
 	size_t i = 0;
 	bool was_inside = false;
@@ -222,14 +231,26 @@ bool differs_within_explanations(const explanation_ranges *ranges, struct bytes 
 
 		if (was_inside && is_inside)
 			continue;
+		bool is_picture = (is_inside || was_inside) && ranges->v[i - was_inside].is_picture;
+		size_t width = is_picture ? picture_width : SIZE_MAX;
+
 		do
 			old = next_line(&recorded);
-		while (was_inside && old.n && !bytes_eq(old, now));
-		if (!bytes_eq(old, now))
+		while (was_inside && old.n && !starts_alike(old, now, width));
+		if (!starts_alike(old, now, width))
 			return false;
 		was_inside = is_inside;
 	}
 	return was_inside || !next_line(&recorded).n;
+}
+
+bool differs_within_explanations(const explanation_ranges *ranges, struct bytes recorded,
+				 struct bytes actual, struct output output)
+{
+	enum { PICTURE_START = 9 }; /* the mark, and a border or the beginning of a title */
+
+	return agree_around_explanations(ranges, recorded, actual, output, SIZE_MAX) ||
+	       agree_around_explanations(ranges, recorded, actual, output, PICTURE_START);
 }
 
 bool output_depends_on_mode(const struct command_line *command)

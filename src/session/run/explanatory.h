@@ -10,6 +10,7 @@
  * for the line's last command.  It excludes trailing blank lines, which cannot identify the end in a recording. */
 struct explanation_range {
 	size_t begin, end;
+	bool is_picture; /* of the screen, whose header and cells change between releases */
 };
 typedef VEC(struct explanation_range) explanation_ranges;
 

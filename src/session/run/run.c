@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "session/exercise/notes.h"
 #include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "session/script/password_words.h"
 #include "session/script/reader.h"
 #include "base/os/replace.h"
@@ -73,6 +74,16 @@ static int open_script(struct run *r, const char *name)
 	if (fd > STDIN_FILENO)
 		close(fd);
 	return -1;
+}
+
+/* Returns the options with which a script runs. */
+static struct run_options options_for(const struct run *r, bool has_old_default)
+{
+	struct run_options o = *r->o;
+
+	if (has_old_default)
+		config_set_version(&o.cfg, ETCD_OLD_DEFAULT);
+	return o;
 }
 
 /* --- printing */
@@ -168,8 +179,9 @@ static void print_script(struct run *r, const char *name, int fd)
 	r->noted.exercise = NULL;
 	reader_init(&in, name, fd);
 	int got = reader_find_question(&in, &err);
+	struct run_options o = options_for(r, in.has_old_default);
 
-	runner_init(&x, r->o, name, got == 0, r->o->trace != TRACE_NONE);
+	runner_init(&x, &o, name, got == 0, r->o->trace != TRACE_NONE);
 	line_reader_set_release(&x.reader, buf_bytes(&in.release));
 	in.note = &x.reader.note;
 	in.status = &x.reader.status;
@@ -319,6 +331,21 @@ static bool migrate(struct run *r, const char *name, struct buf *text)
 	return has_changed;
 }
 
+/* Names the version in the updated script.  Returns whether that has changed it. */
+static bool name_updated(const struct run_options *o, const char *name, struct buf *script)
+{
+	scoped(buf) again = {0}, ignored = {0};
+
+	if (!name_version(script, o->cfg.etcd_version))
+		return false;
+	/* Pictures of the screen show the script's commands. */
+	if (rerun(o, name, buf_bytes(script), &again, NULL, &(int){0}, &ignored) == RERUN_DIFFERS) {
+		buf_clear(script);
+		buf_put_bytes(script, buf_bytes(&again));
+	}
+	return true;
+}
+
 static void rerun_text(struct run *r, const char *name, struct buf *text)
 {
 	struct script_form form = script_decode(text);
@@ -334,15 +361,20 @@ static void rerun_text(struct run *r, const char *name, struct buf *text)
 	if (r->o->target && !begin_on_target(r, name, buf_bytes(text)))
 		return;
 	int status = PROGRAM_FINE;
+	struct run_options o = options_for(r, script_has_old_default(buf_bytes(text)));
 	enum rerun_result result =
-	    rerun(r->o, name, buf_bytes(text), &out, flow ? &r->out : NULL, &status, &err);
+	    rerun(&o, name, buf_bytes(text), &out, flow ? &r->out : NULL, &status, &err);
 
 	if (flow) {
 		sink_put(&r->out, buf_bytes(&out));
 		worse(r, status);
 	}
-	if (is_migrated && result == RERUN_SAME && r->o->mode == RUN_UPDATE)
-		result = RERUN_DIFFERS;
+	if (o.mode == RUN_UPDATE && (result == RERUN_SAME || result == RERUN_DIFFERS)) {
+		bool is_named = !o.target && name_updated(&o, name, &out);
+
+		if (is_migrated || is_named)
+			result = RERUN_DIFFERS;
+	}
 	count(r, name, result, &out, &form);
 	if (err.n)
 		complain(r, buf_bytes(&err), status_of_message(result));

@@ -325,7 +325,9 @@ static void mark_explanation(struct runner *r, size_t begin)
 	while (end != SIZE_MAX && end > begin + 1 && memcmp(r->output.p + end - 2, "\n\n", 2) == 0)
 		end--;
 	if (r->reader.count > 1 && command_only_explains(&r->reader.command))
-		vec_push(&r->explanations, ((struct explanation_range){begin, end}));
+		vec_push(&r->explanations,
+			 ((struct explanation_range){begin, end,
+						     output_depends_on_mode(&r->reader.command)}));
 }
 
 static void keep_warning(struct runner *r)

@@ -28,6 +28,11 @@
 #define SESSION_SCRIPT_MIGRATE_H
 
 #include "base/buf.h"
+#include "etcd/api/version.h"
+
+/* The default of scripts, exercises and `serve` up to 1.0.24. */
+enum { ETCD_OLD_DEFAULT = ETCD_3_4 };
+#define SET_OLD_DEFAULT "set etcd 3.4"
 
 /* Rewrites a script or one command, which etcdscope has stored for itself, in place.  `is_old` says that a
  * release before 1.0.21 did; otherwise valid lines stay as they are. */
@@ -35,6 +40,11 @@ void migrate_lines(struct buf *text, bool is_old);
 /* Rewrites a file if its text shows that such a release stored it, and returns true if it has changed.  A
  * write that lacks its recorded output was added later, and stays as it is. */
 bool migrate_file(struct buf *text);
+/* Returns true if the text shows that a release up to 1.0.24 stored it.  Its reader must then start the first
+ * cluster on ETCD_OLD_DEFAULT, without a `set etcd` in the text, which would shift the line numbers. */
+bool script_has_old_default(struct bytes text);
+/* In such a text, names that version for the later clusters (naming.h). */
+void migrate_version(struct buf *text);
 /* Rewrites a stored solution, which is old unless it names a later release. */
 void migrate_solution(struct buf *text);
 

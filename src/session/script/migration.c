@@ -100,6 +100,17 @@ void migration_finish_reading(struct line_reader *r, const struct scope_item *it
 	line_reader_printed(r, buf_bytes(&output));
 }
 
+bool migration_finish(struct migration *m, struct buf *text)
+{
+	buf_put_bytes(&m->out, m->rest);
+	bool has_changed = !bytes_eq(buf_bytes(&m->out), buf_bytes(text));
+
+	line_reader_free(&m->transcript);
+	buf_free(text);
+	*text = m->out;
+	return has_changed;
+}
+
 bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *change)
 {
 	struct migration m = {.rest = buf_bytes(text),
@@ -107,18 +118,11 @@ bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *chang
 			      .transcript.pasted.allows_deviations = true,
 			      .has_all_output = is_recording};
 	scoped(buf) ignored = {0};
-	struct scope s;
+	scoped(scope) s = {0};
 
 	scope_parse(&s, "", m.rest, &ignored);
 	for (size_t i = 0; i < s.items.n; i++)
 		if (s.items.v[i].kind == ITEM_COMMAND)
 			change(&m, &s, &s.items.v[i]);
-	buf_put_bytes(&m.out, m.rest);
-	bool has_changed = !bytes_eq(buf_bytes(&m.out), buf_bytes(text));
-
-	line_reader_free(&m.transcript);
-	scope_free(&s);
-	buf_free(text);
-	*text = m.out;
-	return has_changed;
+	return migration_finish(&m, text);
 }

@@ -26,6 +26,8 @@ bool migrate_lenient(struct buf *text, bool is_recording);
 
 /* Runs one pass, which calls `change` for each command of the text.  Returns true if the text has changed. */
 bool migration_rewrite(struct buf *text, bool is_recording, item_rewriter *change);
+/* Ends a pass over `text`, which gets the copy.  Returns true if it has changed. */
+bool migration_finish(struct migration *m, struct buf *text);
 /* Copies the text up to `end`, and drops the `skipped` bytes after it. */
 void migration_copy_to(struct migration *m, const char *end, size_t skipped);
 /* Returns the first of these characters outside quotes, or the end of the line. */

@@ -108,6 +108,7 @@ static int take_over(struct reader *r)
 		return -1;
 	}
 	script_decode(&text);
+	r->has_old_default = script_has_old_default(buf_bytes(&text));
 	if (is_regular_file(r->fd)) {
 		buf_put_bytes(&r->release, release_of(buf_bytes(&text)));
 		migrate_file(&text);
@@ -139,6 +140,8 @@ static int fill(struct reader *r)
 	r->begun = r->begun || r->end > 2;
 	if (needs_whole_text(r, begin))
 		return take_over(r);
+	if (bytes_starts(begin, BYTES(RECORDING_TITLE))) /* its release line comes next */
+		r->has_old_default = script_has_old_default(begin);
 	if (text_form_of(begin).mark_length)
 		r->start = r->at = text_form_of(begin).mark_length;
 	r->end = from + text_drop_cr(r->buf + from, r->end - from);
@@ -198,10 +201,10 @@ static bool has_mark(const struct reader *r, struct bytes mark)
 
 int reader_find_question(struct reader *r, struct buf *err)
 {
-	if (!is_regular_file(r->fd))
-		return 0;
 	if (fill(r) < 0)
 		return unreadable(r, err);
+	if (!is_regular_file(r->fd))
+		return 0;
 	return bytes_starts(reader_following(r), BYTES("#?")) || has_mark(r, BYTES("\n#?"));
 }
 

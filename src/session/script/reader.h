@@ -21,7 +21,8 @@ struct reader {
 	struct unclosed_lines unclosed;
 	struct quotations quotations;
 	bool begun, eof, has_command;
-	struct buf release; /* that a file names (release.h); known after reader_find_question */
+	struct buf release;   /* that a file names (release.h); known after reader_find_question */
+	bool has_old_default; /* migrate.h; likewise */
 };
 
 void reader_init(struct reader *r, const char *name, int fd);

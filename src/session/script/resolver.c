@@ -1,5 +1,8 @@
 #include "session/script/resolver.h"
 
+#include "commands/simulator/rows.h"
+#include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "session/script/stage.h"
 
 void resolver_init(struct resolver *r, const struct scope *source, struct resolver_mode mode)
@@ -12,6 +15,8 @@ void resolver_init(struct resolver *r, const struct scope *source, struct resolv
 			       .mode = mode,
 			       .reader = {.path = source->name, .commands.of_lesson = true}};
 	line_reader_set_release(&r->reader, source->release);
+	r->needs_old_default = !mode.starts_on_old_default &&
+			       script_has_old_default(source->text) && script_lacks_version(source);
 	vec_reserve(&r->script.items, source->items.n);
 }
 
@@ -141,6 +146,16 @@ static bool read_item(struct resolver *r, const struct scope_item *it, struct bu
 	       (!r->has_stopped && line_reader_excuse(&r->reader, it->text, following, err));
 }
 
+static void set_old_default(struct resolver *r, size_t line)
+{
+	vec_push(&r->script.items, ((struct scope_item){.kind = ITEM_COMMAND,
+							.line = line,
+							.text = BYTES(SET_OLD_DEFAULT),
+							.row = &cmd_set}));
+	r->script.settings += !r->script.has_questions;
+	r->needs_old_default = false;
+}
+
 void resolver_put_note(struct buf *out, const struct resolver *r)
 {
 	transcript_note_put(out, &r->reader.note, r->script.name);
@@ -159,6 +174,8 @@ bool resolver_read(struct resolver *r, size_t items, struct buf *err)
 	for (; ok && items && !resolver_is_done(r); items--) {
 		const struct scope_item *it = &r->source->items.v[r->read++];
 
+		if (r->needs_old_default && (it->kind == ITEM_COMMAND || it->kind == ITEM_QUESTION))
+			set_old_default(r, it->line);
 		if (it->kind == ITEM_NARRATION)
 			transcript_note_comment(&r->reader.note, it->line, it->text);
 		if (it->kind != ITEM_COMMAND)

@@ -24,6 +24,8 @@ struct resolver_mode {
 	bool (*allows)(void *arg, const struct command_line *l, struct buf *err);
 	/* The command after which lines may be those of a program.  NULL: the mode has none. */
 	const struct command_row *opens_exercise;
+	/* An old script (migrate.h) needs no added `set etcd`, which would move a journal's positions. */
+	bool starts_on_old_default;
 };
 
 struct resolver {
@@ -37,6 +39,7 @@ struct resolver {
 	size_t latest;		   /* the first item of the latest line with commands */
 	bool awaits_output;	   /* the reader has not been told what that line printed */
 	bool ignores_status;	   /* `|| true` follows the latest command */
+	bool needs_old_default;	   /* `set etcd` has yet to be added for an old script */
 	bool opens_exercise;	   /* some command so far does */
 	const struct stage *stage; /* of the rehearsal; NULL: there has been none */
 	bool has_stopped;	   /* the rehearsal cannot continue */

@@ -143,6 +143,7 @@ int script_read_file(struct buf *text, const char *path)
 		return -1;
 	script_decode(text);
 	migrate_file(text);
+	migrate_version(text);
 	errno = EILSEQ;
 	return text_invalid_line(buf_bytes(text)) ? -1 : 0;
 }

@@ -249,6 +249,7 @@ const struct command_row cmd_new = {
     .summary = "Starts a new cluster",
     .example = "new --members=5 --seed=7",
     .arguments = "--@setting",
+    .starts_cluster = true,
     .on_stage = begin_new,
 };
 

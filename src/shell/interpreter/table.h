@@ -192,6 +192,7 @@ struct command_row {
 	void (*warn)(const struct parsed *p, struct buf *out);
 	const char *holds;   /* what it has acquired once it waits for a signal: "the lock"; NULL */
 	bool writes_to_host; /* may ask for a real file (session/run/to_host.h) */
+	bool starts_cluster; /* replaces the cluster, and takes --etcd */
 	bool is_basic_fault; /* an exercise's `allow faults` includes it */
 	bool is_program;     /* with flags of its own, which it gets as arguments: kubectl */
 	bool decodes;	     /* `| auger decode` may follow it (decoded.h) */

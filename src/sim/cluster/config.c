@@ -43,11 +43,9 @@ static const struct field fields[] = {
      .type = UNSIGNED,
      AT(seed)},
     {.s = {.name = "etcd",
-	   .fallback = "3.4",
-	   .default_by_mode = true,
-	   .meaning = "etcd version to simulate. Free play at a terminal starts with 3.6, or with "
-		      "the version that you last chose with `set etcd` or on the start screen. "
-		      "Demos, scripts and pipes start with 3.4.",
+	   .fallback = ETCD_DEFAULT_NAME,
+	   .meaning = "etcd version to simulate. Free play at a terminal starts with the version "
+		      "that you last chose with `set etcd` or on the start screen.",
 	   .values = ETCD_VERSION_NAMES},
      .type = CHOICE,
      AT(etcd_version),
@@ -228,9 +226,9 @@ static const struct field fields[] = {
      .type = DURATION,
      AT(progress_notify_ms)},
     {.s = {.name = "snapshot-count",
-	   .fallback = "100000",
+	   .fallback = "10000",
 	   .meaning = "Number of applied entries after which a member takes a snapshot and "
-		      "compacts its log (from etcd 3.6 on, the default is 10000).",
+		      "compacts its log (before etcd 3.6, the default is 100000).",
 	   .when = SETTING_ANY,
 	   .values = "a number"},
      .type = UNSIGNED,
@@ -577,7 +575,7 @@ static void describe_valid(struct buf *out, const struct field *f, const char *v
 		put_expected(out, f->s.values);
 }
 
-static void set_version(struct config *c, uint32_t version)
+void config_set_version(struct config *c, uint32_t version)
 {
 	c->etcd_version = c->pinned_version ? c->pinned_version : version;
 	if (!c->snapshot_count_given)
@@ -587,7 +585,7 @@ static void set_version(struct config *c, uint32_t version)
 void config_pin_version(struct config *c, uint32_t version)
 {
 	c->pinned_version = version;
-	set_version(c, version);
+	config_set_version(c, version);
 }
 
 bool config_set(struct config *c, const char *name, const char *value, struct buf *err)
@@ -609,7 +607,7 @@ bool config_set(struct config *c, const char *name, const char *value, struct bu
 		return false;
 	}
 	if (fields[i].offset == offsetof(struct config, etcd_version))
-		set_version(c, (uint32_t)v);
+		config_set_version(c, (uint32_t)v);
 	else if (fields[i].offset != offsetof(struct config, seed) || !c->is_seed_pinned)
 		store(c, &fields[i], v);
 	c->snapshot_count_given |= fields[i].offset == offsetof(struct config, snapshot_count);
@@ -670,6 +668,25 @@ void config_get(const struct config *c, const char *name, struct buf *out)
 	case SIGNED:
 		buf_put_i64(out, v);
 	}
+}
+
+void config_get_default(const struct config *c, const char *name, struct buf *out)
+{
+	const struct field *f = &fields[config_find(name)];
+
+	if (f->offset == offsetof(struct config, snapshot_count))
+		buf_put_i64(out, etcd_release(c->etcd_version)->snapshot_count);
+	else
+		buf_puts(out, f->s.fallback);
+}
+
+bool config_is_default(const struct config *c, const char *name)
+{
+	scoped(buf) value = {0}, usual = {0};
+
+	config_get(c, name, &value);
+	config_get_default(c, name, &usual);
+	return bytes_eq(buf_bytes(&value), buf_bytes(&usual));
 }
 
 int64_t config_retention_ms(const struct config *c)

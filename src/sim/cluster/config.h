@@ -90,11 +90,17 @@ const struct setting *config_setting(size_t i);
 int config_find(const char *name);
 /* Sets by name.  False: *err gets one message that says what would be right. */
 bool config_set(struct config *c, const char *name, const char *value, struct buf *err);
+/* Sets the etcd version, unless one is pinned, and the defaults that depend on it. */
+void config_set_version(struct config *c, uint32_t version);
 /* Sets the etcd version, and makes config_set ignore any other from now on, also in copies of `c`. */
 void config_pin_version(struct config *c, uint32_t version);
 /* Do the settings fit together?  False: *err says which do not and what would be right. */
 bool config_check(const struct config *c, struct buf *err);
 /* The present value as it would be typed. */
 void config_get(const struct config *c, const char *name, struct buf *out);
+/* Likewise for the setting's default in the etcd version of `c`. */
+void config_get_default(const struct config *c, const char *name, struct buf *out);
+/* Returns true if the setting has that default. */
+bool config_is_default(const struct config *c, const char *name);
 
 #endif

@@ -54,7 +54,7 @@ static bool names_version(const struct scene *s, int columns)
 {
 	if (s->w->sole_endpoint) /* kine has no etcd version */
 		return false;
-	if (s->w->cfg.etcd_version != ETCD_OLDEST && columns >= (player_steps(s->p) ? 120 : 80))
+	if (columns >= (player_steps(s->p) ? 120 : 80))
 		return true;
 	return s->v->live && !s->v->clients && s->l.columns >= COLUMNS_STANDARD &&
 	       player_has_typed(s->p);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """compare.py PROGRAM FILE...: types the commands of files of recorded/ into etcdscope, and compares
-its writes with the real ones.  ETCD_VERSION (default 3.4) selects the simulated etcd.
+its writes with the real ones.  ETCD_VERSION (default 3.6) selects the simulated etcd.
 
 Each object must have the history of a real one: the same writers, kinds of change, transactions and
 changed fields, in the same order.  The Events of one writer about one object count as a history too.
@@ -56,7 +56,7 @@ def transaction(line, last):
 
 def simulate(program, scenarios):
     """The writes of each scenario."""
-    script = ["set etcd " + os.environ.get("ETCD_VERSION", "3.4"), "set patience 1000"]
+    script = ["set etcd " + os.environ.get("ETCD_VERSION", "3.6"), "set patience 1000"]
     script += [c for s in scenarios for c in s.commands + ["show counters"]]
     output = subprocess.run([program, "run", "-"], input="\n".join(script + ["show writes -w json\n"]),
                             stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout

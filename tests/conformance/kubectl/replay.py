@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Types what was typed to a real kubectl 1.34.3, and compares the answers but for time and chance.
 
-usage: replay.py ETCDSCOPE FILE [-v]    -v shows the known differences, too; ETCD_VERSION (default 3.4) selects the simulated etcd
+usage: replay.py ETCDSCOPE FILE [-v]    -v shows the known differences, too; ETCD_VERSION (default 3.6) selects the simulated etcd
        replay.py --record FILE          asks the kubectl of PATH and writes its answers into FILE.  record.sh
                                         calls it with a kube-apiserver that is there for this alone.
 
@@ -93,7 +93,7 @@ class Simulator:
     def __init__(self, program):
         self.process = subprocess.Popen([program, "run", "--members=1", "-"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.late, self.pods = {}, {}
-        assert not self.type("set etcd " + os.environ.get("ETCD_VERSION", "3.4"))
+        assert not self.type("set etcd " + os.environ.get("ETCD_VERSION", "3.6"))
 
     def type(self, command):
         self.process.stdin.write(command + "\nshow exit\n")

@@ -13,6 +13,7 @@ struct inspector *inspector_new(const char *format)
 	struct config cfg;
 
 	config_init(&cfg);
+	config_set_version(&cfg, ETCD_OLDEST); /* add_source raises it */
 	cfg.members = 1;
 	in->shell = shell_new(&cfg, NULL);
 	in->reader = (struct line_reader){.is_typed = true,

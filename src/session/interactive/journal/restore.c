@@ -39,6 +39,8 @@ bool session_take_settings(struct session_options *o, const struct left_journal 
 	bool ok = true;
 
 	o->keeps_lessons = false;
+	if (!l->writer.n || release_is_up_to_1_0_24(l->writer))
+		config_set_version(&o->cfg, ETCD_OLD_DEFAULT);
 	for (size_t i = 0; ok && i < l->records.n; i++) {
 		const struct record *r = &l->records.v[i];
 		if (!is_start_setting(r))
@@ -405,6 +407,7 @@ static void restore_record(struct restoring *g, const struct record *r)
 	use_old_branches(g, !release_is_after(r->release, BYTES(LAST_WITH_OLD_BRANCHES)));
 	buf_put_bytes(&script, buf_bytes(&r->script));
 	migrate(g, &script);
+	migrate_version(&script); /* as in its file, with which it is compared */
 	g->s->script_then = buf_bytes(&script);
 	bool ok = replay(g, r, &why);
 

@@ -4,6 +4,7 @@
 
 #include "base/blanks.h"
 #include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "session/script/release.h"
 #include "session/script/scope.h"
 #include "session/script/script_file.h"
@@ -85,7 +86,8 @@ static bool skip_past(struct unmatched *u, struct bytes wanted)
 
 static bool may_be_generated(struct bytes line)
 {
-	return wait_of(line).is_in_ms || bytes_is(line, "#?");
+	return wait_of(line).is_in_ms || bytes_is(line, "#?") ||
+	       bytes_starts(line, BYTES("set etcd "));
 }
 
 static bool includes(struct bytes whole, struct bytes part, bool ignores_generated)
@@ -114,5 +116,7 @@ bool script_includes_authored(struct bytes whole, struct bytes file)
 	buf_put_bytes(&script, file);
 	script_decode(&script);
 	migrate_file(&script);
+	migrate_version(&script);
+	name_version_in_commands(&script, ETCD_DEFAULT);
 	return includes(whole, buf_bytes(&script), false);
 }

@@ -11,6 +11,8 @@
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
 #include "session/player/view.h"
+#include "session/script/migrate.h"
+#include "session/script/naming.h"
 #include "session/script/release.h"
 
 const char *session_recording(const struct session *s)
@@ -73,11 +75,15 @@ static bool write_whole(struct session *s, struct buf *err)
 /* Reads the recording into *file.  Returns whether replacing it would lose a command or a comment. */
 static bool file_has_more(const struct session *s, struct buf *file)
 {
-	scoped(buf) branch = {0};
+	scoped(buf) branch = {0}, recorded = {0};
 
 	player_write(s->player, &branch, false);
-	return backup_read(file, s->recording.path.p) &&
-	       !script_includes(buf_bytes(&branch), buf_bytes(file));
+	name_version(&branch, player_default_version(s->player));
+	bool is_read = backup_read(file, s->recording.path.p);
+
+	buf_put_bytes(&recorded, buf_bytes(file));
+	migrate_version(&recorded);
+	return is_read && !script_includes(buf_bytes(&branch), buf_bytes(&recorded));
 }
 
 static enum backup_result back_up(struct session *s, struct bytes text, const char *reason,
@@ -201,6 +207,7 @@ static bool append(struct session *s, struct buf *err)
 		return rewrite(s, err);
 	if (repeated.n)
 		r->stamp = files_stamp(r->path.p);
+	name_version_in_commands(&text, player_default_version(s->player));
 	bool ok = append_text(s, buf_bytes(&text), err);
 	if (ok) {
 		if (branch_has_password(s->player, r->inputs))
@@ -251,7 +258,9 @@ void session_update_recording(struct session *s)
 		return;
 	bool at_end = player_at(s->player).input == player_end(s->player).input;
 	bool only_grew = is_same_history(s) && at_end && files_unchanged(r->path.p, r->stamp);
-	r->failed = !(only_grew ? append(s, &err) : rewrite(s, &err));
+
+	/* The line that names the version goes before the first command or question. */
+	r->failed = !(only_grew && r->commands ? append(s, &err) : rewrite(s, &err));
 	if (r->failed) {
 		put_kept(s, &err);
 		buf_printf(session_warning(s), "%s; `record FILE` continues elsewhere", err.p);

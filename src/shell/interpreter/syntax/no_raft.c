@@ -1,7 +1,5 @@
 #include "shell/interpreter/syntax/no_raft.h"
 
-#include "etcd/api/version.h"
-
 /* With an argument: only if that is its first one. */
 static const struct {
 	const char *command, *argument;
@@ -66,20 +64,10 @@ static const char *member_setting_named(struct bytes name)
 	return NULL;
 }
 
-static bool is_default(const struct config *cfg, const char *name)
-{
-	scoped(buf) value = {0};
-
-	if (strcmp(name, "snapshot-count") == 0) /* its default depends on the version */
-		return cfg->snapshot_count == etcd_release(cfg->etcd_version)->snapshot_count;
-	config_get(cfg, name, &value);
-	return strcmp(buf_str(&value), config_setting((size_t)config_find(name))->fallback) == 0;
-}
-
 bool settings_fit_store(const struct config *cfg, struct buf *message)
 {
 	for (size_t i = 0; cfg->kine && i < sizeof member_settings / sizeof *member_settings; i++) {
-		if (is_default(cfg, member_settings[i]))
+		if (config_is_default(cfg, member_settings[i]))
 			continue;
 		buf_printf(
 		    message,
