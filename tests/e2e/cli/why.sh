@@ -130,7 +130,7 @@ mv "$work/out" "$work/ascii"
 try why '│ 127.0.0.1:2379 │ false │ 1ms │ Active Alarm(s): NOSPACE │'
 is 'a row of a table of 3.7' "$(cat "$work/out")" "$(cat "$work/ascii")"
 accents=$(printf '%040d' 0 | sed 's/0/é/g')
-try why "x$accents failed at $accents with alarm:NOSPACE"
+try why "x$accents alarm:NOSPACE ${accents}x"
 has "$work/out" 'Not explained: "xéé'
 is 'broken characters in a quotation' "$(grep -c '\\x' "$work/out")" 0
 
