@@ -114,12 +114,8 @@ static void resume_client_or_member(struct shell *s, struct job *j, const struct
 	    names_process(s->w, p->args.v[0])) {
 		j->row = &cmd_resume_member;
 		run_resume(s, j, p);
-	} else if (command_arguments(s, j, p, 1, 1)) {
-		size_t paused = s->w->paused_clients.n;
-
-		resume_client(s, j, p->args.v[0]);
-		if (s->w->paused_clients.n < paused) /* the account treats that as a fault's end */
-			j->row = &cmd_pause_process;
+	} else if (command_arguments(s, j, p, 1, 1) && resume_client(s, j, p->args.v[0])) {
+		j->row = &cmd_pause_process; /* the account treats that as a fault's end */
 	}
 }
 

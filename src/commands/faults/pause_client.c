@@ -201,14 +201,15 @@ static void reject_unknown_client(struct shell *s, struct job *j, struct bytes n
 			     (int)name.n, name.p);
 }
 
-void resume_client(struct shell *s, struct job *j, struct bytes name)
+bool resume_client(struct shell *s, struct job *j, struct bytes name)
 {
 	const struct job *target = find_job(s, name);
 	const char *typed = keep_name(s, name);
+	bool is_paused = target && world_paused_client(s->w, target->command);
 	uint64_t number;
 
 	command_end(j);
-	if (target && world_paused_client(s->w, target->command))
+	if (is_paused)
 		resume_command(s, j, target);
 	else if (command_find_watcher(s, name))
 		resume_watcher(s, j, name);
@@ -219,4 +220,5 @@ void resume_client(struct shell *s, struct job *j, struct bytes name)
 		resume_watcher(s, j, name);
 	else
 		reject_unknown_client(s, j, name);
+	return is_paused;
 }

@@ -9,8 +9,9 @@
 bool names_client(const struct shell *s, struct bytes word);
 /* Pauses the command, or stalls the watcher, that has the name. */
 void pause_client(struct shell *s, struct job *j, struct bytes name);
-/* Continues the paused command that has the name.  Also ends the stall of a watcher, or reconnects it. */
-void resume_client(struct shell *s, struct job *j, struct bytes name);
+/* Continues the paused command that has the name.  Also ends the stall of a watcher, or reconnects it.
+ * Returns true only if it has continued a command. */
+bool resume_client(struct shell *s, struct job *j, struct bytes name);
 /* Ends the pause of a command that has just been killed.  Does nothing if it was not paused. */
 void end_pause_of_killed(struct shell *s, uint32_t command);
 
