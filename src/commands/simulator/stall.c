@@ -32,9 +32,11 @@ const struct command_row cmd_stall = {
     .subject = SUBJECT_WATCH,
     .usage = "stall [--off] <wN>",
     .summary = "Makes a watcher's client stop reading its responses",
-    .description = "The member buffers the unread responses in a channel. When the channel is full "
-		   "(128 responses by default), etcd marks the watcher as blocked (a victim, in "
-		   "etcd's terms) and keeps trying to deliver its events.",
+    .description =
+	"The member buffers the unread responses in a channel. When the channel is full "
+	"(128 responses by default), etcd marks the watcher as blocked (a victim, in "
+	"etcd's terms) and keeps trying to deliver its events. If the stream ends, the client "
+	"notices only after `resume`: it then reconnects, or gets its unread events and the error.",
     .example = "stall w1",
     .arguments = "@watcher",
     .flags = flags,

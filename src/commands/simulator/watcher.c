@@ -126,7 +126,8 @@ const struct command_row cmd_informer = {
     .summary = "Caches the keys under a prefix, then watches them for changes",
     .description = "Like a Kubernetes client, the informer lists the keys at some revision N and "
 		   "then watches from revision N+1. If a revision that the watch needs has been "
-		   "compacted, or its member has no leader, the informer lists the keys again.",
+		   "compacted, its member has no leader, or a list times out, the informer lists "
+		   "the keys again.",
     .example = "informer /registry/pods/",
     .stream = true,
     .arguments = "@key",

@@ -124,11 +124,11 @@ static void put_cancellation(struct buf *out, const struct shell *s, const struc
 			   "An informer then lists again, and watches from the list's "
 			   "revision + 1.",
 			   k->number, k->cancel_compact);
-	} else if (k->informer && k->cancel_reason == ERR_NO_LEADER) {
+	} else if (k->informer && why_watch_met_outage(k)) {
 		buf_printf(out, "w%" PRIu32, k->number);
 		why_put_cancel_cause(out, s, k);
 	}
-	if (k->cancel_reason == ERR_NO_LEADER)
+	if (why_watch_met_outage(k))
 		why_put_faults(out, &s->account, (struct obstacle){0});
 }
 
@@ -153,7 +153,7 @@ static bool explain_error(struct buf *out, const struct shell *s, const struct c
 {
 	const struct call *c = why_find_call(s, e->call);
 	const struct watch_client *k = e->row ? NULL : world_watch(s->w, e->cause.watcher);
-	bool is_outage = k && k->cancel_reason == ERR_NO_LEADER;
+	bool is_outage = k && why_watch_met_outage(k);
 
 	if (endpoint_real(s->w))
 		return false;

@@ -74,10 +74,18 @@ static bool was_compacted(const struct watch_client *k)
 	return k->cancel_reason == ERR_COMPACTED && k->cancel_compact > 0;
 }
 
+bool why_watch_met_outage(const struct watch_client *k)
+{
+	return k->cancel_reason == ERR_NO_LEADER || k->cancel_reason == ERR_TIMEOUT ||
+	       k->cancel_reason == ERR_LEADER_CHANGED;
+}
+
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k)
 {
 	if (k->state != WATCH_IS_CANCELED && k->cancel_reason == ERR_NO_LEADER)
 		buf_puts(out, " was on a member without a leader, so it lists again. ");
+	else if (k->state != WATCH_IS_CANCELED && why_watch_met_outage(k))
+		buf_puts(out, " got an error instead of its list, so it lists again. ");
 	else if (k->state != WATCH_IS_CANCELED)
 		buf_puts(out, " needed a compacted revision, so it lists again. ");
 	else if (was_compacted(k))
@@ -133,7 +141,7 @@ void why_put_watch_advice(struct buf *out, const struct shell *s, const struct w
 	char name[sizeof "w4294967295"];
 
 	snprintf(name, sizeof name, "w%" PRIu32, k->number);
-	if (k->list_call && k->cancel_reason == ERR_NO_LEADER &&
+	if (k->list_call && why_watch_met_outage(k) &&
 	    (with_undo || active_faults_are_simple(&s->account.faults, s->w)))
 		why_put_undo(out, s);
 	if (k->gone || k->state != WATCH_IS_CANCELED)
@@ -221,6 +229,11 @@ bool why_put_lost_connection(struct buf *out, const struct shell *s, const struc
 
 	if (phase == PHASE_CUT)
 		buf_printf(out, "%s is disconnected and gets no events. ", name.subject);
+	else if (phase == PHASE_CONNECTING && k->stalled && !k->list_call && !watch_served(s->w, k))
+		buf_printf(out,
+			   "%s has lost its stream, but is stalled and has not noticed. `resume "
+			   "%s` lets it continue. ",
+			   name.subject, name.argument);
 	else if (phase != PHASE_CONNECTING || put_stalled(out, k, &name))
 		return phase == PHASE_CONNECTING;
 	else if (k->list_call && k->nlists)

@@ -189,6 +189,8 @@ bool why_put_lost_connection(struct buf *out, const struct shell *s, const struc
 void why_put_reconnection(struct buf *out, const struct shell *s, const struct watch_client *k);
 /* Completes a sentence whose subject is a canceled watcher: " needed revision 2, and ...". */
 void why_put_cancel_cause(struct buf *out, const struct shell *s, const struct watch_client *k);
+/* Returns true if the watcher was last canceled by "no leader", or because an informer's list could not be served. */
+bool why_watch_met_outage(const struct watch_client *k);
 /* Appends how to watch again after a compaction or the lack of a leader has canceled k; else nothing.
  * with_undo: it may begin with why_put_undo. */
 void why_put_watch_advice(struct buf *out, const struct shell *s, const struct watch_client *k,

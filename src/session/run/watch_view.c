@@ -227,7 +227,7 @@ static void put_state(struct buf *line, int end, const struct world *w,
 			buf_printf(&b, "CANCELED: %s", error_text(k->cancel_reason));
 		break;
 	case WATCH_WAITING:
-		buf_puts(&b, "waiting for a member");
+		buf_puts(&b, k->stalled ? "STALLED" : "waiting for a member");
 		break;
 	}
 	text_row_text(line, INDENT, end - INDENT, buf_bytes(&b));

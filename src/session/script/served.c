@@ -13,7 +13,7 @@
 bool served_is_old(struct bytes text)
 {
 	return bytes_starts(text, BYTES(RECORDING_TITLE)) &&
-	       !release_is_after(release_of(text), BYTES("1.0.23"));
+	       !release_is_after(release_of(text), BYTES("1.0.24"));
 }
 
 /* Moves the part of *rest that precedes `at` to out, and appends a line. */
@@ -90,10 +90,17 @@ static bool needs_simple_joins(const struct command_line *l)
 	       (l->row == &cmd_informer && command_line_has_argument(l, "--endpoints"));
 }
 
+static bool needs_simple_watches(const struct command_line *l)
+{
+	return l->row == &cmd_informer || l->row == &cmd_stall || l->row == &cmd_pause_process;
+}
+
 static const struct old_model simple_faults = {"set fault-model simple\n", "set fault-model etcd\n",
 					       is_fault};
 static const struct old_model simple_joins = {"set join-model simple\n", "set join-model etcd\n",
 					      needs_simple_joins};
+static const struct old_model simple_watches = {"set watch-model simple\n",
+						"set watch-model etcd\n", needs_simple_watches};
 
 /* Sets the model from each cluster's first command that needs it to the end of the file. */
 static void select_model(struct buf *text, const struct old_model *model)
@@ -131,5 +138,7 @@ void served_migrate(struct buf *text)
 			escape_invalid_items(text);
 		select_model(text, &simple_faults);
 	}
-	select_model(text, &simple_joins);
+	if (!release_is_after(release_of(buf_bytes(text)), BYTES("1.0.23")))
+		select_model(text, &simple_joins);
+	select_model(text, &simple_watches);
 }

@@ -33,6 +33,7 @@ void command_watch(struct shell *s, struct job *j, struct key_range range, int64
 		   void (*resume)(struct shell *, struct job *))
 {
 	struct watch_options o = {.client = j->client,
+				  .command = j->command,
 				  .range = range,
 				  .user = j->user,
 				  .shown = range.key,

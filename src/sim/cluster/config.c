@@ -381,9 +381,16 @@ static const struct field fields[] = {
      .type = CHOICE,
      AT(simple_joins),
      .choices = {{"etcd", 0}, {"simple", 1}}},
+    {.s = {.name = "watch-model", /* likewise */
+	   .fallback = "etcd",
+	   .when = SETTING_ANY,
+	   .values = "etcd|simple"},
+     .type = CHOICE,
+     AT(simple_watches),
+     .choices = {{"etcd", 0}, {"simple", 1}}},
 };
 
-enum { NFIELDS = sizeof fields / sizeof *fields, NHIDDEN = 2 };
+enum { NFIELDS = sizeof fields / sizeof *fields, NHIDDEN = 3 };
 
 size_t config_nsettings(void)
 {

@@ -49,10 +49,11 @@ struct config {
 	bool member_lease_ids; /* lease-ids: false counter, true member */
 	int64_t next_lease;    /* id of the next lease granted; 0: continue counting */
 	bool grpc_retry;
-	bool simple_faults; /* fault-model: false etcd, true simple */
-	bool simple_joins;  /* join-model: false etcd, true simple */
-	uint32_t endpoint;  /* member that requests go to; 0: the leader */
-	uint32_t bugs;	    /* not a setting: mistakes that are switched on (etcd/api/bug.h) */
+	bool simple_faults;  /* fault-model: false etcd, true simple */
+	bool simple_joins;   /* join-model: false etcd, true simple */
+	bool simple_watches; /* watch-model: false etcd, true simple */
+	uint32_t endpoint;   /* member that requests go to; 0: the leader */
+	uint32_t bugs;	     /* not a setting: mistakes that are switched on (etcd/api/bug.h) */
 
 	/* Settings of the floors above.  They stand here so that one table holds all settings, and so
 	 * that they go back in time with the rest.  No file of the world reads them (layers.sh). */

@@ -262,7 +262,7 @@ struct watch_client {
 	bool told_created;     /* its client has been told that it exists */
 	/* of a response whose last fragment is still to come */
 	VEC(const struct event *) parts;
-	VEC(const struct delivery *) unread; /* from an endpoint, while it is stalled */
+	VEC(const struct delivery *) unread; /* by a stalled client: see watch_client_read_unread */
 	VEC(const struct row *) cache;	     /* informer: existing objects in order of key */
 	VEC(struct watch_note) inbox;	     /* a command's relay: see sim_take_note */
 };

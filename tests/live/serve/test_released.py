@@ -118,6 +118,21 @@ class Released(Case):
             server.stop_and_replay()
         self.assertEqual(read(path).count("set join-model simple\n"), 1)
 
+    def test_frozen_watchers_and_informers_of_1_0_24_replay_to_the_acknowledged_values(self):
+        """The expected keys and revisions are those that etcdctl read at the end of each session."""
+        for name, acknowledged in [("informer", [(b"k1", 2), (b"k2", 3), (b"k3", 4)]),
+                                   ("paused-waiter", [(b"a", 5), (b"k", 6), (b"m/32699b76daa80001", 2), (b"m/e489b76daa80001", 3)]),
+                                   ("stalled-watcher", [(b"a", 3), (b"k", 2), (b"seen", 4), (b"z", 5)])]:
+            with self.subTest(name):
+                path = shutil.copy(f"tests/golden/released/40329507/serve-{name}.scope", self.file("session.scope"))
+                for _ in range(2):  # the second start reads what the first one wrote
+                    server = self.serve(path)
+                    keys = self.connect().call("KV/Range", {1: "a", 2: "zz"}).all(2)
+                    self.assertEqual([(kv[1], kv[3]) for kv in keys], acknowledged)
+                    self.assertEqual(server.type("set watch-model"), "etcd\n")
+                    server.stop_and_replay()
+                self.assertEqual([read(path).count(f"set {model}-model simple\n") for model in ("watch", "join")], [1, 0])
+
     def test_only_a_start_adds_steps_to_a_recording_of_1_0_23(self):
         head = TITLE + "# recorded by etcdscope 1.0.23\nnew --etcd=3.5\nkill S2 S3\ndisk S3 --wipe\n"
         for restart, settings in ("restart S2\n", 0), ("restart S3 --initial-cluster-state=existing\n", 2):

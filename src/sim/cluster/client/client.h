@@ -192,6 +192,12 @@ void watch_client_connect(struct world *w, struct watch_client *c);
 /* Returns true if the client has or wants a connection: it is not closed, dropped, canceled or
  * listing. */
 bool watch_client_is_connected(const struct watch_client *c);
+/* Returns true for a stalled watcher, and for that of a paused command.  Such a client neither reconnects nor
+ * reads an error.  A real client's watcher is never frozen: its stall only means that it reads slowly. */
+bool watch_client_is_frozen(const struct world *w, const struct watch_client *c);
+/* Call it when a stall or a pause has ended.  The client reads what has reached it, and then reconnects if it has
+ * lost its stream. */
+void watch_client_continue(struct world *w, struct watch_client *c);
 /* Handles a lost response.  No event may be missing, so it closes the stream and schedules a
  * reconnection.  Over a cut link, that happens when the connection times out. */
 void watch_client_break(struct world *w, struct watch_client *c);
@@ -260,7 +266,8 @@ void watch_client_arrive(struct world *w, uint64_t stream);
 void watch_client_send_question(struct world *w, struct watch_client *c);
 /* Sends the member's oldest queued watch response. */
 void watch_client_send(struct world *w, struct member *m);
-/* Processes the responses that an endpoint sent while the client was stalled. */
+/* Processes what has reached the client while it was stalled: an endpoint's responses, or the last responses
+ * and the error of a stream that a member has ended. */
 void watch_client_read_unread(struct world *w, struct watch_client *c);
 /* Delivers a watch response to its client. */
 void watch_client_receive(struct world *w, const struct delivery *d);

@@ -1,5 +1,5 @@
 /* Informers (Kubernetes: client-go's reflector): they list, watch from the list's revision, keep a
- * cache, and list again when the history is gone or their member has no leader.
+ * cache, and list again when the history is gone, their member has no leader, or a list has timed out.
  */
 #include "sim/cluster/private.h"
 
@@ -20,8 +20,11 @@ void informer_list(struct world *w, struct watch_client *c)
 	c->list_call = sim_call(w, req, &o);
 }
 
+/* An error that a list gets at once, as from a learner, would repeat without any time passing. */
 static bool lists_again(const struct world *w, enum error reason)
 {
+	if (reason == ERR_TIMEOUT || reason == ERR_LEADER_CHANGED)
+		return !w->cfg.simple_watches;
 	return reason == ERR_COMPACTED || (reason == ERR_NO_LEADER && !w->cfg.simple_joins);
 }
 

@@ -2,7 +2,8 @@
  *
  * The world lists the paused commands by number, which also covers the keep-alives of a `lock`.  client.c
  * parks their new requests and keeps their responses unread.  Deadlines run on, and TCP still resends
- * what was lost, because the kernel does that.  The shell resumes none of their jobs.
+ * what was lost, because the kernel does that.  Their watchers do not reconnect, and the shell
+ * resumes none of their jobs.
  */
 #include "sim/cluster/private.h"
 
@@ -37,6 +38,9 @@ void sim_resume_client(struct world *w, uint64_t command)
 {
 	observe_pause(w, FAULT_CLIENT_RESUME, world_paused_client(w, command));
 	sim_end_client_pause(w, command);
+	for (size_t i = 0; i < w->relays.n; i++)
+		if (w->relays.v[i].command == command && !w->relays.v[i].stalled)
+			watch_client_continue(w, &w->relays.v[i]);
 }
 
 const struct paused_client *world_paused_renewer(const struct world *w, int64_t lease)

@@ -103,17 +103,17 @@ void sim_drop(struct world *w, uint32_t number)
 void sim_stall(struct world *w, uint32_t number, bool stalled)
 {
 	struct watch_client *c = watch_client_named(w, number);
-	bool connected = c->at && member_alive(world_member(w, c->at)) && c->stream;
 	struct server_env env = sim_env(w);
 
 	if (c->stalled == stalled)
 		return;
 	c->stalled = stalled;
 	observe_stall(w, c);
-	if (!stalled)
-		watch_client_read_unread(w, c);
-	if (!stalled && connected)
+	if (stalled)
+		return;
+	if (c->at && member_alive(world_member(w, c->at)) && c->stream)
 		server_read_on(world_member(w, c->at), &env, c->stream);
+	watch_client_continue(w, c);
 }
 
 void sim_progress(struct world *w, uint32_t number)
@@ -239,7 +239,8 @@ static void lose_leader(struct world *w, struct watch_client *c, struct member *
 			move(w, c);
 		return;
 	}
-	watchable_cancel(&m->watchable, c->stream);
+	if (!c->stalled) /* else its unread responses stay until the error arrives */
+		watchable_cancel(&m->watchable, c->stream);
 	c->state = WATCH_WAITING;
 	watch_client_refuse(w, c, ERR_NO_LEADER);
 }
@@ -260,11 +261,13 @@ static void cancel_for_lack_of_leader(struct world *w, struct member *m)
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
 
-		if (!watch_client_is_connected(c) || c->stalled || !watch_requires_leader(c))
+		if (!watch_client_is_connected(c) || !watch_requires_leader(c))
+			continue;
+		if (c->stalled && (outlasts_leader(c) || w->cfg.simple_watches))
 			continue;
 		if (c->at == m->number && c->state != WATCH_WAITING) {
 			lose_leader(w, c, m);
-		} else if (would_serve(w, m, c)) {
+		} else if (!c->stalled && would_serve(w, m, c)) {
 			watch_client_leave(w, c);
 			c->at = (uint8_t)m->number;
 			watch_client_cancel(w, c, ERR_NO_LEADER, 0);

@@ -20,6 +20,13 @@ bool watch_client_is_connected(const struct watch_client *c)
 	       c->state != WATCH_IS_CANCELED;
 }
 
+bool watch_client_is_frozen(const struct world *w, const struct watch_client *c)
+{
+	bool is_stopped = c->stalled || (c->command && world_paused_client(w, c->command));
+
+	return is_stopped && !c->outside && !w->cfg.simple_watches;
+}
+
 /* The connection ends at the latest at this time. */
 static void close_by(struct world *w, struct watch_client *c, int64_t ms)
 {
@@ -115,6 +122,8 @@ void watch_client_reconnect(struct world *w, struct watch_client *c)
 {
 	uint8_t was = c->at;
 
+	if (watch_client_is_frozen(w, c))
+		return;
 	watch_client_leave(w, c);
 	if (c->told_created && c->seen)
 		c->from = watch_client_resumes_from(w, c);
@@ -138,7 +147,7 @@ void watch_client_retry(struct world *w)
 	    watch_client_named(w, (uint32_t)agenda_first(&w->index.retries).id);
 
 	watch_client_retry_at(w, c, 0);
-	if (!watch_client_is_connected(c))
+	if (!watch_client_is_connected(c) || watch_client_is_frozen(w, c))
 		return;
 	if (c->at)
 		connection_give_up(w, c->at);
@@ -171,12 +180,38 @@ void watch_client_review(struct world *w)
 	}
 }
 
+/* A watcher also waits while the response that creates it is unread. */
+static bool has_lost_stream(const struct world *w, const struct watch_client *c)
+{
+	const struct member *m = c->at ? world_member(w, c->at) : NULL;
+	bool is_served = m && member_alive(m) && watchable_find(&m->watchable, c->stream);
+
+	return c->state == WATCH_WAITING && !is_served;
+}
+
+void watch_client_continue(struct world *w, struct watch_client *c)
+{
+	if (watch_client_is_frozen(w, c))
+		return;
+	bool must_reconnect = has_lost_stream(w, c);
+
+	watch_client_read_unread(w, c);
+	if (!watch_client_is_connected(c) || c->outside || w->cfg.simple_watches)
+		return;
+	if (must_reconnect)
+		watch_client_reconnect(w, c);
+	else if (c->at)
+		review(w, c);
+}
+
 void watch_client_endpoint_died(struct world *w, unsigned address)
 {
 	for (size_t i = 0; i < watch_client_count(w); i++) {
 		struct watch_client *c = watch_client_at(w, i);
-		if (watch_client_is_connected(c) && c->endpoint == address)
-			watch_client_reconnect(w, c);
+		if (!watch_client_is_connected(c) || c->endpoint != address)
+			continue;
+		c->state = WATCH_WAITING;
+		watch_client_reconnect(w, c);
 	}
 }
 

@@ -69,6 +69,31 @@ void watch_client_read_unread(struct world *w, struct watch_client *c)
 	c->unread.n = 0;
 }
 
+static void keep_unread(struct world *w, struct watch_client *c, struct delivery d)
+{
+	struct delivery *kept = heap_alloc(w->heap, sizeof *kept);
+
+	*kept = d;
+	vec_push(&c->unread, kept);
+}
+
+/* The error that ends a stream waits behind the responses that its client has not read. */
+static void receive_error(struct world *w, struct watch_client *c, struct member *m,
+			  const struct delivery *d)
+{
+	const struct watcher *x = member_alive(m) ? watchable_find(&m->watchable, c->stream) : NULL;
+	bool is_frozen = watch_client_is_frozen(w, c);
+
+	for (size_t i = 0; is_frozen && x && i < x->unread.n; i++)
+		keep_unread(w, c, (struct delivery){.r = x->unread.v[i], .from = d->from});
+	if (x)
+		watchable_cancel(&m->watchable, c->stream);
+	if (is_frozen)
+		keep_unread(w, c, *d);
+	else
+		take(w, c, m, d);
+}
+
 static void receive(struct world *w, const struct delivery *d)
 {
 	const struct watch_response *r = &d->r;
@@ -79,7 +104,7 @@ static void receive(struct world *w, const struct delivery *d)
 	    c->at != m->number)
 		return;
 	if (d->refused) {
-		take(w, c, m, d);
+		receive_error(w, c, m, d);
 		return;
 	}
 	bool alive = member_alive(m);
