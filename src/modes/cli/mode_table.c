@@ -293,7 +293,8 @@ const struct mode_row mode_table[MODE_COUNT] = {
 	     "Send one command to the `etcdscope serve` that started this shell or test, or to\n"
 	     "one with --control=PATH. When the command has taken effect, ctl prints the\n"
 	     "output and exits with the command's status.\n"
-	     "If COMMAND is a single argument, it is parsed as a whole command line.\n",
+	     "If COMMAND is a single argument, it is parsed as a whole command line.\n"
+	     "ctl ignores the ETCDCTL_ variables: give flags, such as --endpoints=S2, instead.\n",
 	 .footer =
 	     "Commands to try: `show endpoints leader`, `show locks`, `kill leader`, `wait 5`,\n"
 	     "`cut c1` (disconnects client c1), `heal` (repairs the network), `quit`.\n",

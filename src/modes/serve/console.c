@@ -42,7 +42,7 @@ static void run_line(struct console *c, struct bytes line)
 		    &err,
 		    BYTES("That command needs the screen; `show PANE` prints a pane as text."));
 	if (ran && !serving_runs(c->sv))
-		buf_puts(&out, "The cluster is paused: clients wait until `continue`.\n");
+		buf_puts(&out, PAUSED_NOTICE);
 	if (session_notice(s)[0])
 		buf_printf(&out, "%s\n", session_notice(s));
 	if (c->out.terminal)

@@ -14,6 +14,7 @@
 #include "modes/serve/control/cut.h"
 #include "session/interactive/rows.h"
 #include "session/player/live.h"
+#include "session/player/outputs.h"
 #include "shell/interpreter/pipes.h"
 
 /* Clients renew a lease after a third of its time, by their own clock: at 4 times, all run out. */
@@ -164,6 +165,15 @@ static void notice_unwatched(struct serving *sv)
 	}
 }
 
+static void put_note(const struct serving *sv, const char *text, struct buf *out)
+{
+	size_t begin = out->n;
+
+	buf_printf(out, "note: %s\n", text);
+	output_mark(player_line_parts(sv->feed.player),
+		    (struct output_part){.begin = begin, .end = out->n, .kind = OUTPUT_NOTE});
+}
+
 static enum session_result run_at_present(struct serving *sv, const struct command_line *l,
 					  struct buf *out, struct buf *err)
 {
@@ -183,7 +193,7 @@ static enum session_result run_at_present(struct serving *sv, const struct comma
 	if (worlds != player_worlds(sv->feed.player))
 		anew_begin(sv);
 	if (result == SESSION_OK && l->row == &cmd_grpc_proxy_start)
-		buf_puts(out, "note: a proxy opens no port; only typed commands can use it\n");
+		put_note(sv, "a proxy opens no port; only typed commands can use it", out);
 	notice_unwatched(sv);
 	if (l->row == &cmd_heal && !l->nargs)
 		cut_heal(sv);
@@ -281,15 +291,20 @@ static bool explain_clients(const struct serving *sv, struct buf *out)
 {
 	const struct player *p = sv->feed.player;
 	bool is_manual = sv->options.has_manual_clock;
-	bool tells_waiting = is_manual && sv->calls.n && !player_shell(p)->exit_status;
+	bool has_own_error = player_shell(p)->exit_status;
+	bool tells_waiting = is_manual && sv->calls.n && !has_own_error;
 
-	if (sv->violated || !player_is_at_end(p) || (!sv->activity.failure.n && !tells_waiting))
+	if (sv->violated || !player_is_at_end(p))
 		return false;
 	bool is_timeout = sv->activity.failure.n && activity_explain(&sv->activity, out);
+	/* Without a quorum, the simulator's explanation has the cause. */
+	bool has_quorum = serving_runs(sv) && sim_leader_has_quorum(serving_world(sv));
+	bool tells_unready =
+	    (is_timeout || (has_quorum && !has_own_error)) && status_put_unready(sv, out);
 
-	if (tells_waiting || (is_manual && is_timeout))
+	if (is_manual && (tells_waiting || is_timeout || tells_unready))
 		status_put_manual_clock(sv, out);
-	return true;
+	return sv->activity.failure.n || tells_waiting || tells_unready;
 }
 
 /* Returns whether it has run the command; err says if that failed. */

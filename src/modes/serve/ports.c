@@ -113,7 +113,10 @@ static bool can_read(const struct world *w, const struct member *m)
 		responding += voter && !((o.down | o.paused | o.cut_off) >> voter & 1) &&
 			      !is_stalled(w, world_member(w, voter));
 	}
-	return leader && !((own.down | own.paused | own.cut_off) >> leader & 1) &&
+	/* The masks cover only voters, and a leader may have been removed. */
+	if (!leader || world_member(w, leader)->condition != MEMBER_UP)
+		return false;
+	return !(own.cut_off >> leader & 1) &&
 	       raft_lead(world_member(w, leader)->raft) == raft_lead(m->raft) &&
 	       responding > o.voters / 2U && !is_stalled(w, m) &&
 	       !is_stalled(w, world_member(w, leader));

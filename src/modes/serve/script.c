@@ -178,6 +178,8 @@ static bool check_status(const struct serving *sv, struct line_reader *r,
 	script_status_ran(r, r->has_quit ? 0 : sh->exit_status, sh->is_usage_error,
 			  shell_output(sh));
 	script_status_recorded(&r->status, it->output);
+	if (sv->script_is_recording) /* its session continued after the rejection too */
+		r->status.rejections = r->status.in_line = 0;
 	if (r->status.exit)
 		buf_printf(why, "the script exited with status %d", r->status.exit);
 	else if (r->status.rejections)
@@ -291,6 +293,7 @@ bool script_feed(struct serving *sv, const char *path, struct buf *err)
 		script_put_read_error(err, path, error, lines);
 		return false;
 	}
+	sv->script_is_recording = bytes_starts(lines, BYTES(RECORDING_TITLE));
 	bool ok = scope_parse(&s, path, lines, err) && passwords_load(&sv->passwords, path, err) &&
 		  feed_items(sv, &s, err);
 	scope_free(&s);

@@ -21,6 +21,7 @@ static bool serve_screen(void *serving, int ms)
 	struct serving *sv = serving;
 	uint64_t events = serving_world(sv)->events;
 
+	sv->has_screen = true;
 	return loop_serve(sv, STDIN_FILENO, ms) == LOOP_FRAME ||
 	       events != serving_world(sv)->events;
 }

@@ -117,6 +117,8 @@ struct serving {
 	struct buf asked;	     /* the command that does what it warned of if it comes again */
 	struct file_stamp saved;     /* of the file that `save` wrote last; zeroed: none */
 	bool continues_recording;    /* the file of --record had content before this run */
+	bool script_is_recording;    /* the script is a recording of serve */
+	bool has_screen;	     /* the terminal UI runs the loop */
 	bool chose_lease_ids;	     /* a command has set lease-ids since the last `new` */
 	bool violated, was_violated; /* an invariant, in this cluster; in any so far */
 	struct buf told;	     /* lines for the person */
@@ -201,13 +203,16 @@ enum loop_end { LOOP_TIME, LOOP_INPUT, LOOP_FRAME };
 enum loop_end loop_serve(struct serving *sv, int input, int ms);
 
 /* status.c */
+#define PAUSED_NOTICE "The cluster is paused: clients wait until `continue`.\n"
 struct host_status status_of(void *serving);
 /* Where it listens and what is recorded, in lines. */
 void status_put_start(const struct serving *sv, struct buf *out);
-/* Appends the members' addresses, separated by commas. */
+/* Appends the addresses of the present cluster's members, separated by commas. */
 void status_put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out);
 /* Appends a line that names the clients who wait, and says that the clock is manual. */
 void status_put_manual_clock(const struct serving *sv, struct buf *out);
+/* Appends a line for each running member that has not caught up since its start.  Returns true if there is one. */
+bool status_put_unready(const struct serving *sv, struct buf *out);
 /* Runs `show clients`, `show endpoints` or `show activity`; err says if that failed.  False: the
  * command is another one. */
 bool status_show(const struct serving *sv, const struct command_line *l, struct buf *out,

@@ -6,6 +6,7 @@
 #include "modes/serve/exchange.h"
 #include "shell/interpreter/command.h"
 #include "shell/output/report.h"
+#include "sim/cluster/client/obstacle.h"
 
 enum { NAMED_MAX = 3 }; /* of those who wait */
 enum { STORY_LINES = 2 };
@@ -16,11 +17,25 @@ static const char manual_clock[] =
 static const char *const states[] = {
     [PORT_CLOSED] = "refuses connections", [PORT_FROZEN] = "is silent", [PORT_OPEN] = "listens"};
 
+/* A member that was down has not learnt of its removal. */
+static bool is_removed(const struct world *w, const struct member *m)
+{
+	return m->condition == MEMBER_REMOVED || cluster_has_removed(w, m);
+}
+
 void status_put_endpoints(const struct serving *sv, bool with_scheme, struct buf *out)
 {
-	for (unsigned i = 0; i < serving_world(sv)->nmembers; i++) {
+	const struct world *w = serving_world(sv);
+	const char *separator = "";
+
+	for (unsigned i = 0; i < w->nmembers; i++) {
+		const struct member *m = w->members[i];
 		const char *url = sv->net.ports[i].url;
-		buf_printf(out, "%s%s", i ? "," : "", with_scheme ? url : strrchr(url, '/') + 1);
+
+		if (!w->peers[i].id || m->cluster != w->cluster || is_removed(w, m))
+			continue;
+		buf_printf(out, "%s%s", separator, with_scheme ? url : strrchr(url, '/') + 1);
+		separator = ",";
 	}
 }
 
@@ -105,6 +120,19 @@ void status_put_manual_clock(const struct serving *sv, struct buf *out)
 {
 	put_waiting(sv, out);
 	buf_printf(out, " %s\n", manual_clock);
+}
+
+bool status_put_unready(const struct serving *sv, struct buf *out)
+{
+	const struct world *w = serving_world(sv);
+	size_t before = out->n;
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (w->members[i]->condition == MEMBER_UP && !w->members[i]->was_ready)
+			buf_printf(
+			    out, "S%u has started, but serves no client until it has caught up.\n",
+			    i + 1);
+	return out->n > before;
 }
 
 /* ---- the story ---- */
@@ -308,7 +336,7 @@ static void put_endpoint(const struct serving *sv, struct bytes name, struct buf
 	enum member_condition condition =
 	    number ? world_member(w, number)->condition : MEMBER_ABSENT;
 
-	if (condition == MEMBER_REMOVED)
+	if (number && is_removed(w, world_member(w, number)))
 		buf_printf(err, "S%u has been removed from the cluster", number);
 	else if (condition != MEMBER_ABSENT)
 		buf_printf(out, "%s\n", sv->net.ports[number - 1].url);

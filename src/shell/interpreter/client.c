@@ -16,6 +16,13 @@ static bool reject_endpoint(struct shell *s, struct job *j, struct bytes name)
 
 	if (bytes_is(name, "leader") || bytes_is(name, "follower"))
 		return command_need_member(s, j, name);
+	if (s->hooks.served_urls) { /* a replay would not know these URLs */
+		command_fail_own(s, j, STATUS_BAD_ARGS,
+				 "unknown endpoint \"%.*s\": expected %s, or a member ID; the URLs "
+				 "of serve are only for real clients",
+				 (int)name.n, name.p, command_member_range(s->w));
+		return false;
+	}
 	for (unsigned m = 1; m <= s->w->nmembers; m++)
 		if (s->w->peers[m - 1].id)
 			buf_printf(&addresses, "%s%s", addresses.n ? "," : "",

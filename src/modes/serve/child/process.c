@@ -165,8 +165,9 @@ bool child_has_ended(void)
 
 volatile sig_atomic_t *child_interrupt(void)
 {
+	child.interrupt = false; /* two steps, because the child may end between them */
 	if (child.has_ended)
-		child.interrupt = true; /* the command that obeyed it has cleared it */
+		child.interrupt = true;
 	return &child.interrupt;
 }
 

@@ -23,7 +23,8 @@ void child_hold_signals(void);
  * with errno if argv cannot be run. */
 [[nodiscard]] int child_start(char *const *argv, const struct inheritance *found);
 bool child_has_ended(void);
-/* Returns a flag for player_interrupt_on, which is set if the child has ended, or when it ends. */
+/* Returns a flag for player_interrupt_on, which is set if the child has ended, or when it ends.  Otherwise
+ * it is clear, whoever set it before. */
 volatile sig_atomic_t *child_interrupt(void);
 /* Returns the exit status of the child, which must have ended: 128 + N if signal N killed it. */
 int child_status(void);

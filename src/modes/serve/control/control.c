@@ -70,8 +70,8 @@ static void read_request(void *caller)
 	if (n > 0 && k->request.n <= CONTROL_REQUEST_MAX) {
 		buf_add(&k->request, bytes, (size_t)n);
 	} else if (n == 0) {
-		k->quits =
-		    control_execute(k->control->sv, buf_bytes(&k->request), &k->response.buf);
+		k->quits = control_execute(k->control->sv, k->socket.fd, buf_bytes(&k->request),
+					   &k->response.buf);
 		k->socket.ready = write_response;
 		watch(k->control, &k->socket, POLLER_WRITE);
 	} else if (socket_has_ended(n)) {

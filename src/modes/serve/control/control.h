@@ -20,7 +20,8 @@ void control_close(struct control *c);
 /* Returns a blocking socket that is connected to `path`, or -1 with errno. */
 int control_connect(const char *path);
 
-/* execute.c: runs a request and appends its response.  Returns whether the command was `quit`. */
-bool control_execute(struct serving *sv, struct bytes request, struct buf *response);
+/* execute.c: runs a request and appends its response.  A long command is interrupted if the peer of the socket
+ * `caller` exits.  Returns whether the command was `quit`. */
+bool control_execute(struct serving *sv, int caller, struct bytes request, struct buf *response);
 
 #endif
