@@ -49,7 +49,7 @@ usage '--verify is not an option of etcdscope without a mode: it applies to run,
 usage 'repl continues one script; to run several: etcdscope run FILE...' repl x y
 usage 'expected one script; to run several: etcdscope run FILE...' a b
 usage 'verify is an option of run: etcdscope run --verify FILE...' verify a
-usage 'demo takes one number, name or file: etcdscope demo 1' demo 1 2
+usage 'demo takes one number, name or file, and then a step: etcdscope demo 8 3' demo 1 2 3
 usage 'invalid argument 5: sim takes only options, such as --seeds=A..B' sim 5
 usage '--restore is not an option of run: it applies to demo, repl' run --restore x
 usage 'theme requires --check: etcdscope theme --check NAME' theme dark
