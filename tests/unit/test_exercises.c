@@ -187,7 +187,7 @@ static void a_pattern_that_cannot_match_is_rejected(void **)
 	    {"response get a --rev=1 --limit=1 --rev=2", "each flag once"},
 	    {"response get a --command-timeout=5", "can never match"},
 	    {"response get * --consistency=serializable *", "with a valid value"},
-	    {"response kill S1 --at=never", "with a valid value"},
+	    {"response kill S1 --at=lunch", "with a valid value"},
 	    {"response get a --order=ASC", "with a valid value"},
 	    {"response get a --consistency=\"s\"", "with a valid value"},
 	    {"response put * --lease=0x1 *", "with a valid value"},

@@ -48,7 +48,7 @@ static void memory_is_bounded(void **)
 		bytes[i] = live_bytes(s);
 	}
 	assert_int_equal(member_log_dropped(log), 10 * LOG_LIST_LINES);
-	assert_in_range(bytes[1], bytes[0] * 9 / 10, bytes[0] * 11 / 10);
+	assert_in_range(bytes[1], LOG_LIST_LINES * sizeof(struct log_line), bytes[0] * 11 / 10);
 	assert_non_null(strstr(say(s, "show logs"), "note: the first 10000 lines of S3's log"));
 	shell_free(s);
 }

@@ -265,7 +265,7 @@ void shell_poll_background(struct shell *s)
 
 static bool fault_is_due(const struct shell *s)
 {
-	return timed_fault_next_ms(s) <= s->w->now_ms;
+	return s->sleepers.timed_faults.heap.n && timed_fault_next_ms(s) <= s->w->now_ms;
 }
 
 static bool instant_continues(const struct shell *s)
@@ -285,12 +285,11 @@ static void strike(struct shell *s)
 	shell_recycle(s, j);
 }
 
-/* Runs the next event of this instant, or else a timed fault.  Returns false if neither is due. */
-static bool continue_instant(struct shell *s)
+/* Runs a timed fault if one is due and no event is.  Returns whether it did.  It precedes rules_step, because
+ * a step that finds no event ends the instant's ticks, which a `wait` before the fault would not have done. */
+static inline bool strike_if_due(struct shell *s)
 {
-	if (rules_step(s))
-		return true;
-	if (!fault_is_due(s))
+	if (!fault_is_due(s) || sim_pending(s->w))
 		return false;
 	strike(s);
 	return true;
@@ -473,7 +472,7 @@ static int64_t next_stop(const struct shell *s, int64_t limit)
 /* One event; the clock moves first if nothing is left at this instant. */
 static void run_event(struct shell *s, int64_t limit)
 {
-	if (continue_instant(s))
+	if (strike_if_due(s) || rules_step(s))
 		return;
 	int64_t before = s->w->now_ms;
 	sim_advance(s->w, next_stop(s, limit));
@@ -552,7 +551,7 @@ static void drive(struct shell *s)
 
 static void settle(struct shell *s)
 {
-	bool more = continue_instant(s);
+	bool more = !strike_if_due(s) && rules_step(s);
 
 	shell_poll_background(s);
 	if (more || instant_continues(s))
