@@ -50,8 +50,8 @@ struct line_reader {
 	size_t key_line, doubtful_line; /* the last word that may be a key, and a key or value */
 	uint64_t repeated;		/* bytes that @repeat has added */
 	bool is_output, has_commands;
-	bool
-	    ignores_hosts; /* a lenient release (release.h) stored the script: containers are only noted */
+	/* A lenient release (release.h) stored the script, so its containers are only noted. */
+	bool ignores_hosts;
 	bool is_filtered;    /* the command that line_reader_next returned last has a filter */
 	bool follows_answer; /* the previous line repeated a line of the output */
 	bool was_fronted, was_prompted; /* the fields of `pasted` before the line */

@@ -253,12 +253,15 @@ class RandomLine:
 
     def __init__(self, generator):
         self.random, self.ours, self.theirs, self.has_syntax = generator, '', '', False
+        sign = ';'
         for i in range(generator.randint(1, 3)):
             if i:
-                self.operator(generator.choice([';', ';', '&&', '||']))
+                sign = generator.choice([';', ';', '&&', '||'])
+                self.operator(sign)
             self.command(i)
         self.is_background = generator.random() < 0.1
         if self.is_background:
+            self.has_syntax |= sign != ';'  # only a single command can run in the background
             self.operator('&')
 
     def add(self, text, theirs=None):
