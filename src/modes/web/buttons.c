@@ -9,6 +9,7 @@
 #include "session/player/whatif.h"
 #include "tui/screen/keys.h"
 #include "tui/screen/menu.h"
+#include "tui/screen/screen.h"
 #include "tui/screen/whatif_table.h"
 
 /* ---- when they are shown ---- */
@@ -85,7 +86,10 @@ static bool needs_submit(const struct app *a)
 
 static bool can_submit(const struct app *a)
 {
-	return needs_submit(a) && !has_failed_prediction(a);
+	const struct attempt *attempt = player_attempt(a->p);
+	bool is_prediction = attempt->exercise && attempt->exercise->kind == EXERCISE_PREDICT;
+
+	return needs_submit(a) && (!is_prediction || attempt->state == ATTEMPT_OPEN);
 }
 
 /* ---- commands for the cluster ---- */
@@ -280,18 +284,19 @@ static void run_cluster_command(struct app *a, const char *name)
 	app_execute(a, buf_str(&command));
 }
 
-/* In a table, Next continues as SPACE does if a step or a lesson of the course follows.  Back leaves
+/* A text that fits needs no scrolling.  In a table, Next continues as SPACE does if a step or a lesson of the course follows.  Back leaves
  * a lesson's table, except on a phone, which needs it for the hidden columns. */
 static bool scrolls(const struct button *b, const struct app *a)
 {
 	if (!b->scroll_key || a->v.typing)
 		return false;
+	struct scene s = app_scene(a);
+
 	if (a->v.overlay != OVERLAY_NONE)
-		return true;
+		return !overlay_is_whole(&s, &a->canvas);
 	bool has_next =
 	    player_step_number(a->p) < player_steps(a->p) || session_is_at_lesson_end(a->session);
 	bool goes_on = b->scroll_key == K_RIGHT && has_next;
-	struct scene s = app_scene(a);
 	bool goes_back = b->scroll_key == K_LEFT && shows_table_of_step(a) && !scene_is_phone(&s);
 
 	return a->v.focus == PANE_STAGE && web_scrolls() && !goes_on && !goes_back;

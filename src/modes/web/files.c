@@ -191,6 +191,8 @@ void web_protect_solutions(int on)
 	solutions_are_protected = on;
 }
 
+const char solutions_hand_in_action[] = "press Hand in";
+
 bool solutions_read(const char *name, struct buf *text)
 {
 	const struct buf *solution = find(&solutions, name);

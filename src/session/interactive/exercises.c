@@ -119,7 +119,8 @@ static void store(struct session *s, const struct exercise *e, struct bytes text
 	solutions_read(e->name, &old);
 	if ((!old.n || may_replace(s, e, buf_bytes(&old), commands, &err)) &&
 	    solutions_write(e->name, text, &err))
-		buf_puts(session_warning(s), "Solution saved. To hand in all: `save --solutions`");
+		buf_printf(session_warning(s), "Solution saved. To hand in all: %s",
+			   solutions_hand_in_action);
 	else if (err.n && solutions_hold(e->name, text))
 		buf_printf(session_warning(s),
 			   "Type `save --solutions FILE` before you quit: the solution is only in "

@@ -57,6 +57,8 @@ static bool put_directory(struct buf *path)
 	return exists;
 }
 
+const char solutions_hand_in_action[] = "`save --solutions`";
+
 bool solutions_read(const char *name, struct buf *text)
 {
 	const struct held_solution *solution = find_held(name);

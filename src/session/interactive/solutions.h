@@ -5,6 +5,9 @@
 
 #include "base/buf.h"
 
+/* What the user types or presses to hand in all solutions, for messages. */
+extern const char solutions_hand_in_action[];
+
 /* Appends the solution of the named exercise, migrated if it names no release.  Returns false if there is none. */
 bool solutions_read(const char *name, struct buf *text);
 /* Replaces that solution atomically.  On failure returns false, with the reason in `err`. */

@@ -85,8 +85,8 @@ static bool show_whatif(struct app *a)
 	if (news == WHATIF_OPENED_RUN) {
 		struct buf text = {0};
 
-		buf_printf(&text, "Branch %s replays this run; r returns to the table.",
-			   player_branch_name(a->p));
+		buf_printf(&text, "Branch %s replays this run; %s returns to the table.",
+			   player_branch_name(a->p), a->v.page ? "Leave run" : "r");
 		app_notice(a, buf_str(&text));
 		buf_free(&text);
 	}

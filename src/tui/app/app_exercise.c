@@ -1,4 +1,5 @@
 /* The prompt in an exercise, where typing is input and not a series of keys. */
+#include <ctype.h>
 #include <string.h>
 
 #include "base/decimal.h"
@@ -75,7 +76,8 @@ static const char *help_command(const struct exercise *e, struct bytes typed)
 	return NULL;
 }
 
-/* Returns the words after `submit`, or a lone word that is no command.  Else the result is empty. */
+/* Returns the words after `submit`, a line that begins with a digit, or a lone word that is no command.
+ * Else the result is empty. */
 static struct bytes answer_in(const char *line)
 {
 	const struct command_row *row = command_row_of(bytes_of(line));
@@ -83,6 +85,8 @@ static struct bytes answer_in(const char *line)
 
 	if (row == &cmd_submit)
 		return rest;
+	if (isdigit((unsigned char)line[0]))
+		return bytes_of(line);
 	return row || pattern_next_word(&rest).n ? BYTES("") : first;
 }
 
@@ -143,7 +147,9 @@ bool app_accepts_answer(const struct app *a, const char *line, struct buf *err)
 	if (!accepts) {
 		buf_puts(err, "invalid answer \"");
 		pattern_put_words(err, l.args[0]);
-		buf_puts(err, "\": expected a number, or `help` or `hint`");
+		buf_puts(err, "\": expected a number, or `help`");
+		if (attempt->exercise->hints.n)
+			buf_puts(err, " or `hint`");
 	}
 	command_line_free(&l);
 	return accepts;

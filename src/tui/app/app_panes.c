@@ -141,15 +141,23 @@ static size_t lines_of(const struct app *a)
 		   : 0;
 }
 
+/* Stays on the selected entry's tab. */
 static void move_in_menu(struct app *a, const char *how)
 {
 	const struct demo *demos;
 	size_t n = session_menu(a->session, &demos);
 	menu_order order = {0};
 	size_t at = menu_list(&order, demos, n, a->v.over.selected);
+	size_t first = at, end = at;
 
+	while (first > 0 &&
+	       menu_shelf(&demos[order.v[first - 1]]) == menu_shelf(&demos[order.v[at]]))
+		first--;
+	while (end < order.n && menu_shelf(&demos[order.v[end]]) == menu_shelf(&demos[order.v[at]]))
+		end++;
 	if (order.n)
-		a->v.over.selected = order.v[app_shifted(at, how, app_page_rows(a), order.n)];
+		a->v.over.selected =
+		    order.v[first + app_shifted(at - first, how, app_page_rows(a), end - first)];
 	vec_free(&order);
 }
 

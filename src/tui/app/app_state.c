@@ -181,6 +181,8 @@ void app_moved(struct app *a)
 	a->v.reveal = a->v.asks = false;
 	selection_keep(&a->v.selected, (struct selection){0});
 	a->v.menu_line = 0;
+	if (a->v.overlay == OVERLAY_TEXT)
+		a->v.overlay = OVERLAY_NONE;
 	a->v.place[PANE_CLIENT].top = a->v.place[PANE_CLIENT].selected = 0;
 	a->v.said[0] = a->v.asked[0] = a->v.rejected[0] = 0;
 	app_notice(a, "");

@@ -54,12 +54,13 @@ static void offer_next_demo(struct app *a)
 {
 	const struct demo *next = session_next_demo(a->session);
 	const struct exercise *exercise = session_demo_exercise(a->session);
+	const char *key = a->v.page ? "Next lesson" : a->v.typing ? "ESC D" : "D";
 	struct buf text = {0};
 
 	buf_puts(&text, player_exercise(a->p) ? "This is the end. `edit` returns to your program."
 					      : buf_str(&a->v.notice));
 	if (next && !player_exercise(a->p))
-		buf_printf(&text, " %sD starts the next %s: %s.", view_key_prefix(&a->v),
+		buf_printf(&text, " %s starts the next %s: %s.", key,
 			   next->exercise ? "exercise" : "demo", next->title);
 	if (exercise)
 		buf_printf(&text, " To practise this one, type `exercise %s`.", exercise->name);
@@ -132,9 +133,11 @@ static void run_next_step(struct app *a)
 	struct animation_start start = animation_start_here(a->p);
 	const char *end = player_end_text(a->p);
 	bool at_end = end[0] && !player_is_held(a->p);
+	const char *advice =
+	    a->v.page ? "This is the end. Press Type for a command, or Demos for another demo."
+		      : "This is the end. : types a command, d chooses another demo.";
 
-	move(a, step_forward,
-	     at_end ? end : "This is the end. : types a command, d chooses another demo.");
+	move(a, step_forward, at_end ? end : advice);
 	if (at_end)
 		offer_next_demo(a);
 	else

@@ -169,7 +169,9 @@ static void read_checklist(struct reader *r)
 		buf_printf(&r->g->status, "%d of %zu", __builtin_popcount(a->goals_met),
 			   r->e->goals.n);
 	else
-		buf_puts(&r->g->status, is_solved ? "solved" : "failed: ← goes back");
+		buf_puts(&r->g->status, is_solved	? "solved"
+					: r->s->v->page ? "failed: press Back"
+							: "failed: ← goes back");
 }
 
 /* --- predictions */
@@ -306,7 +308,7 @@ static void read_counterexample(struct reader *r)
 		buf_printf(
 		    text,
 		    "%s steps through the smallest failing schedule. `edit N` changes a line.",
-		    scene_is_phone(r->s) ? "Next" : "SPACE");
+		    r->s->v->page ? "Next" : "SPACE");
 	else if (step == player_steps(p))
 		buf_puts(
 		    text,

@@ -78,7 +78,10 @@ static void draw_goals_title(const struct scene *s, struct canvas *c, struct rec
 	const struct exercise *e = player_exercise(s->p);
 	const struct attempt *a = player_attempt(s->p);
 	int room = title_room(c, &goals_pane, buf_str(&g->status));
-	const char *next = s->v->typing ? "ESC D next" : "D next";
+	const char *next = s->v->page	  ? "press Next lesson"
+			   : s->v->typing ? "ESC D next"
+					  : "D next";
+	const char *hint = s->v->page ? "press Hint" : "= hint";
 	scoped(buf) right = {0}, count = {0};
 
 	if (a->exercise && e->kind != EXERCISE_PREDICT)
@@ -86,7 +89,7 @@ static void draw_goals_title(const struct scene *s, struct canvas *c, struct rec
 	if (count.n)
 		title_add(&right, room, "%s", count.p);
 	if (s->v->live && !scene_is_phone(s) && (player_has_solved(s->p) || e->hints.n))
-		title_add(&right, room, "%s", player_has_solved(s->p) ? next : "= hint");
+		title_add(&right, room, "%s", player_has_solved(s->p) ? next : hint);
 	int end = draw_title(s, c, &goals_pane, r.x, r.w, buf_str(&g->status), buf_str(&right));
 	if (player_has_solved(s->p) && !s->v->zoom)
 		canvas_restyle(c,
