@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "commands/history/history.h"
+#include "shell/interpreter/keep.h"
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/screen_setting.h"
 
@@ -103,16 +104,17 @@ static void run_diff(struct shell *s, struct job *j, const struct parsed *p)
 #define SINCE_FLAG {.name = "since", .type = FLAG_STRING, .help = "list only changes from this revision or time onward"}
 /* clang-format on */
 
-static const struct flag_row history_flags[] = {PREFIX_FLAG, PATCH_FLAG, SINCE_FLAG,
-						SELECTION_FLAGS, FORMAT_FLAG};
+static const struct flag_row history_flags[] = {PREFIX_FLAG,	 PATCH_FLAG,  SINCE_FLAG,
+						SELECTION_FLAGS, FORMAT_FLAG, KEEP_FLAG};
 static const struct flag_row deleted_flags[] = {PREFIX_FLAG, SINCE_FLAG, SELECTION_FLAGS,
-						FORMAT_FLAG};
+						FORMAT_FLAG, KEEP_FLAG};
 static const struct flag_row diff_flags[] = {
     PREFIX_FLAG,
     PATCH_FLAG,
     {.name = "script", .type = FLAG_BOOL, .help = "print a script that applies the differences"},
     SELECTION_FLAGS,
     FORMAT_FLAG,
+    KEEP_FLAG,
 };
 
 const struct command_row cmd_key_history = {

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "shell/interpreter/keep.h"
 #include "sim/invariants/check.h"
 #include "shell/interpreter/command.h"
 #include "shell/interpreter/rules.h"
@@ -16,7 +17,7 @@ bool check_is_all_clear(struct bytes line)
 	return bytes_starts(line, BYTES(HOLDS_IN_EVERY_STEP)) || bytes_is(line, HOLDS_NOW);
 }
 
-/* The rules that apply at rest.  `check` is no stored input, so it must leave the checker as it is. */
+/* The rules that apply at rest.  `check` need not be saved, so it must leave the checker as it is. */
 static bool holds_at_rest(const struct shell *s, struct violation *v)
 {
 	if (!s->checker || sim_pending(s->w))
@@ -76,8 +77,10 @@ static void check_run(struct shell *s, struct job *j, const struct parsed *p)
 const struct command_row cmd_check = {
     .name = "check",
     .group = GROUP_LOOKING,
-    .usage = "check",
+    .usage = "check [--keep]",
     .summary = "Reports whether any invariant has been violated",
     .example = "check",
+    .flags = keep_flags,
+    .nflags = 1,
     .run = check_run,
 };

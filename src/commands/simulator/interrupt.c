@@ -4,9 +4,9 @@
 
 #include "commands/etcdctl/recipe.h"
 #include "commands/etcdctl/rows.h"
-#include "commands/simulator/show.h"
 #include "shell/interpreter/background.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/keep.h"
 
 int64_t job_renewed_lease(const struct job *j)
 {
@@ -79,7 +79,7 @@ const struct command_row cmd_jobs = {
 		   "request, except a watch, takes the next of the names r1, r2 and so on, so the "
 		   "first background command is not always r1.",
     .example = "jobs",
-    .flags = show_flags,
+    .flags = keep_flags,
     .nflags = 1,
     .run = jobs_run,
 };

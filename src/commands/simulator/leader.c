@@ -2,8 +2,8 @@
 #include <inttypes.h>
 
 #include "commands/simulator/rows.h"
-#include "commands/simulator/show.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/keep.h"
 
 static void leader_run(struct shell *s, struct job *j, const struct parsed *p)
 {
@@ -26,7 +26,7 @@ const struct command_row cmd_leader = {
     .usage = "leader [--keep]",
     .summary = "Names the leader of the highest term",
     .example = "leader",
-    .flags = show_flags,
+    .flags = keep_flags,
     .nflags = 1,
     .run = leader_run,
 };

@@ -5,6 +5,7 @@
 
 #include "kube/components/view.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/keep.h"
 #include "shell/interpreter/screen_setting.h"
 #include "commands/simulator/copies.h"
 #include "commands/simulator/kube.h"
@@ -21,12 +22,9 @@
 #include "commands/simulator/endpoints/describe.h"
 #include "sim/cluster/join.h"
 
-enum { SHOW_KEEP, SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_FLAGS };
+enum { SHOW_WRITE_OUT, SHOW_SINCE, SHOW_FOLD, SHOW_KEEP, SHOW_FLAGS };
 
-const struct flag_row show_flags[SHOW_FLAGS] = {
-    [SHOW_KEEP] = {.name = "keep",
-		   .type = FLAG_BOOL,
-		   .help = "make it a step, which `save` and `record` write"},
+static const struct flag_row show_flags[SHOW_FLAGS] = {
     [SHOW_WRITE_OUT] = {.name = "write-out",
 			.shorthand = 'w',
 			.type = FLAG_STRING,
@@ -40,6 +38,7 @@ const struct flag_row show_flags[SHOW_FLAGS] = {
 		   .type = FLAG_BOOL,
 		   .help = "in `show writes`, count the writes for Kubernetes heartbeats, leader "
 			   "election and Event objects instead of listing them"},
+    [SHOW_KEEP] = KEEP_FLAG,
 };
 
 /* One run of `show`. */
@@ -457,19 +456,6 @@ bool show_view_pictures_session(struct bytes name)
 	return view_named(usual_name(name))->pictures_session;
 }
 
-bool line_has_keep(const struct command_line *l, const char *view)
-{
-	struct parsed p = {0};
-	struct buf ignored = {0};
-	bool has = l->row && l->row->flags == show_flags &&
-		   parse_flags(&p, l->row, l->args, l->nargs, &ignored) && !p.help &&
-		   flag_bool(&p, SHOW_KEEP) && (!view || (p.args.n && bytes_is(p.args.v[0], view)));
-
-	parsed_free(&p);
-	buf_free(&ignored);
-	return has;
-}
-
 void show_put_views(struct buf *out)
 {
 	for (const struct show_view *v = views; v < views + VIEWS; v++)
@@ -533,12 +519,7 @@ static void run_show(struct shell *s, struct job *j, const struct parsed *p)
 	command_end(j);
 	if (!command_arguments(s, j, p, 0, 2))
 		return;
-	if (flag_bool(p, SHOW_KEEP) && view->explanatory)
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "`show %s` cannot be kept, because its text may change between "
-			     "releases: expected a view such as counters, locks, store or S1",
-			     view->name);
-	else if (bytes_is(format, "simple"))
+	if (bytes_is(format, "simple"))
 		view->print(&q);
 	else if (bytes_is(format, "json") && view->json)
 		view->json(&q);
@@ -597,7 +578,7 @@ const struct command_row cmd_show = {
 const struct command_row cmd_trace = {
     .name = "trace",
     .group = GROUP_LOOKING,
-    .usage = "trace [story | raft | all]",
+    .usage = "trace [story | raft | all | --keep]",
     .summary = "Prints the log of internal events, or sets its level of detail",
     .description =
 	"The level `story` records requests, messages, commits and faults. The level `raft` adds "
@@ -605,5 +586,7 @@ const struct command_row cmd_trace = {
     .example = "trace raft",
     .changes_from = 1,
     .arguments = "story|raft|all",
+    .flags = keep_flags,
+    .nflags = 1,
     .run = run_trace,
 };

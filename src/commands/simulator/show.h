@@ -2,13 +2,8 @@
 #ifndef COMMANDS_SIMULATOR_SHOW_H
 #define COMMANDS_SIMULATOR_SHOW_H
 
-#include "shell/interpreter/syntax/command_line.h"
+#include "base/buf.h"
 
-/* `leader` and `jobs` take only the first one, --keep. */
-extern const struct flag_row show_flags[];
-
-/* Returns true if the line has --keep, and names that view unless `view` is NULL. */
-bool line_has_keep(const struct command_line *l, const char *view);
 /* Appends one line for each view: its name, spaces, and its summary. */
 void show_put_views(struct buf *out);
 /* Appends the names for completion, one a line. */

@@ -4,11 +4,12 @@
 #include "commands/whatif/print.h"
 #include "commands/whatif/script.h"
 #include "shell/interpreter/command.h"
+#include "shell/interpreter/keep.h"
 #include "shell/interpreter/spelling.h"
 #include "shell/interpreter/syntax/block.h"
 #include "shell/interpreter/timed_fault.h"
 
-enum { WHATIF_OPEN, WHATIF_WRITE_OUT, WHATIF_FLAGS };
+enum { WHATIF_OPEN, WHATIF_WRITE_OUT, WHATIF_KEEP, WHATIF_FLAGS };
 
 static const struct flag_row flags[WHATIF_FLAGS] = {
     [WHATIF_OPEN] =
@@ -24,6 +25,7 @@ static const struct flag_row flags[WHATIF_FLAGS] = {
 			  .help =
 			      "set the output format; json has an object for each run, with "
 			      "the fields after, fault, response, effect, second, cell and script"},
+    [WHATIF_KEEP] = KEEP_FLAG,
 };
 
 bool whatif_prints_json(const struct command_line *l)
@@ -291,7 +293,7 @@ const struct command_row cmd_whatif = {
     .name = "whatif",
     .shortest = 3,
     .group = GROUP_LOOKING,
-    .usage = "whatif [--open=ROW,COLUMN] [<command> [; <command>]]",
+    .usage = "whatif [--open=ROW,COLUMN | --keep] [<command> [; <command>]]",
     .summary = "Shows every outcome of a command under a single fault",
     .description =
 	"Before and after each event of the command, each member is killed, powered off or "

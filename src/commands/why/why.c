@@ -1,5 +1,6 @@
 /* why: the last error in plain words, with the numbers behind it and what to do. */
 #include "etcd/api/bug.h"
+#include "shell/interpreter/keep.h"
 #include "sim/invariants/check.h"
 #include "shell/account/watch_phase.h"
 #include "shell/interpreter/background.h"
@@ -509,6 +510,8 @@ const struct command_row cmd_why = {
 	"other text, it looks up an error message of a real cluster.",
     .example = "why etcdserver: mvcc: database space exceeded",
     .arguments = "@peer|@watcher|@job",
+    .flags = keep_flags,
+    .nflags = 1,
     .takes_text = true,
     .run = why_run,
 };

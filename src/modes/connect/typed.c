@@ -9,7 +9,6 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/history/rows.h"
 #include "commands/simulator/rows.h"
-#include "commands/simulator/show.h"
 #include "modes/connect/commands/confirm.h"
 #include "modes/connect/commands/target.h"
 #include "modes/connect/past.h"
@@ -20,6 +19,7 @@
 #include "session/script/naming.h"
 #include "session/script/rows.h"
 #include "shell/interpreter/job.h"
+#include "shell/interpreter/keep.h"
 #include "shell/interpreter/scratch.h"
 #include "shell/interpreter/settle.h"
 #include "shell/interpreter/pipes.h"
@@ -501,7 +501,7 @@ static enum session_result dispatch(struct live *lv, const struct command_line *
 		return export(lv, l, out, err);
 	else if (l->row->layer != LAYER_SHELL)
 		return session_run_here(lv->session, l, out, err);
-	else if (line_has_keep(l, NULL))
+	else if (line_has_keep(l))
 		buf_puts(err,
 			 "--keep is for recordings, which a real cluster does not have: omit it");
 	else if (l->row == &cmd_why)

@@ -11,6 +11,7 @@
 #include "session/interactive/hand_in.h"
 #include "session/interactive/lesson.h"
 #include "session/interactive/session_state.h"
+#include "session/interactive/write/typed_lesson.h"
 #include "session/player/excerpt.h"
 #include "session/player/exercises.h"
 #include "session/player/lessons.h"
@@ -195,6 +196,14 @@ static void write_all_branches(struct player *p)
 	lesson_write(p, LESSON_ALL_BRANCHES, &page.answer);
 }
 
+static void write_link(struct player *p)
+{
+	struct player *lesson = typed_lesson_exists(p) ? typed_lesson_open(p, "lesson") : nullptr;
+
+	lesson_write(lesson ? lesson : p, LESSON_CURRENT, &page.answer);
+	player_free(lesson);
+}
+
 const char *web_lesson(int all_branches)
 {
 	app_end_motion(&page.app);
@@ -203,7 +212,7 @@ const char *web_lesson(int all_branches)
 	if (all_branches)
 		player_without_resting(page.app.p, write_all_branches);
 	else
-		lesson_write(page.app.p, LESSON_CURRENT, &page.answer);
+		write_link(page.app.p);
 	return buf_str(&page.answer);
 }
 
@@ -241,6 +250,13 @@ int web_has_attempt(void)
 
 	player_free_excerpt(excerpt);
 	return has_attempt;
+}
+
+const char *web_link_loss(void)
+{
+	buf_clear(&page.answer);
+	typed_lesson_put_loss(&page.answer, page.app.p, "It");
+	return buf_str(&page.answer);
 }
 
 int web_has_password(void)

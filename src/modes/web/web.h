@@ -50,7 +50,7 @@ void web_return_to_exercise(void);
 /* Stores the attempt that has just been opened, if it is solved (see session_keep_opened_solution),
  * and adds the result to the message on the screen. */
 void web_keep_solution(int replaces_failing);
-/* The open lesson with all branches, or its excerpt (session/player/excerpt.h).  The first may
+/* The open lesson with all branches, or as `export FILE.html` would hand it out.  The first may
  * be asked for while the program is busy, and lacks the unfinished command. */
 const char *web_lesson(int all_branches);
 /* A text that is the same whenever this lesson has just been opened.  For a built-in exercise it is
@@ -62,6 +62,8 @@ int web_lesson_is_untouched(void);
 int web_has_typed(void);
 /* Would a link contain an attempt at the open exercise? */
 int web_has_attempt(void);
+/* A sentence without its period, if a link would lack a typed question; else "". */
+const char *web_link_loss(void);
 int web_has_password(void);
 int web_has_unsaved_recording(void);
 int web_follows_course(void);

@@ -22,7 +22,10 @@ function hash(text) {
 
 const commandsOf = (work) => JSON.stringify(work.branches);
 // The engine names an exercise that `new` has closed "free play", so the title stays the one that the lesson was opened with.
-const readWork = (text) => ({ ...JSON.parse(text), ...(current?.work && { title: current.work.title }) });
+function readWork(text) {
+  const work = JSON.parse(text);
+  return work.title === "free play" && current?.work ? { ...work, title: current.work.title } : work;
+}
 const openWork = (allBranches = true) => readWork(engine.get(calls.web_lesson(allBranches)));
 
 const isRecord = (value) => isText(value?.id) && isObject(value.work) && isText(value.key ?? "");
@@ -214,7 +217,7 @@ function enterLesson() {
   if (earlier.work.exercise) return notice("Your earlier work is back. Open the exercise again to start over.");
   if (earlier.work.branches.length === 1) return notice("Your earlier work is back. Open the lesson again to start over.");
   calls.web_go_to_step(0);
-  notice("Your earlier commands are branches of this lesson: B lists them.");
+  notice("Your earlier commands are branches of this lesson: `branches` lists them.");
 }
 
 const openOwnLesson = () => reopen(records().find((record) => record.id === ownId) ?? { id: ownId, work: JSON.parse(ownLesson) });
@@ -320,7 +323,7 @@ function entry(text, open, ...more) {
 }
 
 function entryOf(record) {
-  const text = `${record.work.title || "Free play"}, ${new Date(record.time).toLocaleString()}`;
+  const text = `${record.work.name || record.work.title || "Free play"}, ${new Date(record.time).toLocaleString()}`;
   const onclick = () => confirm(`Delete "${text}"?`) && (unstore(record.key), showWork());
   return entry(text, () => restore(record), element("button", { onclick, disabled: record.key === current.key }, "Delete"));
 }

@@ -52,6 +52,13 @@ static bool read_heading(struct demo *d, struct bytes line)
 	return true;
 }
 
+void demos_put_title(struct buf *out, int number, const char *title)
+{
+	if (number)
+		buf_printf(out, "Demo %d ", number);
+	buf_puts(out, title);
+}
+
 struct bytes demos_plain_title(struct bytes line)
 {
 	enum { TITLE_MAX = 60 };

@@ -49,6 +49,8 @@ bool demos_read(const struct demo *d, struct buf *text, struct buf *err);
 /* Takes number, title, summary and steps from a script that begins with "# Demo 1: Write path -
  * put, commit". */
 void demos_describe(struct demo *d, struct bytes text);
+/* Appends a lesson's title as the screen shows it.  `number` is a demo's, or 0. */
+void demos_put_title(struct buf *out, int number, const char *title);
 /* Returns the title in a lesson's first line, such as "# Losing quorum".  It is empty unless the line
  * is a short comment and not a sentence. */
 struct bytes demos_plain_title(struct bytes line);

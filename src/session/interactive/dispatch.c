@@ -1,6 +1,7 @@
 /* The dispatcher: typed lines, keys and clicks all reach their command's handler here. */
 #include "base/text.h"
 #include "commands/whatif/command.h"
+#include "session/interactive/look_notes.h"
 #include "shell/interpreter/pipes.h"
 #include "shell/interpreter/screen_setting.h"
 #include "session/exercise/edit.h"
@@ -219,8 +220,11 @@ static bool run_on_cluster(struct session *s, const struct typed *t)
 		return session_submit_program(s, t);
 	if (command_edits_program(t->l->row))
 		return session_edit_program(s, t);
+	size_t begun = player_inputs_begun(s->player);
 	bool ok = write_to_host(s, t) && player_line(s->player, t->l, t->out, t->err) == SHELL_OK;
 
+	if (ok)
+		look_notes_after_line(s, t->l, begun);
 	if (ok && t->l->row == &cmd_new && session_succeeded(s)) {
 		session_end_script_variables(s);
 		buf_clear(&s->open_file);

@@ -10,7 +10,7 @@
 #include "etcd/api/version.h"
 #include "session/interactive/exercises.h"
 #include "session/interactive/session_state.h"
-#include "session/script/heading.h"
+#include "session/interactive/write/typed_lesson.h"
 #include "session/script/migrate.h"
 #include "session/script/naming.h"
 #include "shell/output/html.h"
@@ -113,44 +113,6 @@ static void remove_answers(struct buf *script)
 	*script = kept;
 }
 
-static bool is_title(const struct player *p, struct bytes narration)
-{
-	return heading_names_lesson(heading_parse(narration)) ||
-	       bytes_is(narration, player_lesson_title(p));
-}
-
-/* A page that opens after step 1 would never show the narration before it.  That narration moves behind
- * the step's first command, and leaves empty lines, so that no other line becomes the title. */
-static void move_introduction(struct buf *script, const struct player *p)
-{
-	struct buf out = {0}, moved = {0}, ignored = {0};
-	struct scope scope;
-	bool is_in_steps = false;
-
-	scope_parse(&scope, "lesson", buf_bytes(script), &ignored);
-	for (size_t i = 0; i < scope.items.n; i++) {
-		const struct scope_item *it = &scope.items.v[i];
-
-		is_in_steps = is_in_steps || it->kind == ITEM_QUESTION;
-		if (!is_in_steps && narrates(it) && !is_title(p, it->text)) {
-			put_item(&moved, it);
-			buf_putc(&moved, '\n');
-		} else {
-			put_item(&out, it);
-		}
-		buf_putc(&out, '\n');
-		if (is_in_steps && it->kind == ITEM_COMMAND) {
-			buf_put_bytes(&out, buf_bytes(&moved));
-			buf_clear(&moved);
-		}
-	}
-	scope_free(&scope);
-	buf_free(&moved);
-	buf_free(&ignored);
-	buf_free(script);
-	*script = out;
-}
-
 static void put_annotations(struct buf *out, const struct player *p, size_t branch)
 {
 	size_t places = player_own_inputs(p, branch) + (branch == 0); /* main has the opening too */
@@ -198,8 +160,6 @@ static void put_branch(struct buf *out, const struct player *p, size_t i,
 
 	if (content == LESSON_WITHOUT_ANSWERS)
 		remove_answers(&script);
-	if (content == LESSON_WITHOUT_ANSWERS && player_first_step_is_set_up(p))
-		move_introduction(&script, p);
 	buf_printf(out, "%s{\"parent\": %zu, \"left\": %zu, \"script\": \"", i ? ", " : "", parent,
 		   left);
 	put_script(out, p, i, &script);
@@ -272,6 +232,17 @@ static void put_table(struct buf *out, const struct player *p)
 	}
 }
 
+static void put_name(struct buf *out, const struct player *p)
+{
+	scoped(buf) name = {0};
+
+	typed_lesson_put_title(&name, p);
+	if (!name.n)
+		return;
+	buf_puts(out, ", \"name\": ");
+	put_string(out, buf_str(&name));
+}
+
 void lesson_write(struct player *p, enum lesson_content content, struct buf *out)
 {
 	struct player *written = content == LESSON_ALL_BRANCHES ? p : player_excerpt(p);
@@ -284,6 +255,8 @@ void lesson_write(struct player *p, enum lesson_content content, struct buf *out
 		buf_printf(out, "\"typed\": %zu, ", content == LESSON_LOADED_SCRIPT ? 0 : typed);
 	buf_puts(out, "\"title\": ");
 	put_string(out, player_lesson_title(p));
+	if (content == LESSON_ALL_BRANCHES)
+		put_name(out, p);
 	if (e)
 		put_exercise(out, e, content);
 	if (e && content > LESSON_CURRENT)

@@ -8,6 +8,7 @@
  * those.  Without that field, the whole branch counts as the user's attempt.
  * While a run of a typed `whatif` is open, the optional field "whatif" has the line and the position
  * that make its table again.
+ * The optional field "name" has the title of a typed lesson, whose "title" is still that of free play.
  * Releases before 1.0.21 wrote no field "format", and their scripts are migrated (session/script/migrate.h).
  * A script that names no etcd version runs on 3.6 in format 3, and on 3.4 in earlier formats.
  */

@@ -416,16 +416,22 @@ static enum session_result refuse_txn(struct session *s, struct buf *err)
 	return SESSION_ERROR;
 }
 
+/* The screen shows these lines nowhere else.  In a paste, they would crowd out the errors. */
+static void annotate(struct session *s, struct bytes line, struct buf *err)
+{
+	if (session_annotate(s, line) && s->screen && !s->is_reporting)
+		buf_printf(&s->notice, "Added: %.*s", (int)line.n, line.p);
+	session_sync(s, err);
+}
+
 static enum session_result take_line(struct session *s, struct bytes line, struct buf *out,
 				     struct buf *err)
 {
 	bool opened = s->lines.text.n > 0;
 	enum line_kind kind = scope_line_kind(line);
 
-	if (!opened && (kind == LINE_NARRATION || kind == LINE_QUESTION || kind == LINE_ANSWER)) {
-		session_annotate(s, line);
-		session_sync(s, err);
-	}
+	if (!opened && (kind == LINE_NARRATION || kind == LINE_QUESTION || kind == LINE_ANSWER))
+		annotate(s, line, err);
 	if (!opened && kind == LINE_QUESTION && is_piped_script(s))
 		request_names_ask(&s->piped_names, player_world(s->player));
 	if (!opened && kind == LINE_OUTPUT)

@@ -23,13 +23,10 @@
 
 static void set_title(struct session *s, int number, const char *title)
 {
-	char text[96];
+	scoped(buf) text = {0};
 
-	if (number)
-		snprintf(text, sizeof text, "Demo %d %s", number, title);
-	else
-		snprintf(text, sizeof text, "%s", title);
-	player_set_title(s->player, text);
+	demos_put_title(&text, number, title);
+	player_set_title(s->player, buf_str(&text));
 }
 
 static void take_lesson_title(struct session *s, struct bytes line)

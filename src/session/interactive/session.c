@@ -6,6 +6,7 @@
 #include "base/die.h"
 #include "base/os/message.h"
 #include "etcd/api/version.h"
+#include "session/interactive/look_notes.h"
 #include "session/script/stage.h"
 #include "session/interactive/exercise_files.h"
 #include "session/interactive/session_state.h"
@@ -44,6 +45,7 @@ static void write_step_of_time(void *arg, struct bytes command)
 {
 	struct session *s = arg;
 
+	look_notes_before_wait(s);
 	if (!s->executing)
 		session_note_step(s, command);
 }

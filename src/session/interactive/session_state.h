@@ -154,8 +154,9 @@ enum session_result session_run_parsed(struct session *s, const struct command_l
 enum report_kind session_error_kind(const struct command_line *l);
 /* Whether the command that ran last has succeeded, for && and ||. */
 bool session_succeeded(const struct session *s);
-/* Keeps a `#`, `#?` or `#=` line in the journal, the recording and every script that is saved. */
-void session_annotate(struct session *s, struct bytes line);
+/* Keeps a `#`, `#?` or `#=` line in the journal, the recording and every script that is saved.  Returns
+ * false if it is dropped, as a release line is, and every line with a host. */
+bool session_annotate(struct session *s, struct bytes line);
 /* Calls player_remove_annotation, records that in the journal, and names the line in `out` unless that is NULL. */
 bool session_remove_annotation(struct session *s, struct buf *out);
 /* Keeps each line of a text after `mark`, which begins with `#`. */

@@ -20,6 +20,14 @@ static struct buf *annotations_after(struct player *p, size_t inputs)
 	return in->annotations;
 }
 
+const struct buf *player_annotations_here(const struct player *p)
+{
+	size_t inputs = player_inputs_begun(p);
+
+	return is_before_first_command(p, inputs) ? &p->opening
+						  : p->b->inputs.v[inputs - 1]->annotations;
+}
+
 void player_annotate(struct player *p, struct bytes line)
 {
 	struct buf *to = annotations_after(p, player_inputs_begun(p));

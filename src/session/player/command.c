@@ -195,18 +195,20 @@ const struct command_row cmd_back = {
     .usage = "back [step | event | command] [N]",
     .summary = "Goes back N steps, events or commands; `undo` drops them",
     .description =
-	"The simulation returns to its earlier state, by default one step back. "
-	"The later commands run again if you go forward. "
-	"If you type a command instead, they are kept in another branch; the `branch` command "
-	"returns to them. "
-	"Typed as `undo`, it takes them out of this branch at once, so `save` omits them; "
-	"in a sourced file, `serve` and `connect`, it only goes back. "
-	"At a terminal, `undo` alone takes back narration or a question that you have just typed, "
-	"and nothing after a rejected line or an assignment. "
-	"There, the default unit is the command once you have added one to a script, and undoing "
-	"the command that left a demo returns to the demo. "
-	"`undo` never drops a script's later steps: a terminal rejects it, and a pipe only goes "
-	"back.",
+	"Use `back` to look at an earlier state: `back 2` goes back two steps, and `next` runs "
+	"the first of them again. "
+	"Use `undo` to correct a mistake: after `put a 1`, `undo` takes the put out of this "
+	"branch, so `save` omits it. "
+	"If you type a command after `back`, it begins a new branch. "
+	"Nothing is lost in either case: `branch` lists the branches, and returns to one. "
+	"The default unit is the step, but at a terminal it is the command once you have added one "
+	"to a script. "
+	"At a terminal, `undo` also deletes a question, an answer or narration that you have just "
+	"typed, and returns to a demo that your command has left. "
+	"There, it does nothing directly after a rejected line or an assignment. "
+	"`undo` never drops the later steps of a script: a terminal rejects it, and in a pipe it "
+	"only goes back. "
+	"It also only goes back in a sourced file, `serve` and `connect`.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,

@@ -1,10 +1,13 @@
 #include "session/player/insert.h"
 
-#include "commands/simulator/show.h"
+#include "commands/simulator/rows.h"
+#include "session/player/exercises.h"
+#include "session/player/typed_steps.h"
 #include "session/script/escape.h"
 #include "session/player/live.h"
 #include "session/player/outputs.h"
 #include "shell/interpreter/accounting.h"
+#include "shell/interpreter/keep.h"
 
 /* A command runs in the form in which it is saved, because its output may quote it. */
 static struct input *input_of_item(const struct scope_item *it)
@@ -78,6 +81,7 @@ static void add_begun(struct player *p, struct input *in, struct player_mark mar
 	in->work = p->work++;
 	in->mark = mark;
 	branch_insert(p->b, p->at.input, in, begins_step);
+	p->rewrites += p->at.input && player_is_displaced(p, p->at.input - 1);
 }
 
 /* --- lines that change nothing */
@@ -91,8 +95,18 @@ bool player_only_looks(const struct command_line *l)
 	for (size_t i = 0; i < l->nargs && !bytes_is(l->args[i], "--"); i++)
 		if (bytes_is(l->args[i], "--help"))
 			return true;
-	return (row->group == GROUP_LOOKING || row->looks) && !line_has_keep(l, NULL) &&
+	return (row->group == GROUP_LOOKING || row->looks) && !line_has_keep(l) &&
 	       (!row->changes_from || l->nargs < row->changes_from);
+}
+
+bool player_shows_rejected_status(const struct player *p, const struct command_line *l)
+{
+	return p->rejected_status && l->row == &cmd_show && command_line_has_argument(l, "exit");
+}
+
+bool player_draws_as_script(const struct player *p, const struct command_line *l)
+{
+	return line_has_keep(l) || (line_is_plain_look(l) && !player_first_exercise(p));
 }
 
 static void copy_error(struct kept_error *to, const struct shell *from)
@@ -201,7 +215,7 @@ static enum stage_result begin_line(struct player *p, const struct command_line 
 	copy_error(&p->line_error, p->stage.sh);
 	if (ends_set_up(p, l, source))
 		stage_question(&p->stage);
-	p->begins_script_line = line_has_keep(l, NULL);
+	p->begins_script_line = player_draws_as_script(p, l);
 	enum stage_result result =
 	    source == FROM_PERSON ? stage_try(&p->stage, l, err) : stage_begin(&p->stage, l, err);
 	p->begins_script_line = false;

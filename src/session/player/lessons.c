@@ -133,54 +133,9 @@ void player_pass_set_up(struct player *p)
 		player_run_to(p, player_floor(p));
 }
 
-static bool has_question_text(const struct branch *b, size_t step)
-{
-	const struct input *in = b->inputs.v[branch_step_begin(b, step).input];
-
-	return in->kind == ITEM_QUESTION && in->ntext;
-}
-
-static bool is_commentary(const struct input *in)
-{
-	return in->kind == ITEM_NARRATION || in->kind == ITEM_ANSWER ||
-	       scope_item_is_say(&(struct scope_item){.kind = in->kind, .text = input_text(in)});
-}
-
-static bool is_setting(const struct input *in)
-{
-	return in->row && (in->row->sets || in->row == &cmd_new);
-}
-
-static bool has_only_narration_and_settings(const struct branch *b, size_t end)
-{
-	for (size_t i = 0; i < end; i++) {
-		const struct input *in = b->inputs.v[i];
-
-		if (in->kind == ITEM_COMMAND && !is_commentary(in) && !is_setting(in))
-			return false;
-	}
-	return true;
-}
-
-/* A set-up that was typed is saved after a bare `#?`, so that its requests keep their numbers.  Text
- * directly after that line introduces a real step. */
-bool player_first_step_is_set_up(const struct player *p)
-{
-	const struct branch *b = p->b;
-
-	if (b->starts.n < 2 || has_question_text(b, 1) || !has_question_text(b, 2))
-		return false;
-	size_t question = branch_step_begin(b, 1).input, next = question + 1;
-
-	while (b->inputs.v[next]->kind == ITEM_BLANK)
-		next++;
-	return has_only_narration_and_settings(b, question) &&
-	       b->inputs.v[next]->kind == ITEM_COMMAND && !is_commentary(b->inputs.v[next]);
-}
-
 size_t player_inputs_after_set_up(const struct player *p)
 {
-	return p->b->inputs.n - branch_step_end(p->b, player_first_step_is_set_up(p) ? 1 : 0).input;
+	return p->b->inputs.n - branch_step_end(p->b, 0).input;
 }
 
 const char *player_lesson_title(const struct player *p)

@@ -49,11 +49,7 @@ void player_without_resting(struct player *p, void (*read)(struct player *p));
 void player_resume_free_play(struct player *p);
 /* In free play, runs the set-up if the position is before its end. */
 void player_pass_set_up(struct player *p);
-/* Returns true if step 1 is a typed set-up: only narration and settings precede it, it has no question and
- * begins with a command, and step 2 has a question. */
-bool player_first_step_is_set_up(const struct player *p);
-/* Returns the number of inputs from the end of a lesson's set-up, which includes such a step, to the end
- * of the current branch. */
+/* Returns the number of inputs from the end of a lesson's set-up to the end of the current branch. */
 size_t player_inputs_after_set_up(const struct player *p);
 /* Returns the title of the loaded script, even in a branch that has left it; else player_title. */
 const char *player_lesson_title(const struct player *p);

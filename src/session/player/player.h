@@ -51,7 +51,7 @@ enum shell_result player_type(struct player *p, struct bytes text, struct buf *e
 enum shell_result player_pass_time(struct player *p, struct bytes text, struct buf *err);
 /* The same for a line that a person types; output goes to out.  What changes nothing (show, why,
  * help, `set NAME`, a command that rejects its arguments) is printed and is no input:
- * position, steps, branch and future stay.  `new` where a script is shown begins a branch of free
+ * position, steps, branch and future stay (but see typed_steps.h).  `new` where a script is shown begins a branch of free
  * play with a world of its own. */
 enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
 			      struct buf *err);

@@ -13,7 +13,6 @@
  */
 #include "session/player/state.h"
 #include "commands/simulator/rows.h"
-#include "commands/simulator/show.h"
 
 #include <stdlib.h>
 
@@ -259,7 +258,7 @@ static bool begin_command(struct player *p, struct input *in)
 {
 	struct buf err = {0};
 
-	p->begins_script_line = !in->typed || line_has_keep(&p->line, NULL);
+	p->begins_script_line = !in->typed || player_draws_as_script(p, &p->line);
 	enum stage_result result = stage_begin(&p->stage, &p->line, &err);
 	p->begins_script_line = false;
 	if (result == STAGE_MALFORMED)

@@ -89,6 +89,7 @@ struct player {
 	uint64_t interrupts;
 	bool keeps_lessons, keeps_unplayed, resets_stepping;
 	bool reuses_empty_branches; /* see player_reuse_empty_branches */
+	bool requires_keep;	    /* see player_require_keep */
 	bool left_inside;	    /* the branch for the next command has been begun already */
 	uint64_t stop_typed;	    /* what is typed next is interrupted after so many events */
 	struct player_position stop_set_up; /* {0, 0}: none */
@@ -124,6 +125,14 @@ static inline bool player_is_narrated(const struct player *p)
 
 /* Returns true if the written script has a question before the present position. */
 bool player_has_asked(const struct player *p);
+/* Returns the lines of player_annotate at the present position; NULL or empty if there are none. */
+const struct buf *player_annotations_here(const struct player *p);
+/* Returns true if such lines, which may be NULL, include a question. */
+bool annotations_have_question(const struct buf *lines);
+/* Returns true if the line is `show exit`, and would report the status of a line that is no input. */
+bool player_shows_rejected_status(const struct player *p, const struct command_line *l);
+/* Returns true if a typed line must draw the pictures that it would draw in the saved script. */
+bool player_draws_as_script(const struct player *p, const struct command_line *l);
 /* The trace has gone on. */
 void player_read_trace(struct player *p);
 /* The numbers of the world now. */

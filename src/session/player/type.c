@@ -11,9 +11,11 @@
 #include "session/exercise/edit.h"
 #include "session/player/inside.h"
 #include "session/player/live.h"
+#include "session/player/outputs.h"
+#include "session/player/typed_steps.h"
 #include "session/player/whatif.h"
 #include "commands/simulator/rows.h"
-#include "commands/simulator/show.h"
+#include "shell/interpreter/keep.h"
 
 /* --- stepping that the user did not ask for */
 
@@ -142,30 +144,24 @@ enum shell_result player_pass_time(struct player *p, struct bytes text, struct b
 	return result;
 }
 
-enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
-			      struct buf *err)
+/* Any line but a `new` that leaves a script, and a `whatif` that is no input. */
+static enum shell_result run_typed(struct player *p, const struct command_line *l, struct buf *out,
+				   struct buf *err)
 {
 	bool new = l->row == &cmd_new, inside = p->under_way;
-	enum shell_result result;
-
-	if (!can_insert(l, err) || (new && !stage_check_new(&p->stage, l, err)))
-		return SHELL_MALFORMED;
-	if (new && p->b->script)
-		return leave_script(p, l->text);
-	if (l->row == &cmd_whatif)
-		return player_type_whatif(p, l, out, err) ? SHELL_OK : SHELL_MALFORMED;
 	const struct attempt *attempt = &p->stage.attempt;
 	if (!new && !command_edits_program(l->row) &&
 	    !attempt_accepts(attempt, p->stage.sh, l, err))
 		return SHELL_MALFORMED;
-	if (p->rejected_status && line_has_keep(l, "exit")) {
+	if (player_shows_rejected_status(p, l) && line_has_keep(l)) {
 		buf_puts(err, "`show exit` cannot be kept here, because a script does not repeat a "
 			      "rejected or interrupted command");
 		return SHELL_MALFORMED;
 	}
 	bool inherits = inherits_stepping(p, l->row);
 	bool resets = inherits || ends_implied_stepping(p, l->row);
-	bool looks = player_only_looks(l) && !attempt_observes(attempt, l->row);
+	bool looks = player_only_looks(l) && !attempt_observes(attempt, l->row) &&
+		     !player_look_becomes_step(p, l);
 	bool may_be_rejected =
 	    (inside || resets) && !player_only_looks(l) && attempt_lets_time_pass(attempt);
 	if (!new && (looks || may_be_rejected) && !player_try_aside(p, l, out))
@@ -178,10 +174,46 @@ enum shell_result player_line(struct player *p, const struct command_line *l, st
 	if (inherits || ends_implied_stepping(p, l->row))
 		stop_stepping(p);
 	p->left_inside = inside || inherits;
-	result = player_insert(p, l, FROM_PERSON, out, err);
+	enum shell_result result = player_insert(p, l, FROM_PERSON, out, err);
+
 	player_retract_whatif_story(p);
 	player_write_interrupt(p);
 	return result;
+}
+
+/* A look that fails is a slip, and only on a copy can `whatif` show its progress and be interrupted.  So
+ * the look runs on a copy first, and again as an input if it has succeeded. */
+static enum shell_result run_look(struct player *p, const struct command_line *l, bool is_saved,
+				  struct buf *out, struct buf *err)
+{
+	size_t printed = out->n;
+
+	if (l->row != &cmd_whatif)
+		player_try_aside(p, l, out);
+	else if (!player_type_whatif(p, l, out, err))
+		return SHELL_MALFORMED;
+	if (!is_saved || p->line_status)
+		return SHELL_OK;
+	if (out->n)
+		out->p[out->n = printed] = 0;
+	output_cut(&p->line_parts, printed);
+	return run_typed(p, l, out, err);
+}
+
+enum shell_result player_line(struct player *p, const struct command_line *l, struct buf *out,
+			      struct buf *err)
+{
+	bool new = l->row == &cmd_new;
+
+	if (!can_insert(l, err) || (new && !stage_check_new(&p->stage, l, err)))
+		return SHELL_MALFORMED;
+	if (new && p->b->script)
+		return leave_script(p, l->text);
+	if (player_look_becomes_step(p, l))
+		return run_look(p, l, true, out, err);
+	if (l->row == &cmd_whatif)
+		return run_look(p, l, line_has_keep(l) && !whatif_opens_run(l), out, err);
+	return run_typed(p, l, out, err);
 }
 
 struct shell *player_rehearse(struct player *p, const struct command_line *l)

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "session/player/typed_steps.h"
 #include "session/script/escape.h"
 #include "session/player/exercises.h"
 #include "session/player/branches.h"
@@ -111,14 +112,14 @@ static size_t first_question(struct bytes lines)
 	return lines.n;
 }
 
-static bool has_question(const struct buf *lines)
+bool annotations_have_question(const struct buf *lines)
 {
 	return lines && first_question(buf_bytes(lines)) < lines->n;
 }
 
 static bool asks(const struct input *in)
 {
-	return in->kind == ITEM_QUESTION || has_question(in->annotations);
+	return in->kind == ITEM_QUESTION || annotations_have_question(in->annotations);
 }
 
 /* The last of the first n inputs that is a question, or that a typed one follows; NULL if none is. */
@@ -131,15 +132,16 @@ static const struct input *last_question(const struct branch *b, size_t n)
 
 bool player_has_asked(const struct player *p)
 {
-	return last_question(p->b, player_inputs_begun(p)) || has_question(&p->opening);
+	return last_question(p->b, player_inputs_begun(p)) ||
+	       annotations_have_question(&p->opening);
 }
 
 bool player_answers_past_question(const struct player *p)
 {
 	const struct input *in = last_question(p->b, player_inputs_begun(p));
 
-	return player_next_question(p)[0] &&
-	       !(in ? has_question(in->annotations) : has_question(&p->opening));
+	return player_next_question(p)[0] && !(in ? annotations_have_question(in->annotations)
+						  : annotations_have_question(&p->opening));
 }
 
 /* A script that is being written. */
@@ -167,7 +169,7 @@ static void write_after(struct writer *w, size_t i)
 	const struct input *in = w->p->b->inputs.v[i];
 
 	if (asks(in))
-		w->follows_typed_question = has_question(in->annotations);
+		w->follows_typed_question = annotations_have_question(in->annotations);
 	write_step_start(w, i + 1);
 	if (in->annotations)
 		escape_comments(w->out, buf_bytes(in->annotations));
@@ -183,7 +185,7 @@ static size_t needs_question_at(const struct player *p)
 	bool numbering = p->numbering && !b->submission, has_set_up = false;
 	size_t first = SIZE_MAX;
 
-	if (has_question(&p->opening))
+	if (annotations_have_question(&p->opening))
 		return SIZE_MAX;
 	for (size_t i = 0; i < b->inputs.n; i++) {
 		const struct input *in = b->inputs.v[i];
@@ -259,7 +261,7 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 			buf_puts(out, "#?\n");
 		/* A `quit` would keep the commands that were added after it from running. */
 		if ((input_quits(p->b->inputs.v[i]) && i + 1 < end) ||
-		    player_describes_cut_step(p, i))
+		    player_describes_cut_step(p, i) || player_is_displaced(p, i))
 			write_after(&w, i++);
 		else
 			i = write_merged(&w, i);
@@ -283,7 +285,7 @@ size_t player_commands(const struct player *p)
 	while (i < end && is_own_set_up(p->b->inputs.v[i]))
 		i++;
 	for (; i < end; i++)
-		n += p->b->inputs.v[i]->kind == ITEM_COMMAND;
+		n += p->b->inputs.v[i]->kind == ITEM_COMMAND && !player_is_displaced(p, i);
 	return n;
 }
 
@@ -311,7 +313,7 @@ struct bytes player_write_from(const struct player *p, size_t first, bool may_be
 	    may_be_annotated && !p->numbering ? last_question(b, first) : NULL;
 	struct bytes repeated = BYTES("");
 
-	w.follows_typed_question = question && has_question(question->annotations);
+	w.follows_typed_question = question && annotations_have_question(question->annotations);
 	if (write_step_start(&w, first) && first && b->inputs.v[first - 1]->annotations)
 		repeated = buf_bytes(b->inputs.v[first - 1]->annotations);
 	escape_comments(out, repeated);

@@ -74,6 +74,5 @@ rejects() # error, lines
 rejects 'S2 is down, so it serves no metrics' 'kill S2' 'show metrics S2'
 rejects 'S2 is paused, so it serves no metrics' 'pause S2' 'show metrics S2'
 rejects 'unknown member "S7"' 'show metrics S7'
-rejects 'cannot be kept' 'show metrics --keep'
 rejects 'kine has neither' 'new --store=kine' 'show metrics'
 finish

@@ -93,10 +93,8 @@ verifies 'kept commands' s.scope '0 1 passed, 0 failed'
 
 session repl 'show --keep members' 'show screen --keep' 'show nothing --keep' 'kill S9' 'show exit --keep' 'get k --rev=9' \
 	'show exit --keep'
-is 'what cannot be kept' "$(commands)" 'get k --rev=9,show exit --keep,'
-for text in '`show members` cannot be kept' '`show screen` cannot be kept' '`show exit` cannot be kept'; do
-	has printed "$text"
-done
+is 'what cannot be kept' "$(commands)" 'show --keep members,show screen --keep,get k --rev=9,show exit --keep,'
+has printed '`show exit` cannot be kept'
 has s.scope '| exit status 1'
 verifies 'a kept status' s.scope '0 1 passed, 0 failed'
 

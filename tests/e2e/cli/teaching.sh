@@ -82,10 +82,11 @@ has out 'expected `export'
 has out 'branch main'
 is 'documents' "$(echo *.html)" 'key.html sheet.html'
 
-in_demo mine.scope 'goto end\n#? A typed question?\nput typed 1\nexport more.html --worksheet\nsave more.scope\ndemo more.scope\nexport more.html --worksheet'
-has out 'To include your commands, type `save FILE`, then `demo FILE`'
+in_demo mine.scope 'goto end\n#? A typed question?\nput typed 1\nexport more.html --worksheet'
 has more.html 'A typed question?'
 has more.html 'put typed 1'
+in_demo mine.scope 'goto 1\n#? A typed question?\nput typed 1\nexport detour.html --worksheet'
+has out 'To include your commands, type `save FILE`, then `demo FILE`'
 
 # A lesson that is typed in free play gives the handouts of its saved script.
 for first in '# Locks' 'say Two clients want m.' '#? At once?' 'new --members=5' 'demo 1\nnew'; do

@@ -28,7 +28,7 @@ async function openLesson() {
 // ---- what others get
 
 async function everyStudentStartsAtTheFirstQuestion() {
-  const places = [[], ["goto 1", "say Hint: SECRET", "ask SECRET?"], ["goto 2"], ["goto 2.3"], ["goto 3"], ["goto 2", "put x SECRET", "undo"], ["goto 3", "undo"]];
+  const places = [[], ["goto 1", "say Hint: SECRET"], ["goto 2"], ["goto 2.3"], ["goto 3"], ["goto 2", "put x SECRET", "undo"], ["goto 3", "undo"]];
   const screens = [];
   for (const lines of places) {
     await newTab();
@@ -53,13 +53,15 @@ async function handOut() {
   await open(handout);
 }
 
-async function aTypedLessonOpensAfterItsSetUp() {
+async function aTypedSetUpIsTheFirstStep() {
   for (const setUp of [["put /cfg base"], ["# Settings", "new --members=5", "put /cfg base", "as A lock m &"], ["demo 1", "new", "put /cfg base"]]) {
     await newTab();
     await open(page);
     await run(...setUp, "#? First?", "#= SECRET", "put a 1");
     await handOut();
     assert.doesNotMatch(scriptsOf(lessonIn(handout)), /SECRET/);
+    await shows("step 0 of 2");
+    await click("Next");
     assert.match(await screen(), /\/cfg +base[^]*First\?/);
     await lacks("put a 1");
     await click("Next");
@@ -71,7 +73,9 @@ async function aNarratedSetUpIsPlayedAndKeepsItsText() {
   await open(page);
   await run("# Locks", "say A holds the lock.", "put /cfg base", "lock m &", "say Look at it.", "#? First?", "interrupt r2");
   await handOut();
-  assert.match(await screen(), /Locks[^]*\/cfg +base[^]*A holds the lock\.[^]*Look at it\.[^]*First\?/);
+  assert.match(await screen(), /Locks[^]*A holds the lock\./);
+  await click("Next");
+  assert.match(await screen(), /Locks[^]*\/cfg +base[^]*Look at it\.[^]*First\?/);
   await click("Next");
   await shows("> interrupt r2");
   await lacks("Error");
@@ -81,11 +85,11 @@ async function workStaysWithALessonThatIsExportedAgain() {
   const exportLesson = (text) => repl(["demo", write("again.scope", text)], `export ${handout} --force --no-answers`);
   const lesson = "# Again\n#?\nput /cfg base\n# A tpyo.\n#? First?\nput a 1\n";
   exportLesson(lesson);
-  // Release 1.0.23 opened this lesson before its set-up.
-  fs.writeFileSync(handout, fs.readFileSync(handout, "utf8").replace(/("here": 0, "left": )\d+/, (_, before) => before + 5));
+  // Release 1.0.24 opened this lesson after its first step.
+  fs.writeFileSync(handout, fs.readFileSync(handout, "utf8").replace(/("here": 0, "left": )\d+/, (_, before) => before + 2));
   await open(handout);
-  await shows("step 0 of");
-  await run("goto 1", "put /mine 1");
+  await shows("step 1 of");
+  await run("put /mine 1");
   for (const text of [lesson, lesson.replace("tpyo", "typo")]) {
     exportLesson(text);
     await open(handout);
@@ -106,10 +110,11 @@ async function workStaysWithALessonThatIsExportedAgain() {
 async function workNeitherShowsNorHidesTheAnswersOfAPage() {
   const solved = path.join(process.env.TMPDIR, "solved.html");
   const openScripts = async (file) => (await open(file), scriptsOf(await value("openWork()")));
-  // The first introduction moves in the handout, so that work cannot get the other page's text.
+  // With a line that the handout lacks, work cannot get the other page's text.
   for (const [introduction, isShared] of [["# Look.\n", false], ["", true]]) {
-    const lesson = write("both.scope", `# Both\n${introduction}#?\nput /cfg base\n#? First?\n#= SECRET\nput a 1\n`);
-    repl(["demo", lesson], `export ${solved} --force`, `export ${handout} --force --no-answers`);
+    const lesson = (text) => write("both.scope", `# Both\n${text}#?\nput /cfg base\n#? First?\n#= SECRET\nput a 1\n`);
+    repl(["demo", lesson(introduction)], `export ${solved} --force`);
+    repl(["demo", lesson("")], `export ${handout} --force --no-answers`);
     for (const [first, second] of [[solved, handout], [handout, solved]]) {
       await newTab();
       await open(first);
@@ -136,17 +141,18 @@ async function exportedFreePlayHasItsOwnWork() {
   await lacks("put c 1");
 }
 
-async function aRealFirstStepIsNotSkipped() {
-  const starts = ["#?\n# Look.\nput /cfg base", "#?\nsay Look.\nput /cfg base", "put b 1\n#?\nput /cfg base", "#?\n#= Yes.\nput /cfg base",
-    "#?\nput /cfg base\n#?\nget /cfg", "#? Really?\nput /cfg base"];
-  for (const start of starts) {
-    await newTab();
-    await open(page);
-    await drop(write("real.scope", start + "\n#? First?\nput a 1\n"));
-    await shows("step 0 of");
-    await handOut();
-    await shows("step 0 of");
-  }
+async function aTypedLessonKeepsItsTitleAndWarnsOfALostQuestion() {
+  await open(page);
+  await run("# My title", "#? One?", "put a 1", "#? Two?", "leader", "#? Three?", "put c 1");
+  const link = await copiedLink();
+  await run("back 2", "put b 2");
+  await copiedLink();
+  await shows("It lacks `#? Three?`");
+  await click("My work");
+  assert.match(await value("$('dialog-content').textContent"), /My title, /);
+  await newTab();
+  await open(page + link.slice(link.indexOf("#")));
+  assert.match(await screen(), /My title[^]*step 0 of 3[^]*One\?/);
 }
 
 async function studentHasNoDemosAndNoTypedAnswers() {
@@ -366,8 +372,8 @@ async function savedFileIsADemo() {
   }
 }
 
-check(everyStudentStartsAtTheFirstQuestion, aTypedLessonOpensAfterItsSetUp, aNarratedSetUpIsPlayedAndKeepsItsText,
-  workStaysWithALessonThatIsExportedAgain, workNeitherShowsNorHidesTheAnswersOfAPage, exportedFreePlayHasItsOwnWork, aRealFirstStepIsNotSkipped,
+check(everyStudentStartsAtTheFirstQuestion, aTypedSetUpIsTheFirstStep, aNarratedSetUpIsPlayedAndKeepsItsText,
+  workStaysWithALessonThatIsExportedAgain, workNeitherShowsNorHidesTheAnswersOfAPage, exportedFreePlayHasItsOwnWork, aTypedLessonKeepsItsTitleAndWarnsOfALostQuestion,
   studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
   variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, anOwnExportReturnsAfterAReload,
   aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,

@@ -71,7 +71,7 @@ async function startingAgainKeepsWork() {
   await run("put /free 1", "demo 1", "put /in-demo 1", "exercise counter", "get /other", "exercise counter");
   await lacks("get /other");
   await run("get /n --consistency=s", "demo 1");
-  await shows("B lists them");
+  await shows("`branches` lists them");
   await paste(solution("04-counter").join("\n") + "\nsubmit\n");
   await shows("3 lines, par 3");
   await click("My work");

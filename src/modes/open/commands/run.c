@@ -5,6 +5,7 @@
 #include "shell/interpreter/help/lookup.h"
 #include "shell/interpreter/help/usage.h"
 #include "etcd/api/version.h"
+#include "shell/interpreter/keep.h"
 #include "shell/interpreter/spelling.h"
 
 static void run_help(struct query *q);
@@ -65,6 +66,8 @@ static struct command_row described(const struct reader *r)
 
 	if (!r->etcdctl)
 		row.group = GROUP_LOOKING;
+	if (row_takes_keep(&row)) /* `open` saves no session */
+		row.nflags--;
 	if (r->own.usage)
 		row.usage = r->own.usage;
 	if (r->own.summary)

@@ -14,6 +14,7 @@
 #include "session/interactive/rows.h"
 #include "session/interactive/session_state.h"
 #include "session/player/long_runs.h"
+#include "session/player/typed_steps.h"
 #include "session/run/progress.h"
 #include "session/script/escape.h"
 #include "session/script/migrate.h"
@@ -22,6 +23,7 @@
 #include "session/script/script_file.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/recording.h"
+#include "shell/interpreter/keep.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -75,7 +77,7 @@ struct restoring {
 	size_t commands;
 	const struct record *unended; /* it was running when the session ended */
 	bool lacks_cluster;	      /* the last load or `new` has failed */
-	bool has_old_branches;	      /* see use_old_branches */
+	const char *rules;	      /* see use_rules_of */
 	size_t errors;
 	struct buf first_error;
 	struct buf aside;   /* a recording that does not go on */
@@ -388,23 +390,42 @@ static void recover(struct restoring *g, const struct record *r, const char *why
 }
 
 #define LAST_WITH_OLD_BRANCHES "1.0.21"
+#define LAST_REQUIRING_KEEP "1.0.24"
 
-/* Records name branches, so the new journal must say by which rules these were created. */
-static void use_old_branches(struct restoring *g, bool on)
+/* Records name branches and count inputs, so the new journal must say by which rules these were made. */
+static void use_rules_of(struct restoring *g, struct bytes release)
 {
-	if (on == g->has_old_branches)
+	bool has_old_branches = !release_is_after(release, BYTES(LAST_WITH_OLD_BRANCHES));
+	bool requires_keep = !release_is_after(release, BYTES(LAST_REQUIRING_KEEP));
+	const char *rules = has_old_branches ? LAST_WITH_OLD_BRANCHES
+			    : requires_keep  ? LAST_REQUIRING_KEEP
+					     : PROGRAM_VERSION;
+
+	if (strcmp(rules, g->rules) == 0)
 		return;
-	g->has_old_branches = on;
-	player_reuse_empty_branches(g->s->player, on);
-	journal_release(g->s->journal, on ? LAST_WITH_OLD_BRANCHES : PROGRAM_VERSION,
-			&g->s->warning);
+	g->rules = rules;
+	player_reuse_empty_branches(g->s->player, has_old_branches);
+	player_require_keep(g->s->player, requires_keep);
+	journal_release(g->s->journal, rules, &g->s->warning);
+}
+
+/* Only `show`, `leader` and `jobs` had --keep.  Another command with that word did nothing, but is not
+ * marked as rejected. */
+static bool has_unknown_keep(const struct record *r)
+{
+	scoped(command_line) l = {0};
+
+	return r->kind == RECORD_COMMAND &&
+	       !release_is_after(r->release, BYTES(LAST_REQUIRING_KEEP)) &&
+	       command_line_peek(&l, buf_bytes(&r->text)) && line_has_keep(&l) &&
+	       l.row != &cmd_show && l.row != &cmd_leader && l.row != &cmd_jobs;
 }
 
 static void restore_record(struct restoring *g, const struct record *r)
 {
 	struct buf why = {0}, script = {0};
 
-	use_old_branches(g, !release_is_after(r->release, BYTES(LAST_WITH_OLD_BRANCHES)));
+	use_rules_of(g, r->release);
 	buf_put_bytes(&script, buf_bytes(&r->script));
 	migrate(g, &script);
 	migrate_version(&script); /* as in its file, with which it is compared */
@@ -474,7 +495,7 @@ static bool survives_restart(const struct record *r)
 
 bool session_bring_back(struct session *s, const struct left_journal *l)
 {
-	struct restoring g = {.s = s, .l = l};
+	struct restoring g = {.s = s, .l = l, .rules = PROGRAM_VERSION};
 	size_t restart = records_before_restart(l);
 	struct progress_report progress = {0};
 
@@ -487,12 +508,12 @@ bool session_bring_back(struct session *s, const struct left_journal *l)
 		player_show_progress(s->player);
 		if (r->kind == RECORD_COMMAND && !r->ended)
 			g.unended = r;
-		else if (r->kind == RECORD_DAMAGED ||
-			 (!r->refused && (i >= restart || survives_restart(r))))
+		else if (r->kind == RECORD_DAMAGED || (!r->refused && !has_unknown_keep(r) &&
+						       (i >= restart || survives_restart(r))))
 			restore_record(&g, r);
 	}
 	session_report_failures(s);
-	use_old_branches(&g, false);
+	use_rules_of(&g, BYTES(PROGRAM_VERSION));
 	s->restoring = false;
 	player_batch_progress(s->player, false);
 	player_on_the_way(s->player, NULL, NULL);

@@ -455,8 +455,13 @@ static bool export_page(struct session *s, struct player *lesson, const char *pa
 	return ok;
 }
 
-static bool export_handout(struct session *s, const struct to_write *w, struct buf *err)
+static bool export_html(struct session *s, const struct to_write *w, struct buf *err)
 {
+	if (typed_lesson_put_loss(err, s->player, "this branch")) {
+		buf_puts(err, ". To export it as it is, type `save FILE`, then `demo FILE` (in a "
+			      "browser, press Open)");
+		return false;
+	}
 	bool is_typed = typed_lesson_exists(s->player);
 	struct player *lesson = is_typed ? typed_lesson_open(s->player, w->path) : s->player;
 
@@ -464,9 +469,10 @@ static bool export_handout(struct session *s, const struct to_write *w, struct b
 		buf_printf(err, "%s was not written: the script did not run to its end", w->path);
 		return false;
 	}
-	bool ok = w->handout == HANDOUT_PAGE
-		      ? export_page(s, lesson, w->path, LESSON_WITHOUT_ANSWERS, err)
-		      : export_worksheet(s, lesson, w, err);
+	bool is_printed = w->handout == HANDOUT_WORKSHEET || w->handout == HANDOUT_KEY;
+	enum lesson_content content = w->handout ? LESSON_WITHOUT_ANSWERS : page_content(s);
+	bool ok = is_printed ? export_worksheet(s, lesson, w, err)
+			     : export_page(s, lesson, w->path, content, err);
 
 	if (is_typed)
 		player_free(lesson);
@@ -491,10 +497,8 @@ static bool run_export(struct session *s, const struct typed *t)
 	     may_write(s, t, &w, w.path);
 	if (ok && strcmp(form, "scope") == 0)
 		ok = save_script(s, t, &w);
-	else if (ok && w.handout)
-		ok = export_handout(s, &w, t->err);
 	else if (ok && strcmp(form, "html") == 0)
-		ok = export_page(s, s->player, w.path, page_content(s), t->err);
+		ok = export_html(s, &w, t->err);
 	else if (ok)
 		ok = export_picture(s, &w, form, t->err);
 	free(w.path);
@@ -568,8 +572,9 @@ const struct command_row cmd_record = {
     .unnoted = true,
     .usage = "record <file> [--force] | record off",
     .summary = "Writes the session to a script, and updates the file after each command",
-    .description = "`leader`, `jobs` and `show` are written only with --keep, as in `show locks "
-		   "--keep`. `etcdscope run --verify` checks the script.",
+    .description = "A command that only displays something is written if it has --keep, as in "
+		   "`show locks --keep`, or if it is the only command after a typed question. "
+		   "`etcdscope run --verify` checks the script.",
     .example = "record lesson.scope",
     .arguments = "@file",
     .flags = force,

@@ -10,6 +10,8 @@
 #include "session/interactive/write/inclusion.h"
 #include "session/interactive/write/passwords.h"
 #include "session/interactive/write/policy.h"
+#include "session/interactive/write/typed_lesson.h"
+#include "session/player/typed_steps.h"
 #include "session/player/view.h"
 #include "session/script/migrate.h"
 #include "session/script/naming.h"
@@ -272,6 +274,8 @@ void session_warn_of_difference(struct session *s, const char *path)
 	size_t undone = player_undone_commands(s->player);
 	size_t missing = player_omitted_steps(s->player);
 
+	if (player_lost_question(s->player).branch)
+		typed_lesson_put_loss(session_warning(s), s->player, path);
 	if (!session_is_typed_at_terminal(s))
 		return;
 	if (undone)
@@ -365,10 +369,10 @@ void session_sync(struct session *s, struct buf *warnings)
 	buf_clear(&s->warning);
 }
 
-void session_annotate(struct session *s, struct bytes line)
+bool session_annotate(struct session *s, struct bytes line)
 {
 	if (s->host || release_is_line(line))
-		return;
+		return false;
 	session_write_place(s);
 	journal_annotation(s->journal, line, &s->warning);
 	player_annotate(s->player, line);
@@ -382,6 +386,7 @@ void session_annotate(struct session *s, struct bytes line)
 		    "This line joins step %zu, and not the next question: `undo` deletes it. "
 		    "To correct an answer, edit the demo's file.",
 		    player_step_number(s->player));
+	return true;
 }
 
 bool session_remove_annotation(struct session *s, struct buf *out)

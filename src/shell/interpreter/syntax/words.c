@@ -413,13 +413,31 @@ static bool at_mark(const struct cutter *c, char what)
 	return i == c->s.n || (what == '\\' && c->s.p[i] == '\n');
 }
 
+#define WHY_FLAG "--keep"
+
+/* The length of the flag at the start of the text, with the blanks around it; 0 if it is not there. */
+static size_t why_flag_length(struct bytes text)
+{
+	struct bytes word = without_leading_blanks(text);
+
+	if (!bytes_starts(word, BYTES(WHY_FLAG)))
+		return 0;
+	struct bytes rest = bytes_from(word, strlen(WHY_FLAG));
+
+	if (rest.n && !strchr(" \t;&|", rest.p[0]))
+		return 0;
+	return text.n - without_leading_blanks(rest).n;
+}
+
 size_t words_why_length(struct bytes text)
 {
-	size_t n = bytes_starts(text, BYTES("lease ")) ? strlen("lease ") : 0;
+	size_t n = why_flag_length(text);
 
+	n += bytes_starts(bytes_from(text, n), BYTES("lease ")) ? strlen("lease ") : 0;
 	while (n < text.n && text.p[n] && strchr("rw0123456789abcdefABCDEF", text.p[n]))
 		n++;
-	struct bytes rest = without_leading_blanks((struct bytes){text.p + n, text.n - n});
+	n += why_flag_length(bytes_from(text, n));
+	struct bytes rest = without_leading_blanks(bytes_from(text, n));
 
 	return rest.n && rest.p[0] && strchr(";&|", rest.p[0]) ? n : text.n;
 }
@@ -465,6 +483,17 @@ static size_t length_before_filters(struct bytes text)
 	return text.n;
 }
 
+/* Returns the text without the flag, if that is its first or last word. */
+static struct bytes without_why_flag(struct bytes text)
+{
+	struct bytes trimmed = without_trailing_blanks(text);
+	size_t flag = strlen(" " WHY_FLAG);
+
+	if (trimmed.n > flag && bytes_is(bytes_from(trimmed, trimmed.n - flag), " " WHY_FLAG))
+		return (struct bytes){text.p, trimmed.n - flag};
+	return bytes_from(text, why_flag_length(text));
+}
+
 /* `why TEXT`: a text of others, whose quotes and other bars mean nothing here.  It is one word. */
 static void take_text(struct cutter *c)
 {
@@ -472,13 +501,17 @@ static void take_text(struct cutter *c)
 
 	if (!bytes_starts(text, why))
 		return;
-	text = without_leading_blanks((struct bytes){text.p + why.n, text.n - why.n});
+	text = without_leading_blanks(bytes_from(text, why.n));
 	text.n = length_before_filters((struct bytes){text.p, words_why_length(text)});
-	if (!text.n || bytes_starts(text, BYTES("--help")))
+	struct bytes argument = without_why_flag(text);
+
+	if (!argument.n || bytes_starts(argument, BYTES("--help")))
 		return;
 	add_word(c->l, BYTES("why"), false);
+	if (argument.n < text.n)
+		add_word(c->l, BYTES(WHY_FLAG), false);
 	add_word(c->l, BYTES("--"), false);
-	add_word(c->l, text, false);
+	add_word(c->l, argument, false);
 	skip(c, (size_t)(text.p + text.n - c->s.p));
 }
 
