@@ -269,6 +269,19 @@ static enum layout_part filler(const struct layout *l, const struct layout_wants
 	return w->subject == PART_WATCH ? PART_WATCH : PART_STORE;
 }
 
+/* The timeline borrows half of the store's rows while the store does not need them.  It returns them all
+ * at once, because each change moves a title. */
+static void lend_store_rows(struct shares *s, const struct layout_wants *w)
+{
+	enum { KEPT_MIN = 4, LENT_MIN = 3 };
+	int kept = max_int(s->rows[PART_STORE] / 2, KEPT_MIN), lent = s->rows[PART_STORE] - kept;
+
+	if (!w->store_rows || w->store_rows > kept || lent < LENT_MIN || !s->rows[PART_SEQUENCE])
+		return;
+	s->rows[PART_STORE] = kept;
+	s->rows[PART_SEQUENCE] += lent;
+}
+
 /* CLIENT and STORY have a column of their own.  In free play, that leaves the timeline room for an election. */
 static void claim_for_two_columns(struct layout_wants *w)
 {
@@ -291,6 +304,7 @@ static void cut_rows(struct layout *l, struct layout_wants w)
 	share_minimum(&s, &w, l->two_columns || w.start_page ? 1 : 3);
 	share(&s, &w);
 	give(&s, &w, filler(l, &w), l->rows);
+	lend_store_rows(&s, &w);
 	l->header = 0;
 	l->path = place_row(s.rows[PART_STRIP], &y);
 	l->keys = l->start_page ? -1 : above_keys;

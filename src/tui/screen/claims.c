@@ -96,6 +96,23 @@ static struct row_claim claim_of_sequence(const struct occasion *n, int rows)
 			     : (struct row_claim){0, 0, SPARE_MOST, SPARE};
 }
 
+/* In a lesson on leases, their charts would take the rows in which the timeline and the store show what
+ * an expiry does. */
+static void claim_for_lease_lesson(struct layout_wants *w, int rows)
+{
+	enum { WATCH_ROWS = 8, STORE_ROWS = 4 };
+	struct row_claim *watch = &w->rows[PART_WATCH], *timeline = &w->rows[PART_SEQUENCE];
+	bool loses_rows = watch->useful > WATCH_ROWS;
+
+	watch->useful = min_int(watch->useful, WATCH_ROWS);
+	watch->most = min_int(watch->most, max_int(WATCH_ROWS, (rows - WATCH_ROWS) / 3));
+	if (rows >= ROWS_TALL && timeline->most)
+		*timeline = (struct row_claim){SEQUENCE_ROWS_OF_A_PUT, timeline->useful, ANY_ROWS,
+					       SEQUENCE_ROWS_OF_A_PUT};
+	else if (loses_rows)
+		w->rows[PART_STORE].least = max_int(w->rows[PART_STORE].least, STORE_ROWS);
+}
+
 /* What the user has selected needs rows even where a script's plan has none for it. */
 static void claim_for_selection(struct layout_wants *w, const struct occasion *n)
 {
@@ -230,6 +247,8 @@ struct layout_wants claims_of(const struct scene *s, int columns, int rows)
 	client_measure(s, n.columns, &w);
 	if (s->is_free_play)
 		claim_for_free_play(&w, s, n.columns, rows);
+	else if (n.large && n.o.has_fixed_layout && n.o.subject == SUBJECT_LEASE && !n.kube)
+		claim_for_lease_lesson(&w, rows);
 	if (s->selection.kind)
 		claim_for_selection(&w, &n);
 	else if (player_is_lesson(s->p) && (!player_step_number(s->p) || v->quiz))

@@ -142,8 +142,10 @@ void claim_for_free_play(struct layout_wants *w, const struct scene *s, int colu
 	w->subject = v->subject ? w->subject : PART_STRIP;
 	w->rows[PART_WATCH] =
 	    w->subject == PART_WATCH ? watch_overview_claim(s) : claim_of_watch(s, held, rows);
-	if (s->subject != SUBJECT_DISK && s->subject != SUBJECT_LATENCY)
+	if (s->subject != SUBJECT_DISK && s->subject != SUBJECT_LATENCY) {
 		w->rows[PART_STORE] = claim_of_store(s, w->subject == PART_STORE);
+		w->store_rows = w->subject == PART_STORE ? 0 : store_overview_rows(s);
+	}
 	if (sequence_fits(s->w->nmembers, columns) && !v->zoom)
 		w->rows[PART_SEQUENCE] = claim_of_timeline(rows);
 	if (v->subject) /* the user has chosen that layout */

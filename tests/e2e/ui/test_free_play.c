@@ -443,15 +443,15 @@ static double percent(unsigned part, unsigned whole)
 static void random_sessions(void **)
 {
 	constexpr int TIMELINES_MIN = 98;
-	/* The bounds are percentages that were measured in the default sessions.  moves_up_max is higher
-	 * at 80x24, where the timeline shrinks once in a session, which is 4 % of its commands. */
+	/* The bounds are percentages that were measured in the default sessions.  Except at 100x30,
+	 * the timeline shrinks once in a session, which is 4 % of its commands. */
 	static const struct {
 		int columns, rows;
 		double moves_max, moves_up_max, whole_timelines_min, crowded_max;
 	} sizes[] = {{80, 24, 17.3, 5.7, 7.9, 70.0},
 		     {100, 30, 13.5, 3.8, 39.2, 50.0},
-		     {120, 35, 11.2, 2.0, 89.0, 20.0},
-		     {120, 40, 9.3, 2.2, 92.9, 8.0}};
+		     {120, 35, 13.0, 5.3, 89.0, 20.0},
+		     {120, 40, 13.0, 7.0, 92.9, 8.0}};
 
 	for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
 		struct tally n = run_random_sessions(sizes[i].columns, sizes[i].rows);

@@ -37,7 +37,7 @@ static void a_failed_request_shows_where_it_was_lost(void **)
 {
 	static const struct expectation cases[] = {
 	    {"put a 1; kill S1; put a 2",
-	     {"─ put ─", "─ forward ─", "LEADER, term 2", "│ client timeout", " more (t)"}},
+	     {"─ put ─", "─ forward ─", "LEADER, term 2", "│ client timeout"}},
 	    {"partition S1; put a 1 --endpoints=S1",
 	     {"─ put ─", "×▒", "LEADER, term 2", "│ client timeout"}},
 	    {"partition S1; get a --endpoints=S1",
@@ -92,7 +92,7 @@ static void spare_rows_go_to_a_gap_and_to_an_election(void **)
 		assert_contains(rig_draw(&r, sizes[i][0], sizes[i][1]), " value  ");
 		assert_false(rig_shows(&r, " more"));
 		assert_null(strstr(rig_row(&r, r.s.l.part[PART_LOGS].y - 1), "║"));
-		assert_true(r.s.l.body[PANE_STORE].h >= 5);
+		assert_true(r.s.l.body[PANE_STORE].h >= 4);
 	}
 	rig_close(&r);
 }
@@ -166,7 +166,7 @@ static void keys_come_before_blank_rows_of_watch(void **)
 	rig_close(&r);
 }
 
-static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **)
+static void keys_a_watcher_and_a_lease_take_only_the_rows_that_were_lent(void **)
 {
 	for (int rows = 33; rows <= 44; rows++) {
 		struct rig r;
@@ -177,14 +177,54 @@ static void keys_a_watcher_and_a_lease_do_not_resize_the_timeline(void **)
 
 		rig_type_each(&r, "watch a; lease grant 5; put a 1; put b 1; put c 1; put d 1; "
 				  "put e 1; put f 1; wait 6; get a; put g 1; put h 1");
-		for (size_t step = player_step_number(r.p); step > 0; step--) {
+		for (size_t step = 1, end = player_step_number(r.p); step <= end; step++) {
 			player_goto(r.p, step, 0);
 			rig_draw(&r, 120, rows);
-			assert_int_equal(r.s.l.part[PART_SEQUENCE].h, height);
-			assert_true(r.s.l.body[PANE_STORE].h >= 5);
+			assert_in_range(r.s.l.part[PART_SEQUENCE].h,
+					min_int(7 + (rows - 33) / 2, 11), height);
+			height = r.s.l.part[PART_SEQUENCE].h;
+			assert_true(r.s.l.body[PANE_STORE].h >= 4);
 		}
 		rig_close(&r);
 	}
+}
+
+static void the_store_lends_rows_that_it_does_not_need(void **)
+{
+	struct rig r;
+
+	rig_open_bare(&r, 3);
+	rig_type_each(&r, "put k a; kill S1; wait leader");
+	assert_lacks(rig_draw(&r, 120, 36), " more");
+	assert_contains(rig_draw(&r, 120, 36), "(2,0)");
+	rig_type_each(&r, "put k b; put k c");
+	assert_contains(rig_draw(&r, 120, 36), "(2,0)");
+	assert_contains(rig_draw(&r, 120, 36), "(4,0)");
+	rig_close(&r);
+}
+
+static void a_lesson_on_leases_leaves_rows_to_the_timeline_and_the_store(void **)
+{
+	struct rig r;
+
+	rig_open_demo_at(&r, 6, 8);
+	assert_contains(rig_draw(&r, 120, 36), "║ lease 1 expired");
+	assert_contains(rig_draw(&r, 120, 36), "─ w2 DELETE ─");
+	player_goto(r.p, 4, 0);
+	for (int rows = 24; rows <= 50; rows++) {
+		rig_draw(&r, 120, rows);
+		struct rect store = r.s.l.body[PANE_STORE];
+		int competitors = 0;
+
+		for (int y = store.y; y < store.y + store.h; y++)
+			competitors += strstr(rig_row(&r, y), "[SUCCESS") ||
+				       strstr(rig_row(&r, y), "[FAILURE");
+		assert_int_not_equal(competitors, 1);
+	}
+	rig_close(&r);
+	rig_open_demo_at(&r, 17, 6);
+	assert_contains(rig_draw(&r, 100, 30), "/data/x    {5}");
+	rig_close(&r);
 }
 
 static void the_timeline_returns_after_a_large_change(void **)
@@ -468,7 +508,9 @@ int main(void)
 	    cmocka_unit_test(spare_rows_go_to_a_gap_and_to_an_election),
 	    cmocka_unit_test(a_taller_screen_shrinks_neither_the_store_nor_the_timeline),
 	    cmocka_unit_test(keys_come_before_blank_rows_of_watch),
-	    cmocka_unit_test(keys_a_watcher_and_a_lease_do_not_resize_the_timeline),
+	    cmocka_unit_test(keys_a_watcher_and_a_lease_take_only_the_rows_that_were_lent),
+	    cmocka_unit_test(the_store_lends_rows_that_it_does_not_need),
+	    cmocka_unit_test(a_lesson_on_leases_leaves_rows_to_the_timeline_and_the_store),
 	    cmocka_unit_test(the_timeline_returns_after_a_large_change),
 	    cmocka_unit_test(selecting_a_member_keeps_the_timeline),
 	    cmocka_unit_test(background_requests_do_not_hide_a_failure),

@@ -51,6 +51,13 @@ static void grow(int *part, int rows, int *left)
 	*left -= more;
 }
 
+/* One competitor alone would tell half of the story. */
+static void grow_clients(struct store_shares *h, const struct overview *o, int *left)
+{
+	if (o->clients.n <= *left)
+		grow(&h->clients, o->clients.n, left);
+}
+
 static int count_stored_rows(const struct scene *s)
 {
 	uint64_t stored = mvcc_row_count(store_of(s)) + s->touch.removed;
@@ -105,7 +112,7 @@ static struct store_shares share_in_free_play(const struct overview *o, int left
 	grow(&h.rest, o->keys.hidden || o->keys.n > h.keys + left, &left);
 	grow(&h.keys, o->keys.n, &left);
 	grow(&h.marker, store_has_marker(s), &left);
-	grow(&h.clients, o->clients.n, &left);
+	grow_clients(&h, o, &left);
 	grow(&h.table, all ? all + 1 : 0, &left);
 	return h;
 }
@@ -144,6 +151,15 @@ struct row_claim store_overview_claim(const struct scene *s)
 				  .most = notes + max_int(keys.n, 1) + (keys.hidden > 0)};
 }
 
+int store_overview_rows(const struct scene *s)
+{
+	struct store_rows keys;
+	int rows = count_stored_rows(s);
+
+	store_rows_select_keys(&keys, s, STORE_ROWS_MAX, 0);
+	return store_gauge_count(s) + max_int(keys.n, 1) + (rows ? rows + 1 : 0);
+}
+
 /* A demo keeps the rows of keys that are yet to
  * come, so that its table stays in place. */
 static struct store_shares share_in_script(const struct overview *o, int left, int lost)
@@ -164,7 +180,8 @@ static struct store_shares share_in_script(const struct overview *o, int left, i
 		grow(&h.table, min_int(used, 1), &left);
 	else /* a bar in its entry's column says all about a plain write */
 		grow(&h.keys, keys, &left);
-	grow(&h.clients, s->subject == SUBJECT_STORE ? o->clients.n : 0, &left);
+	if (s->subject == SUBJECT_STORE)
+		grow_clients(&h, o, &left);
 	grow(&h.keys, min_int(keys, (height + 2) / 3), &left);
 	grow(&h.table, used > 1 && left > 1 ? min_int(used + 1, max_int(height * 2 / 3, 3)) : 0,
 	     &left);
@@ -172,7 +189,7 @@ static struct store_shares share_in_script(const struct overview *o, int left, i
 	grow(&h.marker, store_has_marker(s), &left);
 	grow(&h.table, all ? min_int(max_int(used, 2), all) + 1 : 0, &left);
 	grow(&h.keys, min_int(keys, height * 2 / 3), &left);
-	grow(&h.clients, o->clients.n, &left);
+	grow_clients(&h, o, &left);
 	grow(&h.table, all ? all + 1 : 0, &left);
 	grow(&h.keys, keys, &left);
 	if (h.table == 2 && h.keys < keys && !s->kube) { /* one row needs no heading */

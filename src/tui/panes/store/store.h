@@ -27,6 +27,8 @@ void store_draw_overview(const struct scene *s, struct canvas *c, const struct p
 /* Returns the overview's heights: `least` for the marked keys, `useful` usually for two keys, and
  * `most` for all. */
 struct row_claim store_overview_claim(const struct scene *s);
+/* Returns the height at which the main view shows all keys and the whole table. */
+int store_overview_rows(const struct scene *s);
 
 /* Returns true if the pane shows the tree, because it is zoomed and its keys do not fit.  Requires
  * scene_arrange. */
