@@ -7,7 +7,7 @@ const struct legend_entry legend[] = {
     {"follower", MARK_FOLLOWER "S2 follower", "follower; a learner has " MARK_LEARNER},
     {"candidate", MARK_CANDIDATE "S3 candidate", "candidate; " MARK_PRE_CANDIDATE " in pre-vote"},
     {"accent-text", "━━── 0.4 s", "time until it starts an election"},
-    {"term1", "[3 put]", "committed log entry; colour = term"},
+    {"term1", "[3 put][4 k=a]", "committed log entry; colour = term"},
     {"uncommitted", "(3 put)", "entry not known to be committed"},
     {"unsynced", "(3" MARK_UNSYNCED "put)", "entry not yet fsynced to the WAL"},
     {NULL, "──► ╌╌► ──" MARK_LOST, "message arrived, in flight, lost"},

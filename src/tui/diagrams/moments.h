@@ -62,15 +62,25 @@ struct moment {
 	bool reply;	/* the response to one */
 	bool commits;	/* the leader's commit */
 	bool is_ack;	/* a response to a MsgApp or a heartbeat */
-	bool precedes_append;	/* a follower's commit of an entry that it appends next */
-	uint8_t from, to;	/* lanes: 0 the clients, 1..9 members; a word has one lane */
-	bool lost;		/* a message that never arrives */
-	bool hits_wall;		/* it is lost because its link is cut */
-	bool covered;		/* the next thing that its member does implies it */
-	bool minor;		/* the first to go where rows are short */
-	bool is_highlighted;	/* the step tells it (highlight.h) */
-	char text[MOMENT_TEXT]; /* "MsgApp 2", "ack 2", "fsync 2"; safe for a terminal */
+	bool precedes_append; /* a follower's commit of an entry that it appends next */
+	uint8_t from, to;     /* lanes: 0 the clients, 1..9 members; a word has one lane */
+	bool lost;	      /* a message that never arrives */
+	bool hits_wall;	      /* it is lost because its link is cut */
+	bool covered;	      /* the next thing that its member does implies it */
+	bool minor;	      /* the first to go where rows are short */
+	bool is_highlighted;  /* the step tells it (highlight.h) */
+	/* These are set if a client has a line of its own (sequence_clients.h). */
+	uint8_t client_line;		 /* its number; 0: the shared line */
+	uint8_t client_look;		 /* enum lifeline: that line from here on */
+	bool has_left_earlier;		 /* a request that arrives after its client has stopped */
+	uint8_t name_start, name_length; /* the client's name in the text, with its space */
+	char text[MOMENT_TEXT];		 /* "MsgApp 2", "ack 2", "fsync 2"; safe for a terminal */
 };
+
+static inline bool moment_is_raft_message(const struct moment *m)
+{
+	return m->kind == MOMENT_MESSAGE && m->from && m->to;
+}
 
 /* Where the steps begin: the numbers of their first records, ascending. */
 struct step_start {

@@ -68,12 +68,16 @@ void moments_read_client_fault(struct moment_reader *a)
 {
 	enum { NAME = 20 };
 	bool is_killed = a->r->fault.kind == FAULT_CLIENT_KILL;
+	const char *cross = is_killed ? MARK_LOST " " : "";
 	scoped(buf) name = {0};
 
 	put_client_name(&name, a->r->fault.text, NAME);
-	moment_add_word(a, 0, "%s%s %s", is_killed ? "× " : "", buf_str(&name),
-			fault_row(a->r->fault.kind)->brief)
-	    ->look = is_killed ? LOOK_DOWN : LOOK_PLAIN;
+	struct moment *m = moment_add_word(a, 0, "%s%s %s", cross, buf_str(&name),
+					   fault_row(a->r->fault.kind)->brief);
+
+	m->look = is_killed ? LOOK_DOWN : LOOK_PLAIN;
+	m->name_start = (uint8_t)strlen(cross);
+	m->name_length = (uint8_t)(name.n + 1);
 }
 
 /* "put"; with the client's name where it has one of its own: "B txn". */
@@ -85,11 +89,16 @@ void moments_read_request(struct moment_reader *a)
 
 	if (a->m->folded || strcmp(client, DEFAULT_CLIENT) != 0)
 		put_client_name(&text, client, NAME);
+	size_t name_length = text.n + (text.n > 0);
+
 	if (!a->m->folded || a->r->request.number)
 		buf_printf(&text, "%s%s", text.n ? " " : "", request_name(a->r->request.req));
 	if (a->r->request.abandoned)
 		buf_puts(&text, " (late)");
-	add_client(a, false, buf_str(&text))->request = true;
+	struct moment *m = add_client(a, false, buf_str(&text));
+
+	m->request = true;
+	m->name_length = (uint8_t)name_length;
 }
 
 /* An answer goes by the word that the client pane has for it. */

@@ -6,6 +6,7 @@
 #include "base/die.h"
 #include "tui/diagrams/highlight.h"
 #include "tui/diagrams/sequence_causes.h"
+#include "tui/diagrams/sequence_clients.h"
 #include "tui/diagrams/sequence_place.h"
 
 enum {
@@ -91,18 +92,16 @@ bool sequence_fits(unsigned members, int columns)
 	return pitch_for(members, columns, 1) >= PITCH_MIN;
 }
 
-static void begin(struct sequence *q, const struct scene *s, int columns)
+/* Sets the columns of the lines.  Named clients get what the members do not need for their words. */
+static void place_lines(struct sequence *q, const struct scene *s, int columns)
 {
-	enum { CLOCK_COLUMNS = 8 };
-	unsigned members = s->w->nmembers;
-	bool has_clock = columns >= COLUMNS_STANDARD;
-	int left = has_clock ? CLOCK_COLUMNS : 1;
+	enum { CLOCK_COLUMNS = 8, MEMBER_PITCH = 18 };
 
-	*q = (struct sequence){.members = members,
-			       .is_stepping = scene_follows_flights(s),
-			       .columns = columns,
-			       .left = left,
-			       .pitch = max_int(pitch_for(members, columns, left), 2)};
+	q->members = s->w->nmembers;
+	q->columns = columns;
+	q->left = q->margin = columns >= COLUMNS_STANDARD ? CLOCK_COLUMNS : 1;
+	sequence_add_clients(q, s, columns - q->margin - (int)(q->members + 1) * MEMBER_PITCH);
+	q->pitch = max_int(pitch_for(q->members, columns, q->left), 2);
 }
 
 /* Places the moments with the most detail that fits in `rows`, and returns the rows of the step. */
@@ -117,7 +116,8 @@ static int place_fitting(struct sequence *q, struct placement how, int rows)
 }
 
 /* Places the step, after at most so many earlier moments, and returns the rows that it takes. */
-static int place_step(struct sequence *q, const struct scene *s, size_t earlier, int rows)
+static int place_step(struct sequence *q, const struct scene *s, size_t earlier, int columns,
+		      int rows)
 {
 	struct record_span span = timeline_span(s);
 	struct placement how = {0};
@@ -127,6 +127,7 @@ static int place_step(struct sequence *q, const struct scene *s, size_t earlier,
 	moments_of_scene(&q->m, s, span.end ? MOMENTS_LOOK_BACK : 0, !shows_renewals);
 	moments_end_at(&q->m, span.end);
 	moments_highlight(&q->m, s);
+	place_lines(q, s, columns);
 	q->step_record = span.first;
 	q->is_all_minor = true;
 	for (current = q->m.list.n; current && q->m.list.v[current - 1].record >= span.first;
@@ -161,9 +162,9 @@ void sequence_of_step(struct sequence *q, const struct scene *s, int columns, in
 	enum { MOMENTS_A_ROW = 6 };
 	bool is_whole = s->is_free_play && !s->v->zoom && !scene_is_stepping(s);
 
-	begin(q, s, columns);
-	int needed =
-	    place_step(q, s, is_whole ? EARLIER_MOMENTS : (size_t)rows * MOMENTS_A_ROW, rows);
+	*q = (struct sequence){.is_stepping = scene_follows_flights(s)};
+	int needed = place_step(q, s, is_whole ? EARLIER_MOMENTS : (size_t)rows * MOMENTS_A_ROW,
+				columns, rows);
 
 	/* Without steps, as in `show members`, all rows would count as one earlier step. */
 	if (is_whole && player_step_number(s->p) && needed <= rows && !lacks_start(q, s))
@@ -176,9 +177,10 @@ void sequence_of_step(struct sequence *q, const struct scene *s, int columns, in
 
 void sequence_of_trace(struct sequence *q, const struct scene *s, int columns)
 {
-	begin(q, s, columns);
+	*q = (struct sequence){.is_stepping = scene_follows_flights(s)};
 	moments_of_scene(&q->m, s, TRACE_RECORDS, false);
 	moments_highlight(&q->m, s);
+	place_lines(q, s, columns);
 	enum moment_rank *ranks = moments_rank(&q->m, q->m.list.n, s);
 
 	sequence_place(q, (struct placement){.has_headings = true, .ranks = ranks});

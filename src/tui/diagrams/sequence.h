@@ -49,14 +49,24 @@ struct sequence_row {
 	int y; /* among the rows that are shown; -1: it is left out */
 };
 
+enum { CLIENT_LINES_MAX = 4 };
+
+struct client_line {
+	const char *name;    /* in the world's heap */
+	enum lifeline first; /* its look before the first moment */
+};
+
 struct sequence {
 	struct moments m;
 	uint64_t step_record; /* the first trace record of the current step */
 	size_t first;	      /* the index of the first moment that may be placed */
 	unsigned members;
-	/* The diagram's width, the column of the clients' line, and the columns from one line to
-	 * the next. */
-	int columns, left, pitch;
+	/* The diagram's width, the columns of the first and the last client's line, and the columns
+	 * from one lane to the next. */
+	int columns, margin, left, pitch;
+	struct client_line clients[1 + CLIENT_LINES_MAX]; /* from 1 on, sorted by name */
+	unsigned nclients;
+	int client_pitch;
 	VEC(struct sequence_item) items;
 	VEC(struct sequence_row) rows;
 	bool is_stepping;  /* messages in flight count as part of the current step */
@@ -82,6 +92,12 @@ static inline int sequence_x(const struct sequence *q, unsigned lane)
 	return q->left + (int)lane * q->pitch;
 }
 
+/* Returns the screen column of a client's line.  Line 0 is the shared one. */
+static inline int sequence_client_x(const struct sequence *q, unsigned line)
+{
+	return q->margin + (int)line * q->client_pitch;
+}
+
 static inline const struct moment *sequence_moment(const struct sequence *q,
 						   const struct sequence_item *item)
 {
@@ -92,6 +108,9 @@ static inline const struct moment *sequence_moment(const struct sequence *q,
 void sequence_put_word(struct buf *out, const struct sequence *q, const struct sequence_item *item);
 /* Returns the static name that lane 0 has with Kubernetes, shorter than `columns` if possible. */
 const char *sequence_api_server_name(const struct scene *s, int columns);
+/* Draws the names of the clients' lines in row y.  Returns false, and draws nothing, if all clients
+ * share one line. */
+bool draw_client_names(struct canvas *c, int y, const struct sequence *q, enum style style);
 /* Draws the names of the lines in row y, for a diagram that spans changes of role. */
 void draw_sequence_names(const struct scene *s, struct canvas *c, int y, const struct sequence *q);
 /* Draws the diagram in r, scrolled down by `top` rows.  An animation leaves out what has not

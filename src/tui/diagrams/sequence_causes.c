@@ -134,7 +134,7 @@ static enum omission omission_of(struct cause_finder *f, size_t i)
 
 	if (m->line != LIFELINE_SAME)
 		*line = m->line;
-	if (m->kind == MOMENT_MESSAGE && lifeline_is_stopped(*line))
+	if (m->has_left_earlier || (m->kind == MOMENT_MESSAGE && lifeline_is_stopped(*line)))
 		return OMITS_START;
 	return has_causes ? OMITS_NOTHING : OMITS_CAUSE;
 }

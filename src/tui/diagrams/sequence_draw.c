@@ -54,9 +54,9 @@ static int wall_x(const struct sequence *q, unsigned gap)
 	return sequence_x(q, gap) + q->pitch / 2;
 }
 
-static void draw_line_from(const struct drawing *d, unsigned lane, enum lifeline line, int y)
+static void draw_line_from(const struct drawing *d, int x, enum lifeline line, int y)
 {
-	struct rect r = {sequence_x(d->q, lane), y, 1, d->r.y + d->r.h - y};
+	struct rect r = {x, y, 1, d->r.y + d->r.h - y};
 
 	if (line == LIFELINE_LEADS)
 		canvas_fill(d->c, r, STYLE_FRAME2, GLYPH_LEADER_LINE);
@@ -74,31 +74,56 @@ static void draw_walls_from(const struct drawing *d, unsigned walls, int y)
 			    walls >> gap & 1 ? GLYPH_WALL : ' ');
 }
 
+static bool uses_shared_line(const struct sequence *q)
+{
+	for (size_t i = 0; i < q->items.n; i++) {
+		const struct moment *m = sequence_moment(q, &q->items.v[i]);
+
+		if (m->kind != MOMENT_WALL && !(m->from && m->to) && !m->client_line &&
+		    q->rows.v[q->items.v[i].row].y >= 0)
+			return true;
+	}
+	return false;
+}
+
+/* Returns the column of the line that the moment has in that lane. */
+static int line_x(const struct sequence *q, const struct moment *m, unsigned lane)
+{
+	return lane ? sequence_x(q, lane) : sequence_client_x(q, m->client_line);
+}
+
 /* Each change redraws its line from its row down. */
 static void draw_lines(const struct drawing *d)
 {
 	const struct sequence *q = d->q;
 	size_t item = 0;
 
-	for (unsigned lane = 0; lane <= q->members; lane++)
-		draw_line_from(d, lane, (enum lifeline)q->m.line[lane], d->r.y);
+	if (!q->nclients || uses_shared_line(q))
+		draw_line_from(d, q->margin, LIFELINE_FOLLOWS, d->r.y);
+	for (unsigned line = 1; line <= q->nclients; line++)
+		draw_line_from(d, sequence_client_x(q, line), q->clients[line].first, d->r.y);
+	for (unsigned lane = 1; lane <= q->members; lane++)
+		draw_line_from(d, sequence_x(q, lane), (enum lifeline)q->m.line[lane], d->r.y);
 	draw_walls_from(d, q->m.walls, d->r.y);
 	for (size_t i = 0; i < q->m.list.n && moment_at(d, i)->record < d->now; i++) {
 		const struct moment *m = moment_at(d, i);
 
-		if (m->line == LIFELINE_SAME && m->kind != MOMENT_WALL)
+		if (m->line == LIFELINE_SAME && m->client_look == LIFELINE_SAME &&
+		    m->kind != MOMENT_WALL)
 			continue;
 		while (item < q->items.n &&
 		       (q->items.v[item].moment < i ||
-			sequence_moment(q, &q->items.v[item])->kind == MOMENT_MESSAGE))
+			moment_is_raft_message(sequence_moment(q, &q->items.v[item]))))
 			item++;
 		int y = i < q->first || item == q->items.n ? d->r.y
 							   : y_from_row(d, q->items.v[item].row);
 
 		if (m->kind == MOMENT_WALL)
 			draw_walls_from(d, m->walls, y);
+		else if (m->client_line)
+			draw_line_from(d, line_x(q, m, 0), (enum lifeline)m->client_look, y);
 		else if (m->from <= q->members)
-			draw_line_from(d, m->from, (enum lifeline)m->line, y);
+			draw_line_from(d, sequence_x(q, m->from), (enum lifeline)m->line, y);
 	}
 }
 
@@ -121,8 +146,9 @@ static void draw_margin(const struct drawing *d)
 		} else if (row->ms != ms && (ms >= 0 || row->ms)) {
 			buf_clear(&text);
 			time_put_clock(&text, row->ms < 10000 ? row->ms : row->ms / 100 * 100);
-			if ((int)text.n < d->q->left)
-				canvas_puts_right(d->c, d->q->left - ((int)text.n + 1 < d->q->left),
+			if ((int)text.n < d->q->margin)
+				canvas_puts_right(d->c,
+						  d->q->margin - ((int)text.n + 1 < d->q->margin),
 						  y, STYLE_HINT, buf_str(&text));
 		}
 		ms = row->begins_step ? ms : row->ms;
@@ -170,8 +196,9 @@ static enum style word_style(const struct drawing *d, const struct moment *m)
 }
 
 struct arrow {
-	int y, from, end,
-	    tip;	/* columns: of the sender's line, of the head on arrival, of the head now */
+	int y;
+	/* Columns: of the sender's line, of its lane, of the head on arrival, and of the head now. */
+	int tail, from, end, tip;
 	int direction;	/* 1: to the right; -1 */
 	int first_head; /* columns from the sender to the head of such a message to its neighbour */
 	bool has_ended, is_highlighted;
@@ -262,11 +289,12 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 	if (item->part == ARROW_START)
 		percent = min_int(percent, RESTING_PERCENT);
 	*a = (struct arrow){.y = y,
+			    .tail = line_x(d->q, m, m->from),
 			    .from = sequence_x(d->q, m->from),
 			    .direction = m->to > m->from ? 1 : -1,
 			    .has_ended = percent == 100};
 	a->end =
-	    m->lost ? end_of_lost(d, m, y, a->direction) : sequence_x(d->q, m->to) - a->direction;
+	    m->lost ? end_of_lost(d, m, y, a->direction) : line_x(d->q, m, m->to) - a->direction;
 
 	int length = abs(a->end - a->from), gap = min_int(d->q->pitch - 1, length);
 	int label = min_int((int)strlen(m->text) + 3 + mark_columns(d, item),
@@ -282,7 +310,7 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 /* A shaft passes behind a line that is down or paused, and behind the shafts that are drawn first. */
 static void draw_shaft(const struct drawing *d, const struct arrow *a)
 {
-	int left = min_int(a->from + a->direction, a->tip), width = abs(a->tip - a->from);
+	int left = min_int(a->tail + a->direction, a->tip), width = abs(a->tip - a->tail);
 
 	for (int x = left; x < left + width && x < d->c->columns; x++) {
 		if (canvas_at(d->c, x, a->y)->code == ' ' ||
@@ -464,7 +492,7 @@ void sequence_draw(const struct sequence *q, const struct scene *s, struct canva
 		const struct arrow *marked = &arrows.v[i].arrow;
 
 		if (arrows.v[i].item->is_marked)
-			draw_mark(&d, marked->from, marked->y, marked->direction, marked->style);
+			draw_mark(&d, marked->tail, marked->y, marked->direction, marked->style);
 	}
 	for (size_t i = 0; i < q->items.n; i++) {
 		draw_word(&d, &q->items.v[i]);
@@ -483,12 +511,34 @@ const char *sequence_api_server_name(const struct scene *s, int columns)
 	return "API" MARK_OMITTED;
 }
 
+static void draw_centred_name(struct canvas *c, int x, int y, int room, enum style style,
+			      const char *name)
+{
+	scoped(buf) text = {0};
+
+	put_fitting(c, &text, bytes_of(name), room, false);
+	canvas_puts(c, max_int(x - canvas_width(c, buf_bytes(&text)) / 2, 0), y, style,
+		    buf_str(&text));
+}
+
+bool draw_client_names(struct canvas *c, int y, const struct sequence *q, enum style style)
+{
+	if (q->nclients && uses_shared_line(q))
+		draw_centred_name(c, q->margin, y, q->client_pitch - 1, style, "others");
+	for (unsigned line = 1; line <= q->nclients; line++)
+		draw_centred_name(c, sequence_client_x(q, line), y, q->client_pitch - 1,
+				  STYLE_TITLE, q->clients[line].name);
+	return q->nclients > 0;
+}
+
 void draw_sequence_names(const struct scene *s, struct canvas *c, int y, const struct sequence *q)
 {
 	int x = max_int(q->left - 3, 0), room = sequence_x(q, 1) - x;
 	const char *clients = q->pitch > 8 ? "clients" : "cl.";
 
-	canvas_puts(c, x, y, STYLE_TITLE, s->kube ? sequence_api_server_name(s, room) : clients);
+	if (!draw_client_names(c, y, q, STYLE_TITLE))
+		canvas_puts(c, x, y, STYLE_TITLE,
+			    s->kube ? sequence_api_server_name(s, room) : clients);
 	for (unsigned i = 1; i <= q->members; i++)
 		canvas_puts(c, sequence_x(q, i), y, STYLE_TITLE,
 			    address_name(s->w->sole_endpoint ? s->w->sole_endpoint : i));

@@ -43,17 +43,12 @@ static const struct moment *moment_at(const struct placer *p, size_t i)
 	return &p->q->m.list.v[i];
 }
 
-static bool is_raft_message(const struct moment *m)
-{
-	return m->kind == MOMENT_MESSAGE && m->from && m->to;
-}
-
 /* Returns the moment at which moment i ends, or i if it has no end. */
 static size_t end_of(const struct placer *p, size_t i)
 {
 	const struct moment *m = moment_at(p, i);
 
-	return is_raft_message(m) && !moment_is_in_flight(m) ? m->other : i;
+	return moment_is_raft_message(m) && !moment_is_in_flight(m) ? m->other : i;
 }
 
 static bool is_followed_in_flight(const struct placer *p, size_t i)
@@ -204,6 +199,14 @@ static int first_row_of_word(const struct placer *p, const struct moment *m)
 	return m->change == CHANGE_PROCESS ? max_int(row, lane->below_heads) : row;
 }
 
+/* Right of a named client's line, a word would touch the next one. */
+static int x_on_client_line(const struct sequence *q, const struct moment *m, int width)
+{
+	int x = sequence_client_x(q, m->client_line);
+
+	return m->client_line ? max_int(x - width / 2, q->margin + 1) : x + 2;
+}
+
 /* A word stands right of its line, or left of it if an arrow has taken that space. */
 static void place_word(struct placer *p, size_t i)
 {
@@ -225,6 +228,8 @@ static void place_word(struct placer *p, size_t i)
 				  !is_free(p, item.row, left)))
 			continue;
 		item.x = is_right ? x + 2 : x - 1 - width;
+		if (!lane)
+			item.x = x_on_client_line(q, &q->m.list.v[i], width);
 		add_word(p, item, is_right ? right : left);
 		p->lanes[lane].open_word = is_right ? q->items.n : 0;
 		return;
@@ -307,15 +312,15 @@ static void link_broadcasts(struct placer *p)
 		if (m->kind == MOMENT_ARRIVAL && m->lost)
 			continue;
 		p->arrows[i] = (struct arrow){.first_copy = i, .next_copy = NO_MOMENT};
-		if (is_raft_message(m) && previous != NO_MOMENT && !(receivers >> m->to & 1) &&
-		    is_same_broadcast(moment_at(p, previous), m)) {
+		if (moment_is_raft_message(m) && previous != NO_MOMENT &&
+		    !(receivers >> m->to & 1) && is_same_broadcast(moment_at(p, previous), m)) {
 			p->arrows[i].first_copy = p->arrows[previous].first_copy;
 			p->arrows[previous].next_copy = i;
 		} else {
 			receivers = 0;
 		}
 		receivers |= 1U << m->to;
-		previous = is_raft_message(m) ? i : NO_MOMENT;
+		previous = moment_is_raft_message(m) ? i : NO_MOMENT;
 	}
 }
 
@@ -331,7 +336,8 @@ static bool is_due_on_line(const struct placer *p, size_t i, unsigned member)
 
 	if (m->kind == MOMENT_ARRIVAL)
 		return m->to == member && !m->lost && needs_row(p, m->other);
-	return (m->from == member || m->to == member) && !is_raft_message(m) && !is_left_out(p, i);
+	return (m->from == member || m->to == member) && !moment_is_raft_message(m) &&
+	       !is_left_out(p, i);
 }
 
 /* Whether something else must be drawn on the receiver's line before the message ends. */
@@ -514,7 +520,7 @@ static void place_sent_messages(struct placer *p, unsigned member)
 	for (size_t i = p->lanes[member].changed; i < p->now; i++) {
 		const struct moment *m = moment_at(p, i);
 
-		if (!is_raft_message(m) || m->from != member || !needs_row(p, i))
+		if (!moment_is_raft_message(m) || m->from != member || !needs_row(p, i))
 			continue;
 		if (p->now < p->q->first)
 			p->arrows[i].progress = HAS_START;
@@ -530,8 +536,9 @@ static void advance_floor(struct placer *p, const struct moment *m)
 	const struct moment *last = p->last;
 	uint64_t step_record = p->q->step_record;
 	bool new_step = !last || last->step != m->step;
-	bool continues = !p->how.has_headings &&
-			 (m->stores || m->reply || is_raft_message(m) || m->kind == MOMENT_ARRIVAL);
+	bool continues =
+	    !p->how.has_headings &&
+	    (m->stores || m->reply || moment_is_raft_message(m) || m->kind == MOMENT_ARRIVAL);
 	bool begins_current = last && last->record < step_record && m->record >= step_record;
 	bool new_instant = !last || last->ms != m->ms || m->kind == MOMENT_WALL;
 
@@ -591,7 +598,7 @@ static void read_moment(struct placer *p)
 			place_sent_messages(p, m->from);
 	} else if (m->kind == MOMENT_ARRIVAL) {
 		read_end(p, m);
-	} else if (is_raft_message(m)) {
+	} else if (moment_is_raft_message(m)) {
 		read_send(p, m);
 	} else if (is_left_out(p, p->now)) {
 		return;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/die.h"
+#include "etcd/api/request.h"
 #include "tui/layout/scene.h"
 
 struct ranker {
@@ -56,14 +57,26 @@ static bool sends(const struct trace_record *record, enum message_type type)
 	return record->kind == TRACE_SEND && record->msg.type == type;
 }
 
+/* What decides a contest of clients.  Their reads would displace the entry that revokes a lease. */
+static bool decides_contest(const struct moment *m, const struct trace_record *record)
+{
+	if (record->kind == TRACE_LEASE)
+		return record->lease.news == LEASE_EXPIRED;
+	if (record->kind == TRACE_FAULT)
+		return record->fault.command != 0;
+	if (!m->client_line || m->kind == MOMENT_WORD)
+		return m->client_line != 0;
+	if (record->kind == TRACE_REQUEST)
+		return request_is_write(record->request.req);
+	return record->kind != TRACE_REPLY || request_is_write(record->reply.req);
+}
+
 /* A MsgApp and a heartbeat are raised so that their acks are seldom drawn without them. */
 static enum moment_rank least_rank_in_free_play(const struct moment *m,
 						const struct trace_record *record)
 {
 	if (m->look == LOOK_LEADER || sends(record, MSG_VOTE))
 		return RANK_ELECTION;
-	if (record->kind == TRACE_LEASE && record->lease.news == LEASE_EXPIRED)
-		return RANK_DECISIVE;
 	if (m->look == LOOK_ENTRY && !m->lost)
 		return RANK_OUTCOME;
 	if (m->request)
@@ -171,6 +184,8 @@ enum moment_rank *moments_rank(const struct moments *moments, size_t first, cons
 		bool is_kept = r.moments[i].is_highlighted && !summarizes;
 
 		r.ranks[i] = is_kept ? RANK_NEWEST : rank_of_kind(&r.moments[i], follows_flights);
+		if (decides_contest(&r.moments[i], record_of(&r, i)))
+			raise_rank(&r, i, RANK_DECISIVE);
 	}
 	lower_repeated_losses(&r);
 	if (!s->is_free_play)

@@ -7,6 +7,8 @@
 #include "etcd/raft/raft.h"
 #include "sim/cluster/trace/trace.h"
 
+enum { BRACKETS_AND_GAP = 3 }; /* columns */
+
 /* --- which entries, and what they did */
 
 static bool is_disputed(const struct world *w, const struct entry *e)
@@ -19,15 +21,39 @@ static bool is_disputed(const struct world *w, const struct entry *e)
 	return false;
 }
 
-/* "3 put"; where the logs conflict, "3 put term 2". */
+static bool is_printable(struct bytes text)
+{
+	for (size_t i = 0; i < text.n; i++)
+		if (text.p[i] <= ' ' || text.p[i] > '~')
+			return false;
+	return true;
+}
+
+/* Appends "k=a" for a put if that fits in `room` columns, and else the entry's kind. */
+static void put_entry_word(struct buf *out, const struct entry *e, int room)
+{
+	const struct request *q = entry_request(e);
+	const struct put_request *put = q && q->kind == REQ_PUT ? &q->put : nullptr;
+
+	if (!put || put->ignore_value || put->key.n + 1 + put->value.n > (size_t)room ||
+	    !is_printable(put->key) || !is_printable(put->value)) {
+		buf_puts(out, entry_kind(e));
+		return;
+	}
+	buf_put_bytes(out, put->key);
+	buf_putc(out, '=');
+	buf_put_bytes(out, put->value);
+}
+
+/* "3 put" or "3 k=a"; where the logs conflict, "3 put term 2". */
 static void put_cell_text(struct buf *out, const struct world *w, const struct entry *e, bool wide,
-			  bool synced)
+			  int usual, bool synced)
 {
 	buf_put_u64(out, e->index);
 	if (!synced || wide)
 		buf_putc(out, synced ? ' ' : MARK_UNSYNCED[0]);
 	if (wide)
-		buf_puts(out, entry_kind(e));
+		put_entry_word(out, e, usual - BRACKETS_AND_GAP - (int)out->n);
 	if (is_disputed(w, e))
 		buf_printf(out, wide ? " term %llu" : " t%llu", (unsigned long long)e->term);
 }
@@ -35,7 +61,6 @@ static void put_cell_text(struct buf *out, const struct world *w, const struct e
 /* The columns of an entry's cell and its gap: at least `usual`, and enough for every member's copy. */
 static int column_width(const struct world *w, uint64_t index, bool wide, int usual)
 {
-	enum { BRACKETS_AND_GAP = 3 };
 	const struct entry *measured = NULL;
 	struct buf text = {0};
 	int width = usual;
@@ -47,7 +72,7 @@ static int column_width(const struct world *w, uint64_t index, bool wide, int us
 			continue;
 		measured = e;
 		buf_clear(&text);
-		put_cell_text(&text, w, e, wide, false);
+		put_cell_text(&text, w, e, wide, usual, false);
 		width = max_int(width, (int)text.n + BRACKETS_AND_GAP);
 	}
 	buf_free(&text);
@@ -126,10 +151,18 @@ static void choose_newest_columns(struct log_columns *h, const struct scene *s, 
 	place_columns(h, s->w, n, usual_width(s, h->wide, room), room);
 }
 
+/* Returns the columns for cells that begin in column x. */
+static int room_from(const struct scene *s, int x)
+{
+	enum { MEMBER_NAME = 2 };
+
+	return s->l.columns - x - MEMBER_NAME - s->l.framed;
+}
+
 struct log_columns sheet_columns(const struct scene *s, int x)
 {
-	enum { WIDE_FROM = 44, MEMBER_NAME = 2 }; /* columns */
-	int room = s->l.columns - x - MEMBER_NAME - s->l.framed;
+	enum { WIDE_FROM = 44 };
+	int room = room_from(s, x);
 	struct log_columns h = {.x = {x}, .wide = room >= WIDE_FROM};
 
 	if (s->touch.nentries && s->selection.kind != SELECT_ENTRY)
@@ -221,9 +254,10 @@ static void draw_entry(const struct scene *s, struct canvas *c, struct rect cell
 	bool done = e->index <= server_committed(m), synced = e->index <= m->wal.durable;
 	enum style pending = synced ? STYLE_UNCOMMITTED : STYLE_UNSYNCED;
 	struct selection entry = {.kind = SELECT_ENTRY, .id = (int64_t)e->index};
+	int usual = usual_width(s, s->l.log.wide, room_from(s, s->l.log.x[0]));
 	struct buf text = {0};
 
-	put_cell_text(&text, s->w, e, s->l.log.wide, synced);
+	put_cell_text(&text, s->w, e, s->l.log.wide, usual, synced);
 	sheet_put_cell(c, cell, done, buf_str(&text), done ? term_style(e->term) : pending);
 	if (selection_equals(s->selection, entry))
 		canvas_restyle_attr(c, cell, ATTR_REVERSE);

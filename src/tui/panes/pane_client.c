@@ -387,17 +387,22 @@ static struct drawn draw_transcript(const struct scene *s, struct canvas *c, str
 {
 	struct transcript_rows rows = rows_of_pane(s, c, r.w);
 	const char *hint = hint_for(s, &t->list.v[0]);
+	int indent = hint ? 1 + (int)strspn(hint, " ") : 0;
+	const char *words = hint ? hint + indent - 1 : "";
+	struct rect hinted = {r.x + indent, r.y, r.w - indent, text_rows(c, words, r.w - indent)};
 	struct drawn drawn;
 
-	r.h -= hint && r.h > 1;
+	hinted.h = min_int(hinted.h, max_int(r.h - 1, 1));
+	if (r.h > 1)
+		r.h -= hinted.h;
 	if (list_in_full(&rows, t, r.h))
 		drawn = draw_rows(s, c, r, &rows, first_row(&rows, r.h));
 	else if (s->v->focus == PANE_CLIENT)
 		drawn = draw_scrolled(s, c, r, &rows, t);
 	else
 		drawn = draw_shortened(s, c, r, &rows, t);
-	if (hint)
-		canvas_puts(c, r.x + 1, r.y + drawn.rows, STYLE_HINT, hint);
+	hinted.y += drawn.rows;
+	draw_block(c, hinted, STYLE_HINT, 0, words, MARK_OMITTED);
 	rows_free(&rows);
 	return drawn;
 }

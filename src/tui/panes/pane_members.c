@@ -251,8 +251,9 @@ static void draw_heading(const struct scene *s, struct canvas *c, int y, const s
 	int name_x = max_int(q->left - 3, 1) - (q->left == 1), s1_x = sequence_x(q, 1) - overhang;
 	const char *clients = s1_x > 12 ? "clients" : "cl.";
 
-	canvas_puts(c, name_x, y, STYLE_HINT,
-		    s->kube ? sequence_api_server_name(s, s1_x - name_x) : clients);
+	if (!draw_client_names(c, y, q, STYLE_HINT))
+		canvas_puts(c, name_x, y, STYLE_HINT,
+			    s->kube ? sequence_api_server_name(s, s1_x - name_x) : clients);
 	for (unsigned i = 1; i <= q->members; i++) {
 		const struct member *m = world_member(s->w, i);
 		int x = sequence_x(q, i) - overhang;

@@ -95,7 +95,8 @@ static void mark_origin(struct exchange *e, size_t begin, struct origin_of_reque
 					   .begin = begin, .end = e->reply.n, .command = command});
 }
 
-/* Appends "put /a 2: ", unless that is the exchange's own command. */
+/* Appends "put /a 2: ", or "B: " for that client's lock or election, unless it is the exchange's own
+ * command. */
 static void put_origin(struct exchange *e, struct origin_of_request origin)
 {
 	const struct canvas measure = {.ascii = false};
@@ -104,7 +105,10 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 
 	if (origin.command >= e->number)
 		return;
-	put_as_typed(&typed, origin.text);
+	struct command_facts facts = command_facts_of(bytes_of(origin.text));
+	bool names_holder = facts.client[0] && (facts.row == &cmd_lock || facts.row == &cmd_elect);
+
+	put_as_typed(&typed, names_holder ? facts.client : origin.text);
 	condense_command(&brief, buf_bytes(&typed), NAME_COLUMNS);
 	canvas_shorten(&measure, &e->reply, buf_bytes(&brief), NAME_COLUMNS, false);
 	buf_puts(&e->reply, ": ");
