@@ -66,6 +66,7 @@ struct moment {
 	uint8_t from, to;     /* lanes: 0 the clients, 1..9 members; a word has one lane */
 	bool lost;	      /* a message that never arrives */
 	bool hits_wall;	      /* it is lost because its link is cut */
+	bool leaves_cut_off;  /* its link is cut when it leaves; TCP may deliver it later */
 	bool covered;	      /* the next thing that its member does implies it */
 	bool minor;	      /* the first to go where rows are short */
 	bool is_highlighted;  /* the step tells it (highlight.h) */

@@ -121,12 +121,26 @@ static const char *client_error(const struct trace_reply *reply)
 	return reply->ending == ENDED_BY_INTERRUPT ? "canceled" : "connection lost";
 }
 
+/* The kill of a client says all about the calls that end with it. */
+static bool ends_with_kill(const struct moment_reader *a)
+{
+	if (a->r->reply.ending != ENDED_BY_INTERRUPT || !a->m->list.n)
+		return false;
+	const struct trace_record *last =
+	    trace_get(a->trace, a->m->list.v[a->m->list.n - 1].record);
+
+	return last->kind == TRACE_FAULT && last->fault.kind == FAULT_CLIENT_KILL &&
+	       last->fault.command == a->r->reply.command;
+}
+
 void moments_read_reply(struct moment_reader *a)
 {
 	const struct response *p = a->r->reply.response;
 	const char *own_error = client_error(&a->r->reply);
 	char text[MOMENT_TEXT];
 
+	if (ends_with_kill(a))
+		return;
 	if (own_error && a->r->member) {
 		moment_add_word(a, 0, "%s", own_error)->rejects = true;
 		return;

@@ -168,6 +168,7 @@ void moments_read_send(struct moment_reader *a)
 		m->minor = is_minor(a, &r->msg, is_probe);
 		m->is_ack = r->msg.type == MSG_APP_RESP || r->msg.type == MSG_HEARTBEAT_RESP;
 		m->rejects = r->msg.reject;
+		m->leaves_cut_off = r->msg.link_is_cut;
 		m->elects = r->msg.type == MSG_VOTE_RESP && !r->msg.reject;
 		m->routine = is_routine(&r->msg);
 		a->first_half[r->member] = 0;

@@ -248,8 +248,9 @@ static int percent_of(const struct drawing *d, size_t i)
 static int end_of_lost(const struct drawing *d, const struct moment *m, int y, int direction)
 {
 	int receiver = sequence_x(d->q, m->to);
+	bool is_cut = m->lost ? m->hits_wall : m->leaves_cut_off;
 
-	for (int lane = m->from; m->hits_wall && lane != m->to; lane += direction) {
+	for (int lane = m->from; is_cut && lane != m->to; lane += direction) {
 		unsigned gap = (unsigned)(direction > 0 ? lane : lane - 1);
 
 		if (gap && canvas_has_glyph(d->c, wall_x(d->q, gap), y, GLYPH_WALL))
@@ -288,13 +289,15 @@ static bool read_arrow(const struct drawing *d, const struct sequence_item *item
 		return false;
 	if (item->part == ARROW_START)
 		percent = min_int(percent, RESTING_PERCENT);
+	bool is_held = m->leaves_cut_off && (item->part == ARROW_START || m->other == NO_MOMENT);
+
 	*a = (struct arrow){.y = y,
 			    .tail = line_x(d->q, m, m->from),
 			    .from = sequence_x(d->q, m->from),
 			    .direction = m->to > m->from ? 1 : -1,
 			    .has_ended = percent == 100};
-	a->end =
-	    m->lost ? end_of_lost(d, m, y, a->direction) : line_x(d->q, m, m->to) - a->direction;
+	a->end = m->lost || is_held ? end_of_lost(d, m, y, a->direction)
+				    : line_x(d->q, m, m->to) - a->direction;
 
 	int length = abs(a->end - a->from), gap = min_int(d->q->pitch - 1, length);
 	int label = min_int((int)strlen(m->text) + 3 + mark_columns(d, item),

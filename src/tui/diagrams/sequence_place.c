@@ -329,11 +329,14 @@ static bool needs_row(const struct placer *p, size_t message)
 	return p->arrows[message].progress != PLACED && !is_left_out(p, message);
 }
 
-/* Whether the moment has yet to be drawn on that member's line, other than as the tail of a Raft message. */
+/* Whether the moment has yet to be drawn on that member's line, other than as the tail of a Raft message.
+ * A wall counts for all lines. */
 static bool is_due_on_line(const struct placer *p, size_t i, unsigned member)
 {
 	const struct moment *m = moment_at(p, i);
 
+	if (m->kind == MOMENT_WALL)
+		return true;
 	if (m->kind == MOMENT_ARRIVAL)
 		return m->to == member && !m->lost && needs_row(p, m->other);
 	return (m->from == member || m->to == member) && !moment_is_raft_message(m) &&

@@ -106,11 +106,13 @@ static void lower_repeated_losses(struct ranker *r)
 	}
 }
 
-/* A lost message that a request may have waited for. */
+/* A lost message that a request may have waited for, or a forwarded one that TCP still retries. */
 static bool is_loss(const struct ranker *r, size_t i)
 {
 	const struct trace_record *record = record_of(r, i);
 
+	if (sends(record, MSG_PROP) && moment_is_in_flight(&r->moments[i]))
+		return true;
 	return record->kind == TRACE_SEND && r->moments[i].lost && !sends(record, MSG_PRE_VOTE) &&
 	       !sends(record, MSG_VOTE);
 }

@@ -137,12 +137,12 @@ static void a_late_reply_names_its_client(void **)
 	struct rig r;
 
 	play(&r, "as A lock m &;as B lock m &;interrupt r1");
-	expect(&r, "as B lock m &: m/2", true);
+	expect(&r, " B: m/2", true);
 	choose(&r, "key m/1");
 	expect(&r, "Leaving aside a lock's waiters", true);
 	rig_close(&r);
 	play(&r, "as A elect m x &;as B elect m y &;del m/1");
-	expect(&r, "as B elect m y &: m/2", true);
+	expect(&r, " B: m/2", true);
 	expect(&r, "&: y", false);
 	rig_close(&r);
 }

@@ -63,8 +63,8 @@ static void the_timeline_shows_a_renewal_and_the_crash_of_its_client(void **)
 	rig_close(&r);
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "new --etcd=3.6; lock m &; lock m &; kill r1 --power; kill r2 --term");
-	assert_contains(rig_draw(&r, 200, 55), "│ × r1 killed");
-	assert_lacks(rig_draw(&r, 200, 55), "r2 killed");
+	assert_contains(rig_draw(&r, 80, 55), "│ × r1 killed");
+	assert_lacks(rig_draw(&r, 80, 55), "r2 killed");
 	rig_close(&r);
 }
 
@@ -74,9 +74,9 @@ static void the_timeline_shows_the_pause_of_a_client(void **)
 
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "new --etcd=3.6; as A lock m &; pause A");
-	assert_contains(rig_draw(&r, 100, 30), "│ A paused");
+	assert_contains(rig_draw(&r, 80, 24), "│ A paused");
 	rig_type_each(&r, "wait 1; resume A");
-	assert_contains(rig_draw(&r, 100, 30), "│ A resumes");
+	assert_contains(rig_draw(&r, 80, 24), "│ A resumes");
 	rig_close(&r);
 }
 

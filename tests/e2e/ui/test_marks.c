@@ -230,9 +230,9 @@ static void the_count_of_confirmations_is_that_of_the_entry_at_its_arrow(void **
 
 	rig_open_bare(&r, 5);
 	rig_type_each(&r, "partition S1,S2; put a 1 &");
-	assert_contains(rig_draw(&r, 120, 36), "(2 put    )  ◄ 2 of 5 confirmed");
+	assert_contains(rig_draw(&r, 120, 36), "(2 a=1    )  ◄ 2 of 5 confirmed");
 	rig_type_each(&r, "partition S2; put b 1 &");
-	assert_contains(rig_draw(&r, 120, 36), "(3 put    )  ◄ 1 of 5 confirmed");
+	assert_contains(rig_draw(&r, 120, 36), "(3 b=1    )  ◄ 1 of 5 confirmed");
 	selection_keep(&r.v.selected, (struct selection){.kind = SELECT_ENTRY, .id = 1});
 	for (int i = 0; i < 8; i++)
 		rig_type(&r, "put c 1 &");

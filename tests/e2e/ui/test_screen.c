@@ -256,9 +256,9 @@ static void an_old_cell_keeps_the_colour_of_its_term(void **)
 	rig_open_bare(&r, 3);
 	rig_type_each(&r, "put a 1; move-leader S2; put a 2");
 	rig_draw(&r, 80, 24);
-	assert_true(rig_shows_styled(&r, "2 put", STYLE_TERM1));
-	assert_false(rig_shows_styled(&r, "2 put", STYLE_TERM2));
-	assert_true(rig_shows_styled(&r, "4 put", STYLE_TERM2));
+	assert_true(rig_shows_styled(&r, "2 a=1", STYLE_TERM1));
+	assert_false(rig_shows_styled(&r, "2 a=1", STYLE_TERM2));
+	assert_true(rig_shows_styled(&r, "4 a=2", STYLE_TERM2));
 	rig_close(&r);
 }
 
@@ -275,7 +275,7 @@ static void a_cell_has_the_colour_of_its_term_in_every_term(void **)
 	for (size_t term = 1; term <= sizeof styles / sizeof *styles; term++) {
 		rig_type(&r, "put a 1");
 		rig_draw(&r, 100, 30);
-		snprintf(cell, sizeof cell, "%zu put",
+		snprintf(cell, sizeof cell, "%zu a=1",
 			 2 * term); /* after the leader's empty entry */
 		if (!rig_shows_styled(&r, cell, styles[term - 1]))
 			fail_msg("\"%s\" lacks the colour of term %zu", cell, term);

@@ -111,12 +111,12 @@ static void escape_returns_to_the_usual_keys(void **)
 
 	press(s, "\033");
 	buf_puts(&before, screen_text(s));
-	click_on(s, "[2 put");
+	click_on(s, "[2 a=1");
 	assert_shows(s, "replaced at revision 3");
 	press(s, "\033");
 	assert_string_equal(screen_text(s), buf_str(&before));
 	press(s, LEFT);
-	assert_false(shows(s, "[3 put"));
+	assert_false(shows(s, "[3 a=2"));
 	buf_free(&before);
 	stop(s);
 }

@@ -275,7 +275,7 @@ static void background_requests_do_not_hide_a_failure(void **)
 	     {"─ forward ─", "5 s │ client timeout"}},
 	    {"lock m --ttl=3 --endpoints=S3 &; lock m --endpoints=S2 &; watch a --endpoints=S3; "
 	     "partition S3; put a 1 --endpoints=S3",
-	     {"×forward", "5 s │ client timeout"}},
+	     {"▒◄forward", "5 s │ client timeout"}},
 	    {"lock m --ttl=3 &; partition S3; get a --endpoints=S3",
 	     {"─ get ─", "ReadIndex?▒×", "5 s │ client timeout"}}};
 

@@ -235,6 +235,10 @@ static void pictures_show_what_happened(void **)
 	     {120, 36},
 	     {"─ MsgApp 2 +20ms ─", "─×·"},
 	     "─ MsgApp 2 ─"},
+	    {"partition S3; put k a --endpoints=S3 &; wait 1.5; heal; wait 2",
+	     {120, 60},
+	     {"▒  ◄ forward ╌│", "─…│"},
+	     "─ forward +3s ──────│"},
 	    {"pause-member S3; put k a", {80, 24}, {"─ OK ─", "┊"}, nullptr},
 	    {"get k --endpoints=S2", {80, 24}, {"─ reply ─", "║…─ ReadIndex 1 "}, nullptr}};
 
@@ -356,7 +360,7 @@ static void each_read_has_the_ack_that_confirms_it(void **)
 		rig_type(&r, "kill A");
 		rig_type(&r, "wait 6");
 		rig_draw(&r, 200, 55);
-		for (int y = row_with(&r, "─ B get ─"); y < r.c.rows; y++) {
+		for (int y = row_with(&r, "─ get ─"); y < r.c.rows; y++) {
 			acks = strstr(rig_row(&r, y), "─ heartbeat ─") ? 0 : acks;
 			acks += strstr(rig_row(&r, y), "─ ack ─") != nullptr;
 			if (!strstr(rig_row(&r, y), "─ reply ─"))
