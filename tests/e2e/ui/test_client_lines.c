@@ -40,7 +40,7 @@ static void the_newest_clients_have_lines_in_the_order_of_their_names(void **)
 	     "others"},
 	    {TWO_AT_A_LOCK "put k a", 120, 36, {"others         A           B  "}, " clients "},
 	    {"as A put k a", 80, 24, {" clients ", "─ A put ─"}},
-	    {"as B get k; as A watch k; put k a", 120, 36, {"│◄──────────┼────── w1 PUT ─"}},
+	    {"as B get k; as A watch k; put k a", 120, 36, {"│◄──────────┼─────── w1 PUT ─"}},
 	    {"as E get k; as D get k; as C get k; as B get k; as A get k",
 	     120,
 	     60,
