@@ -135,7 +135,7 @@ static void opened(struct shell *s, struct job *j)
 /* `sleep 5` becomes `wait 5`, as it does on a line of its own. */
 static struct bytes command_of(struct shell *s, const struct bytes *words, size_t n)
 {
-	if (n == 2 && bytes_is(words[0], "sleep"))
+	if (nested_is_sleep(words, n))
 		return nested_line(s, (struct bytes[]){BYTES("wait"), words[1]}, n);
 	return nested_line(s, words, n);
 }

@@ -287,6 +287,16 @@ static const char *quorum_clause(const struct shell *s, const struct job *j)
 	return j ? ", and nothing holds it up" : ", and nothing is held up";
 }
 
+static void explain_watcher(const struct shell *s, const struct watch_client *k, struct buf *out)
+{
+	why_watcher(out, s, k);
+	why_put_unsent_keys(out, s->w, k);
+	if (!k->gone && k->state == WATCH_IS_CANCELED && k->cancel_reason == ERR_NO_LEADER)
+		put_leaderless_advice(out, s, k);
+	why_end_line(out);
+	own_faults_explain_watcher(out, k);
+}
+
 /* `why w1`, `why r2` and `why CLIENT`.  Returns false if the text is no such name. */
 static bool explain_named(const struct shell *s, struct bytes name, struct buf *out)
 {
@@ -300,11 +310,10 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	if (!is_numbered && !k && !j)
 		return false;
 	if (k) {
-		why_watcher(out, s, k);
-		why_put_unsent_keys(out, s->w, k);
-		if (!k->gone && k->state == WATCH_IS_CANCELED && k->cancel_reason == ERR_NO_LEADER)
-			put_leaderless_advice(out, s, k);
-	} else if (!j) {
+		explain_watcher(s, k, out);
+		return true;
+	}
+	if (!j) {
 		buf_printf(out, "%.*s is not running.", (int)name.n, name.p);
 	} else if (!why_job_waits(out, s, j) && !why_kubectl_waits(out, s->w, j)) {
 		why_put_job_name(out, j);
@@ -312,11 +321,9 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 		if (row_asks_api_server(j->row))
 			why_put_held_api_server(out, s);
 	}
-	if (j && !k)
+	if (j)
 		why_put_resume(out, world_paused_client(s->w, j->command));
 	why_end_line(out);
-	if (k)
-		own_faults_explain_watcher(out, k);
 	return true;
 }
 
@@ -326,9 +333,21 @@ static bool has_sent_request(const struct world *w, struct bytes client)
 		const struct call *c = &w->calls.v[i];
 
 		if (c->command && !c->actor && bytes_is(client, c->client))
-			return !bytes_is(client, DEFAULT_CLIENT);
+			return true;
 	}
 	return false;
+}
+
+/* Returns the client's last watcher that was canceled, or NULL. */
+static const struct watch_client *canceled_watcher(const struct world *w, struct bytes client)
+{
+	for (size_t i = w->watches.n; i-- > 0;) {
+		const struct watch_client *k = &w->watches.v[i];
+
+		if (k->command && k->state == WATCH_IS_CANCELED && bytes_is(client, k->client))
+			return k;
+	}
+	return NULL;
 }
 
 static bool has_new_result(const struct account *a, struct bytes client)
@@ -344,13 +363,16 @@ static bool explain_former_client(const struct shell *s, struct bytes name, stru
 {
 	const struct explanation *e = &s->explanation;
 	bool has_failed = e->client && bytes_is(name, e->client);
+	const struct watch_client *k = canceled_watcher(s->w, name);
 
-	if (!has_failed && !has_sent_request(s->w, name))
+	if (bytes_is(name, DEFAULT_CLIENT) || (!has_failed && !k && !has_sent_request(s->w, name)))
 		return false;
 	text_safe(out, name, false);
 	buf_puts(out, " is not running a command.\n");
 	if (has_failed)
 		put_explanation(s, out, !is_of_last_command(s) || e->ms < s->w->now_ms);
+	else if (k)
+		explain_watcher(s, k, out);
 	else if (has_new_result(&s->account, name))
 		buf_puts(out, "`why` tells how its last one ended.\n");
 	return true;

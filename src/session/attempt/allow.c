@@ -4,6 +4,7 @@
 #include "commands/etcdctl/rows.h"
 #include "commands/simulator/rows.h"
 #include "session/attempt/pattern.h"
+#include "shell/interpreter/nested.h"
 #include "shell/interpreter/screen_setting.h"
 #include "shell/interpreter/spelling.h"
 #include "shell/interpreter/watch_start.h"
@@ -100,13 +101,17 @@ static void put_nested(struct buf *out, const struct world *w, const struct comm
 {
 	scoped(parsed) p = {.etcd_version = w->cfg.etcd_version};
 	scoped(buf) ignored = {0};
+	bool is_lock = l->row == &cmd_lock;
 
-	if ((l->row == &cmd_lock || l->row == &cmd_watch) &&
-	    parse_flags(&p, l->row, l->args, l->nargs, &ignored))
-		for (size_t i = l->row == &cmd_lock ? 1 : watch_arguments(&p); i < p.args.n; i++) {
-			buf_puts(out, out->n ? " " : "");
-			spelling_put_word(out, p.args.v[i]);
-		}
+	if ((!is_lock && l->row != &cmd_watch) ||
+	    !parse_flags(&p, l->row, l->args, l->nargs, &ignored))
+		return;
+	if (is_lock && p.args.n && nested_is_sleep(p.args.v + 1, p.args.n - 1))
+		p.args.v[1] = BYTES("wait");
+	for (size_t i = is_lock ? 1 : watch_arguments(&p); i < p.args.n; i++) {
+		buf_puts(out, out->n ? " " : "");
+		spelling_put_word(out, p.args.v[i]);
+	}
 }
 
 static bool allows_nested(const struct exercise *e, const struct shell *sh,

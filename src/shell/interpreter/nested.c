@@ -75,6 +75,11 @@ struct bytes nested_fill(struct shell *s, struct bytes line, const struct nested
 	return done;
 }
 
+bool nested_is_sleep(const struct bytes *words, size_t n)
+{
+	return n == 2 && bytes_is(words[0], "sleep");
+}
+
 static bool reject(const struct job *j, struct bytes name, struct buf *err)
 {
 	buf_clear(err);

@@ -16,6 +16,8 @@ struct bytes nested_fill(struct shell *s, struct bytes line, const struct nested
 			 size_t n);
 /* Words as one line again, each quoted, in the world's heap. */
 struct bytes nested_line(struct shell *s, const struct bytes *words, size_t n);
+/* Returns true if the words are `sleep DURATION`, which a lock runs as `wait DURATION`. */
+bool nested_is_sleep(const struct bytes *words, size_t n);
 /* The job goes on as the command of the line: one of etcdctl's that ends by itself, or under a lock
  * `wait`.  False: there is no such command, and the job has failed with that cause. */
 bool nested_run(struct shell *s, struct job *j, struct bytes line, enum cause_kind cause);

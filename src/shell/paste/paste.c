@@ -452,8 +452,7 @@ static const char *deviation_error(enum deviation deviation)
 		return "a shell's -e is not supported: remove it, and join the commands with &&";
 	case DEVIATION_EXIT:
 		return "exit is not supported inside another shell: remove it, or move it out of "
-		       "the "
-		       "quotes";
+		       "the quotes";
 	case DEVIATION_NONE:
 		break;
 	}

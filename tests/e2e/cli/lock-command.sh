@@ -41,4 +41,15 @@ is 'why A' "$(grep -c '^A is not running' "$work/out") $(grep -c 'Lease 1 expire
 run 'as A lock m &' 'as B get k --rev=9' 'interrupt A' 'why A' 'why Z'
 is "another client's error" "$(grep -c '^A is not running' "$work/out") $(grep -c 'failed:' "$work/out")" '1 0'
 has "$work/out" 'not known: Z'
+run 'put k 1' 'put k 2' 'compaction 3' 'as W watch k --rev=1' 'why W'
+is 'a canceled watcher' "$(grep -c '^W is not running' "$work/out") $(grep -c '^w1 was canceled' "$work/out")" '1 1'
+
+# An exercise allows the sleep if it allows `wait`.
+mkdir "$work/exercises"
+for case in 'lock, wait:0' 'lock:2'; do
+	printf '%s\n' '# T' '#! exercise t make' '#? Q' "#! allow ${case%:*}" '#! goal G' '#!   probe get a -> a 1' >"$work/exercises/t.scope"
+	printf '%s\n' 'exercise t' 'lock m sleep 1' >"$work/f.scope"
+	try run --exercises="$work/exercises" "$work/f.scope"
+	is "allow ${case%:*}" "$status" "${case#*:}"
+done
 finish
