@@ -43,7 +43,8 @@ class Many(WrappedCase):
 
     def test_lock_passes_on_when_the_member_of_its_holder_dies(self):
         for version in "3.4", "3.5", "3.6", "3.7":
-            self.assertEqual(self.output(LOCK_PASSES_ON, "--clock=manual", "--etcd=" + version), "holder  A\nholder  B\n")
+            self.assertEqual(self.sh(LOCK_PASSES_ON, "--clock=manual", "--etcd=" + version),
+                             (0, "holder  A\nholder  B\n", "A: Error: session expired\n"))
 
 
 class Examples(WrappedCase):
@@ -65,7 +66,7 @@ class Examples(WrappedCase):
 
     def test_failover(self):
         output, _ = self.run_example("A failover test over seeds and versions")
-        self.assertEqual(output.count(": ok\n"), 15, output)
+        self.assertEqual(output.count(": ok\n"), 20, output)
         self.file("failover.sh", read(self.file("failover.sh")).replace("kill leader", "kill follower"))
         self.assertEqual(self.finish(self.spawn(ETCDSCOPE, "serve", "setup.scope", "--", "sh", "-e", "failover.sh"))[0], 1)
 
