@@ -4,6 +4,8 @@
 
 #include "session/player/exercises.h"
 #include "session/player/insert.h"
+#include "session/player/typed_steps.h"
+#include "session/script/naming.h"
 #include "session/script/rows.h"
 
 void player_reset_stepping(struct player *p, bool on)
@@ -208,6 +210,8 @@ struct player *player_copy_script(const struct player *p)
 	player_set_catalog(copy, p->stage.catalog);
 	player_interrupt_on(copy, p->interrupt);
 	player_write(p, &text, true);
+	if (player_has_typed_question(p)) /* a loaded lesson stays as its author wrote it */
+		name_version(&text, player_default_version(p));
 	bool is_parsed = scope_parse(&scope, player_title(p), buf_bytes(&text), &err);
 
 	narrate_says(&scope, &said);

@@ -83,7 +83,7 @@ session() # options, lines; leaves s.scope
 
 commands()
 {
-	grep '^[a-z]' s.scope | tr '\n' ,
+	grep '^[a-z]' s.scope | grep -v '^set etcd ' | tr '\n' ,
 }
 
 session repl 'put k v' leader jobs show 'jobs --keep' 'show --keep' 'leader --keep=false' 'leader --keep --help' \
