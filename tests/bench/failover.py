@@ -24,7 +24,7 @@ TEST = '"$0" ctl put a 1; "$0" ctl kill leader; "$0" ctl wait leader; "$0" ctl p
 
 
 def simulated():
-    output = subprocess.check_output([ETCDSCOPE, "serve", "--clock=manual", "--", "sh", "-ec", TEST, ETCDSCOPE], text=True)
+    output = subprocess.check_output([ETCDSCOPE, "serve", "--etcd=3.4", "--clock=manual", "--", "sh", "-ec", TEST, ETCDSCOPE], text=True)
     assert output == "OK\nS1 was killed\nOK\n", output
 
 

@@ -286,7 +286,7 @@ static void a_restore_does_not_double_a_pod(void **)
 					    "kubectl run late --image=x",
 					    "wait 3",
 					    "kill S1",
-					    "snapshot restore s.db --data-dir=d",
+					    "etcdutl snapshot restore s.db --data-dir=d",
 					    "start S1 --data-dir=d",
 					    "wait 8",
 					    "kubectl create deployment one --image=x",

@@ -209,7 +209,7 @@ static void every_row_is_complete(void **)
 
 		assert_ptr_equal(row_of(r->name), r);
 		assert_true(strncmp(r->usage, r->name, strlen(r->name)) == 0);
-		assert_ptr_equal(row_of(r->example), r);
+		assert_ptr_equal(row_of(r->example), r->removed ? row_of("etcdutl") : r);
 		assert_true(r->nflags <= OWN_FLAGS_MAX);
 		assert_int_equal(r->run != NULL, r->layer != LAYER_QUIT);
 		for (size_t k = 0; k < r->nflags; k++)

@@ -197,7 +197,7 @@ static void only_the_storage_keeps_what_was_undone(void **)
 
 	put_all_branches(&linked, link->player);
 	put_all_branches(&stored, reloaded->player);
-	assert_string_equal(linked.p, "set etcd 3.6\nput a 1\nput b 2\n");
+	assert_string_equal(linked.p, "put a 1\nput b 2\n");
 	assert_contains(stored.p, "user add root:pw\n");
 	session_free(s);
 	session_free(link);

@@ -51,7 +51,7 @@ static void a_member(void **)
 	TELLS(&k, w->members[1]->storage.hard_state.commit++);
 	TELLS(&k, w->members[1]->storage.to_send.index++);
 	TELLS(&k, w->members[1]->store.bugs++);
-	TELLS(&k, w->members[1]->store.keep_tombstone_at_compact = true);
+	TELLS(&k, w->members[1]->store.keep_tombstone_at_compact = false);
 	TELLS(&k, w->members[1]->lessor.min_ttl++);
 	TELLS(&k, w->members[1]->lessor.next_seq++);
 	TELLS(&k, w->members[1]->membership.version++);

@@ -288,7 +288,7 @@ static void silence_is_noticed(void **)
 	assert_string_equal(outcome(&k, write), "...");
 	wait_ms(&k, 1);
 	assert_string_equal(outcome(&k, write),
-			    "rpc error: code = Unavailable desc = transport is closing");
+			    "rpc error: code = Unavailable desc = error reading from server: EOF");
 	talk_end(&k);
 }
 
@@ -308,7 +308,7 @@ static void an_unacknowledged_request_is_noticed_sooner(void **)
 	assert_string_equal(outcome(&k, read), "...");
 	wait_ms(&k, 1);
 	assert_string_equal(outcome(&k, write),
-			    "rpc error: code = Unavailable desc = transport is closing");
+			    "rpc error: code = Unavailable desc = error reading from server: EOF");
 	assert_string_equal(outcome(&k, read), ""); /* at another member */
 	assert_int_equal(world_call(k.w, read)->at, 2);
 	talk_end(&k);

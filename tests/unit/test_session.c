@@ -346,7 +346,7 @@ static void what_is_saved_runs_to_the_same_bytes(void **)
 	assert_verifies("one.scope");
 	assert_verifies("one-main.scope");
 	assert_int_equal(buf_read_file(&text, "one.scope"), 0);
-	assert_non_null(strstr(buf_str(&text), "new --members=5 --seed=7\n"));
+	assert_non_null(strstr(buf_str(&text), "new --etcd=3.6 --members=5 --seed=7\n"));
 	assert_null(strstr(buf_str(&text), "back"));
 	session_free(s);
 	buf_free(&out);
@@ -464,7 +464,7 @@ static void a_recording_that_cannot_be_written_leaves_the_journal(void **)
 
 	mkdir("d", 0700);
 	assert_exec(s, "record d/x.scope", "");
-	assert_exec(s, "put a 1", "OK\n");
+	assert_exec(s, "put a 1; put a 2", "OK\nOK\n");
 	uint64_t hash = hash_of(s);
 	assert_int_equal(system("rm -r d"), 0);
 	heard(session_free, s, &text);
@@ -472,7 +472,7 @@ static void a_recording_that_cannot_be_written_leaves_the_journal(void **)
 	assert_non_null(strstr(buf_str(&text), ".local/state/etcdscope/journal-"));
 	assert_int_equal(journals(), 1);
 	s = begin(true, &err);
-	assert_notice(s, "restored 2 commands of the session journal-*; nothing is being recorded: "
+	assert_notice(s, "restored 3 commands of the session journal-*; nothing is being recorded: "
 			 "*/d/x.scope cannot be written*");
 	assert_int_equal(hash_of(s), hash);
 	session_free(s);
@@ -1135,7 +1135,7 @@ static void what_was_typed_survives_a_demo(void **)
 		   "Your 2 commands are kept: to return to them, type `new`, then `source "));
 	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1-main.scope"), 0);
 	assert_string_equal(buf_str(&file),
-			    "put keep 1\n| OK\nput keep 2\n| OK\n" RELEASE_LINE "\n");
+			    "set etcd 3.6\nput keep 1\n| OK\nput keep 2\n| OK\n" RELEASE_LINE "\n");
 	buf_clear(&file);
 	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1.scope"), 0);
 	assert_string_equal(buf_str(&file),
@@ -1373,13 +1373,12 @@ static void assert_script(struct session *s, const char *want)
 	buf_free(&script);
 }
 
-static void a_terminal_starts_on_3_6_but_its_scripts_do_not(void **)
+static void a_sourced_script_runs_on_the_version_of_the_prompt(void **)
 {
 	struct session *s = begin_at_terminal();
-	assert_script(s, "set etcd 3.6\n");
-	write_file("old.scope", "put a 1\n");
-	type_all(s, "source old.scope\nnew\n");
-	assert_script(s, "set etcd 3.6\nset etcd 3.4\nput a 1\n| OK\nnew --etcd=3.6\n");
+	write_file("a.scope", "put a 1\n");
+	type_all(s, "source a.scope\nnew\n");
+	assert_script(s, "set etcd 3.6\nput a 1\n| OK\nnew --etcd=3.6\n");
 	session_free(s);
 }
 
@@ -1390,10 +1389,11 @@ static void a_failed_command_is_saved_and_a_rejected_one_is_not(void **)
 	struct session *s = begin_quietly();
 	type_all(s, "put a 1\nkill S2\ndisk S2 --flip\nkill S9\nrestart S2\nkill S9 && put b 1\n");
 	player_write_all(session_player(s), &script);
-	assert_int_equal(fnmatch("put a 1\n| OK\nkill S2\ndisk S2 --flip\nrestart S2\n"
-				 "| Error: *walpb: crc mismatch*",
-				 buf_str(&script), 0),
-			 0);
+	assert_int_equal(
+	    fnmatch("set etcd 3.6\nput a 1\n| OK\nkill S2\ndisk S2 --flip\nrestart S2\n"
+		    "| Error: *walpb: crc mismatch*",
+		    buf_str(&script), 0),
+	    0);
 	assert_int_equal(player_commands(session_player(s)), 4);
 	buf_free(&script);
 	session_free(s);
@@ -1414,7 +1414,7 @@ static void waits_made_by_keys_are_merged(void **)
 	while (player_world(session_player(s))->now_ms < 300)
 		player_step(session_player(s));
 	type_all(s, "wait 5ms\nwait 5ms\n");
-	assert_script(s, "wait 300ms\nwait 5ms\nwait 5ms\n");
+	assert_script(s, "set etcd 3.6\nwait 300ms\nwait 5ms\nwait 5ms\n");
 	session_free(s);
 }
 
@@ -1428,7 +1428,7 @@ static void a_long_run_of_the_clock_is_saved_whole(void **)
 		player_clock_run(p, 661500);
 	}
 	player_clock_stop(p);
-	assert_script(s, "wait 661500ms\n");
+	assert_script(s, "set etcd 3.6\nwait 661500ms\n");
 	session_free(s);
 }
 
@@ -1448,7 +1448,7 @@ static void a_demo_that_was_only_viewed_is_not_offered(void **)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(a_terminal_starts_on_3_6_but_its_scripts_do_not),
+	    cmocka_unit_test(a_sourced_script_runs_on_the_version_of_the_prompt),
 	    cmocka_unit_test(a_failed_command_is_saved_and_a_rejected_one_is_not),
 	    cmocka_unit_test(a_demo_can_be_written_by_playing_it),
 	    cmocka_unit_test(waits_made_by_keys_are_merged),

@@ -138,7 +138,7 @@ static void a_killed_process_closes_its_connections(void **)
 	sim_kill(k.w, 1, KILL_PROCESS, KILL_SEND);
 	uint64_t call = put(&k, "a", "1", 0);
 	rest(&k);
-	assert_int_equal(reply(&k, call)->error, ERR_UNAVAILABLE_34);
+	assert_int_equal(reply(&k, call)->error, ERR_UNAVAILABLE_35);
 	assert_int_equal(k.w->now_ms, 0);
 	talk_end(&k);
 }

@@ -68,7 +68,7 @@ static void the_empty_branch_of_undo_is_kept(void **)
 	lesson_write(session_player(typed), LESSON_ALL_BRANCHES, &stored);
 	assert_true(lesson_open(opened, buf_bytes(&stored), &err));
 	assert_string_equal(player_branch_name(session_player(opened)), "b");
-	assert_branch(opened, "b", "set etcd 3.6\nput a 1\n");
+	assert_branch(opened, "b", "put a 1\n");
 	type(opened, "continue");
 	assert_string_equal(player_command_text(session_player(opened)), "put a 2");
 	session_free(typed);

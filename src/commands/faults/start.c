@@ -8,11 +8,12 @@
 enum { START_DATA_DIR, START_FLAGS };
 
 static const struct flag_row flags[START_FLAGS] = {
-    [START_DATA_DIR] = {.name = "data-dir",
-			.type = FLAG_STRING,
-			.values = "@dir",
-			.help = "use this data directory, created by `snapshot restore` (default: "
-				"the newest unused directory restored for this member)"},
+    [START_DATA_DIR] =
+	{.name = "data-dir",
+	 .type = FLAG_STRING,
+	 .values = "@dir",
+	 .help = "use this data directory, created by `etcdutl snapshot restore` (default: "
+		 "the newest unused directory restored for this member)"},
 };
 
 /* ---- a restored one ---- */
@@ -32,10 +33,11 @@ static const struct data_dir *named_dir(struct shell *s, struct job *j, unsigned
 	unsigned own = d ? number_of(d->member_name) : 0;
 
 	if (!d) {
-		command_fail(s, j, STATUS_BAD_ARGS,
-			     "unknown data directory \"%.*s\": create one with `snapshot restore`; "
-			     "`show files` lists them",
-			     (int)name.n, name.p);
+		command_fail(
+		    s, j, STATUS_BAD_ARGS,
+		    "unknown data directory \"%.*s\": create one with `etcdutl snapshot restore`; "
+		    "`show files` lists them",
+		    (int)name.n, name.p);
 	} else if (d->unfinished) {
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,
@@ -218,8 +220,9 @@ const struct command_row cmd_start = {
     .group = GROUP_FAULTS,
     .usage = "start [--data-dir=DIR] <member>",
     .summary = "Starts a member for the first time",
-    .description = "Use it after `member add` or `snapshot restore`. For a member that has run "
-		   "before, use `restart`.",
+    .description =
+	"Use it after `member add` or `etcdutl snapshot restore`. For a member that has run "
+	"before, use `restart`.",
     .example = "start S4",
     .arguments = "@member",
     .flags = flags,

@@ -47,8 +47,10 @@ void kubectl_put_advice(struct kubectl *k, struct buf *out)
 	if (output_is(k, "") || k->failures) /* other formats are for programs */
 		boundary_put_notes(out, timed_out ? k->gaps_seen : k->gaps_written);
 	if (k->failures && wants_static_pod(k))
-		buf_puts(out, "note: etcd and the API server are not Pods here: see `member list`, "
-			      "`show kube`\n"
-			      "note: to restore: `kill` all members, `snapshot restore`, `start S1 "
-			      "--data-dir=DIR`\n");
+		buf_puts(
+		    out,
+		    "note: etcd and the API server are not Pods here: see `member list`, "
+		    "`show kube`\n"
+		    "note: to restore: `kill` all members, `etcdutl snapshot restore`, `start S1 "
+		    "--data-dir=DIR`\n");
 }

@@ -85,7 +85,7 @@ static bool has_changed_members(struct shell *s)
 /* Saved scripts begin with such a line, and may be sourced in a running cluster. */
 static bool repeats_version(const struct shell *s, const struct setting *row, struct bytes value)
 {
-	return strcmp(row->name, "etcd") == 0 &&
+	return row == config_setting((size_t)config_find("etcd")) &&
 	       bytes_is(value, etcd_release(s->w->cfg.etcd_version)->name);
 }
 

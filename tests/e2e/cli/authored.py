@@ -229,7 +229,7 @@ class Recordings(Case):
 
     def test_quit_names_the_copy_of_an_edit(self):
         session = Session(self.directory, 'repl')
-        session.type('record class.scope', 'put a 1')
+        session.type('record class.scope', 'put a 1', 'put a 2')
         self.append('class.scope', '# an edit')
         self.assertIn('kept in class-1.scope', session.quit())
 

@@ -110,7 +110,7 @@ for way in $ways; do
 	is "$way of a recording" "$status $(grep -c "$cure" out)" '2 1'
 done
 try run --verify f.scope
-is '--verify of a recording' "$status $(grep -c "f.scope:2: .*$cure" err)" '2 1'
+is '--verify of a recording' "$status $(grep -c "f.scope:3: .*$cure" err)" '2 1'
 
 # What an earlier release has stored runs as it did, with a note.  `save` leaves the container out.
 printf '%s\n' 'kill S3' "$docker put k v" '| OK' '# recorded by etcdscope 1.0.23' >f.scope

@@ -172,12 +172,12 @@ class UndoAndSave(Case):
         self.assertEqual(self.puts('repl', 'demo script.scope', 'goto end', 'undo'), ['put a 1'])
         self.assertEqual(self.puts('repl', 'demo script.scope', 'goto 2', 'put x 1', 'undo'), ['put a 1', 'put b 1'])
         self.pipe(*self.PUTS, 'undo', 'save piped.scope')
-        self.assertEqual(commands(self.read('piped.scope')), ['put a 1', 'put a 2'])
+        self.assertEqual(commands(self.read('piped.scope')), ['set etcd 3.6', 'put a 1', 'put a 2'])
 
     def test_several_undos_make_one_copy_of_a_recording(self):
         self.pipe('record r.scope', *self.PUTS, 'undo', 'undo', 'back', 'put b 1')
         self.assertEqual({path.name: commands(path.read_text()) for path in self.home.glob('r*.scope*')},
-                         {'r.scope': ['put b 1'], 'r-1.scope.bak': [*self.PUTS]})
+                         {'r.scope': ['set etcd 3.6', 'put b 1'], 'r-1.scope.bak': ['set etcd 3.6', *self.PUTS]})
 
     def test_only_the_copy_that_undo_makes_is_no_script_of_its_directory(self):
         self.pipe('record r.scope', *self.PUTS, 'back', 'put b 1', 'put mistake 1', 'undo')
@@ -218,7 +218,7 @@ class UndoAndSave(Case):
         self.pipe('save restored.scope', arguments=['--restore', 'repl'])
         self.pipe('source undo.scope', 'save sourced.scope')
         for name in 'restored.scope', 'sourced.scope':
-            self.assertEqual(commands(self.read(name)), ['put a 1', 'put a 2'])
+            self.assertEqual(commands(self.read(name))[1:], ['put a 1', 'put a 2'])
 
 
 class UndoOtherLines(Case):
@@ -524,7 +524,7 @@ class Stepping(Case):
 
     def test_it_joins_a_demo_in_a_pipe(self):
         self.pipe('demo lesson.scope', 'goto 1', 'stepping on', 'save saved.scope', arguments=['--plain'])
-        self.assertEqual(commands(self.read('saved.scope')), ['put a 1', 'stepping on', 'put b 1'])
+        self.assertEqual(commands(self.read('saved.scope')), ['set etcd 3.6', 'put a 1', 'stepping on', 'put b 1'])
 
     def test_it_joins_a_run_of_whatif(self):
         run = 'put a 1', 'whatif --open=1,1'
@@ -540,7 +540,7 @@ class Continuing(Case):
         for name, text in ('script.scope', SCRIPT), ('lesson.scope', LESSON):
             done = self.pipe('get b --print-value-only', f'save {name}', arguments=['repl', name])
             self.assertEqual((done.stdout, done.stderr), ('1\n', ''))
-            self.assertEqual(commands(self.read(name)), [*commands(text), 'get b --print-value-only'])
+            self.assertEqual(commands(self.read(name)), ['set etcd 3.6', 'put a 1', 'put b 1', 'get b --print-value-only'])
         self.assertEqual(list(self.home.glob('*-1.scope')), [])
 
     def test_commands_after_the_quit_of_a_script_are_not_cut_off(self):

@@ -14,7 +14,7 @@ has "$work/out" 'note: Failed: A reader could see this state'
 has "$work/out" 'note: Hint 1 of 2: '
 has "$work/err" '`kill S1` is not allowed in this exercise'
 has "$work/out" 'note: Solved with 2 commands, par 1.'
-is 'the solution' "$(grep -v '^[|#]' "$solutions/swap.scope")" "$(printf '%s\n' 'exercise swap' 'get /primary' "$swap")"
+is 'the solution' "$(grep -v '^[|#]' "$solutions/swap.scope")" "$(printf '%s\n' 'exercise swap --etcd=3.6' 'get /primary' "$swap")"
 try run --verify "$solutions/swap.scope"
 is 'the solution verifies' "$status" 0
 try run --verify=all "$work/saved.scope"

@@ -117,7 +117,7 @@ a
 	is "output of an updated script ($form)" "$(cat "$work/out")" '1 passed, 0 failed'
 done
 is 'line ends after --update' "$(sed 's/^# recorded by [a-z 0-9.]*/#/' "$work/crlf" | od -An -c | tr -d ' \n')" \
-	'puta1\r\n|OK\r\ngeta\r\n|a\r\n|1\r\n#\r\n'
+	'setetcd3.6\r\nputa1\r\n|OK\r\ngeta\r\n|a\r\n|1\r\n#\r\n'
 is 'line ends of UTF-16 after --update' "$(head -c 2 "$work/utf16" | od -An -tx1)" ' ff fe'
 "$ETCDSCOPE" repl <"$work/crlf" >"$work/out" 2>"$work/err"
 is 'status of typed lines with CR LF' $? 0

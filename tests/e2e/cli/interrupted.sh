@@ -20,9 +20,9 @@ has "$work/saved" '{"header"'
 
 # No script can stop these partway, so they are undone.
 restore '> check datascale --load=xl &' '% 20000'
-is 'in the background' "$(head -n 1 "$work/saved")" 'wait 0ms'
+is 'in the background' "$(sed -n 2p "$work/saved")" 'wait 0ms'
 restore '> demo set-up.scope' '^ main 0 20000' '| check datascale --load=xl' '| #? Why?'
-is 'in a set-up' "$(head -n 1 "$work/saved")" 'wait 0ms'
+is 'in a set-up' "$(sed -n 2p "$work/saved")" 'wait 0ms'
 
 restore '> set patience 1000' . '> step 1000000' '% 11000'
 is 'a long step' "$(grep '^step' "$work/saved")" 'step 11001'

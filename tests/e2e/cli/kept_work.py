@@ -189,7 +189,7 @@ class TeachersExercise(Case):
         for name in 'first', 'second':
             self.write_exercise(name + '.scope', name)
             printed = self.at_terminal(f'demo {name}.scope', 'put a 1', 'put b 1', f'save --solutions {name}-all.scope')
-        self.assertEqual(re.findall(r'(?m)^exercise (.*)', (self.directory / 'second-all.scope').read_text()), ['first', 'second'])
+        self.assertEqual(re.findall(r'(?m)^exercise (\S+)', (self.directory / 'second-all.scope').read_text()), ['first', 'second'])
         self.assertNotIn('first', printed)
 
 

@@ -46,7 +46,7 @@ done
 # A cluster that begins with a file; the line that is kept means this file alone
 cp tests/fixtures/history.db "$work/h.db"
 (cd "$work" && printf 'new --from=h.db\nput b 4\nsave s.scope\n' | HOME=$work "$ETCDSCOPE" repl) >"$work/out" 2>"$work/err"
-has "$work/s.scope" "new --from=h.db --sha256=$({ sha256sum 2>/dev/null || shasum -a 256; } <"$work/h.db" | cut -c1-64)"
+has "$work/s.scope" "new --etcd=3.6 --from=h.db --sha256=$({ sha256sum 2>/dev/null || shasum -a 256; } <"$work/h.db" | cut -c1-64)"
 (cd "$work" && "$ETCDSCOPE" run s.scope) >"$work/out" 2>"$work/err"
 is 'the session again' "$(cat "$work/out")" 'OK'
 cp tests/fixtures/plain.db "$work/h.db"

@@ -42,11 +42,11 @@ echo "save $work/u.scope" | "$ETCDSCOPE" --restore repl >"$work/out" 2>"$work/er
 try run --verify "$work/u.scope"
 is 'a script with a restored empty password' $status 0
 
-restores_as() # what, the lines of the saved script without output, joined by semicolons
+restores_as() # what, the lines of the saved script without output and version, joined by semicolons
 {
 	printf '%s\n' "save --force $work/restored.scope" | "$ETCDSCOPE" --restore repl >"$work/out" 2>"$work/err"
 	status=$?
-	is "$1" "$(grep -vE '^(\||# recorded)' "$work/restored.scope" | paste -sd ';' -)" "$2"
+	is "$1" "$(grep -vE '^(\||# recorded|set etcd)' "$work/restored.scope" | paste -sd ';' -)" "$2"
 }
 
 keeps_journal() # the first error
@@ -97,7 +97,7 @@ restores_as 'a move that is marked as made by a key' 'put a 1;put c 1'
 # The commands that were typed on a cluster which cannot be restored become comments.
 for load in '< /missing.scope' '> new --from=missing.db'; do
 	journal '> put a 1' . "$load" . '@ main 0 0' '> del a' . '> new' . '> put b 1' .
-	restores_as "after $load" "put a 1;# not run: $(echo "$load" | sed 's/^> //; s/^</demo/');# not run: del a;new;put b 1"
+	restores_as "after $load" "put a 1;# not run: $(echo "$load" | sed 's/^> //; s/^</demo/');# not run: del a;new --etcd=3.4;put b 1"
 	keeps_journal missing
 done
 

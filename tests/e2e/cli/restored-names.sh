@@ -6,7 +6,7 @@ cd "$work" || exit
 
 printf '%s\n' 'put a 1' 'snapshot save s.db' >s.scope
 for n in 1 2 3; do
-	echo "snapshot restore s.db --name=m$n --initial-advertise-peer-urls=http://h$n:2380" \
+	echo "etcdutl snapshot restore s.db --name=m$n --initial-advertise-peer-urls=http://h$n:2380" \
 		--initial-cluster=m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380 >>s.scope
 done
 

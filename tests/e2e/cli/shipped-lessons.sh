@@ -8,13 +8,13 @@ try run "$work/copy.scope"
 is 'status with a typographic dash' $status 2
 has "$work/err" 'retype its dash'
 
-# The commands of `make update` that name a demo correct its output, and leave no release line.
+# The commands of `make update` that name a demo correct its output, and add no line.
 demo=$work/stale.scope
 sed 's/^| OK$/| KO/' demos/03-compaction.scope >"$demo"
 has "$demo" '| KO'
 # shellcheck disable=SC2016
 ${MAKE:-make} -n update B="$work/build" SERVE=no demos="$demo" incidents= own_scripts= |
-	grep -F "$demo" | sed 's/.* run --update /"$ETCDSCOPE" run --update /' >"$work/recipe"
+	grep -F "$demo" | sed 's/ [^ ]*\/etcdscope / "$ETCDSCOPE" /' >"$work/recipe"
 sh -e "$work/recipe" || complain "the recipe failed: $(cat "$work/recipe")"
 cmp "$demo" demos/03-compaction.scope || complain 'make update has not restored the demo'
 finish

@@ -4,7 +4,7 @@ release="# recorded by $("$ETCDSCOPE" --version | cut -d ' ' -f 1,2)"
 
 cat >"$work/a.scope" <<'END'
 # A story.
-
+set etcd 3.6
 put a 1
 | OK
 
@@ -110,7 +110,8 @@ echo 'put a 1' >"$work/first"
 ln "$work/first" "$work/second"
 try run --update "$work/first"
 has "$work/second" '| OK'
-is 'text after --update' "$(cat "$work/mode")" 'put a 1
+is 'text after --update' "$(cat "$work/mode")" 'set etcd 3.6
+put a 1
 | OK
 '"$release"
 # A file that is itself mounted can be written, but not replaced.
@@ -118,7 +119,8 @@ if unshare -rm true 2>/dev/null; then
 	printf 'put a 1\n' >"$work/mounted"
 	unshare -rm sh -c 'mount --bind "$1" "$1" && exec "$ETCDSCOPE" run --update "$1"' sh "$work/mounted"
 	is 'status of --update of a mounted file' $? 0
-	is 'text of a mounted file' "$(cat "$work/mounted")" 'put a 1
+	is 'text of a mounted file' "$(cat "$work/mounted")" 'set etcd 3.6
+put a 1
 | OK
 '"$release"
 fi
@@ -130,7 +132,8 @@ is 'status of --update of a broken script' $status 2
 cmp "$work/broken" "$work/before" || complain '--update wrote a broken script'
 printf 'put a 1' >"$work/no-newline"
 try run --update "$work/no-newline"
-is 'a last line without newline' "$(cat "$work/no-newline")" 'put a 1
+is 'a last line without newline' "$(cat "$work/no-newline")" 'set etcd 3.6
+put a 1
 | OK
 '"$release"
 # Explanatory output may differ only in a recording of another release.
@@ -275,7 +278,7 @@ updates() # the script before and after, as printf's %b has them
 {
 	printf '%b\n' "$1" >"$work/copied.scope"
 	try run --update "$work/copied.scope"
-	is "--update of $1" "$(cat "$work/copied.scope")" "$(printf '%b' "$2")"
+	is "--update of $1" "$(grep -v 'set etcd 3' "$work/copied.scope")" "$(printf '%b' "$2")"
 	try run --verify "$work/copied.scope"
 	is "--verify after --update of $1" "$status" 0
 }

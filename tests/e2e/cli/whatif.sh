@@ -22,7 +22,7 @@ has out 'The write is stored, unknown to the client.'
 
 repl 'whatif --open=2,1 put k v' 'save whole.scope' 'kill S2' 'save changed.scope' next next next
 has whole.scope 'restart S1'
-is 'the commands after a typed one' "$(grep -v '^#' changed.scope)" 'kill S2'
+is 'the commands after a typed one' "$(grep -v -e '^#' -e '^set etcd' changed.scope)" 'kill S2'
 is 'the story of a changed run' "$(grep -c 'wins term' out)" 0
 
 repl 'record played.scope' 'whatif --open=2,1 put a 1' 'put b 2' 'goto end' 'save saved.scope'

@@ -14,5 +14,5 @@ for series in 3.4 3.5 3.6 3.7; do
 	release=$(say "new --etcd=$series" 'endpoint status' | grep -o "$series\\.[0-9][0-9]*" | head -n 1)
 	"$ETCDSCOPE" --help | grep -qF "${release:?}" || complain "--help does not name etcd $release"
 done
-"$ETCDSCOPE" --help | grep -q " $(say 'set etcd') in demos, scripts and pipes" || complain '--help names another default for pipes'
+"$ETCDSCOPE" --help | grep -q "The default is $(say 'set etcd')" || complain '--help names another default'
 finish

@@ -20,7 +20,7 @@ SET_UP = {
     r"\bK1\b": "new --store=kine",
     r"\bP1\b": "grpc-proxy start",
     r"^kubectl|^show (writes|kube)": "kube on",
-    r"^snapshot restore": "snapshot save s.db",
+    r"^etcdutl snapshot restore": "snapshot save s.db",
     r"^back ": "put a 1",
     r"^export .* --no-answers": "exercise swap",
 }

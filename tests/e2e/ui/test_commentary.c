@@ -253,7 +253,8 @@ static void a_command_without_a_request_has_a_sentence(void **)
 	    {{"partition S3", "timeout S3"}, "S3 is a pre-candidate", "ignore"},
 	    {{"watch a", "put b 1", "progress"}, "w1 last heard of revision 2", NULL},
 	    {{"grpc-proxy start", "grpc-proxy start"}, "P2 is a proxy", "P1"},
-	    {{"put a 1", "snapshot save s.db", "put a 2", "snapshot restore s.db --data-dir=d"},
+	    {{"put a 1", "snapshot save s.db", "put a 2",
+	      "etcdutl snapshot restore s.db --data-dir=d"},
 	     "directory \"d\" is at revision 2",
 	     NULL},
 	};
@@ -360,7 +361,7 @@ static void the_story_of_offline_commands_and_of_entries_without_keys(void **)
 	     "rewritten offline",
 	     NULL},
 	    {{"set etcd 3.6", "etcdutl defrag --data-dir=S2.etcd"}, "holds the lock", "rewritten"},
-	    {{"defrag --data-dir=none"}, "The path does not exist", "rewritten"},
+	    {{"set etcd 3.4", "defrag --data-dir=none"}, "The path does not exist", "rewritten"},
 	    {{"set etcd 3.6", "etcdutl snapshot status none.db"}, "! ", "kubectl"},
 	    {{"etcdutl hashkv s.db"}, "! ", "kubectl"},
 	    {{"role add r"}, "added the role \"r\"", NULL},
@@ -636,9 +637,9 @@ static void a_keep_alive_in_the_background_does_not_hide_a_recovery(void **)
 static void a_missing_file_is_not_explained_by_a_usage_line(void **)
 {
 	static const struct session_case cases[] = {
-	    {{"snapshot restore none.db"}, "The path does not exist", "Usage"},
+	    {{"etcdutl snapshot restore none.db"}, "The path does not exist", "Usage"},
 	    {{"member add S4"}, "--peer-urls=", NULL},
-	    {{"snapshot restore"}, "Usage", "The path does not exist"},
+	    {{"etcdutl snapshot restore"}, "Usage", "The path does not exist"},
 	};
 
 	expect_screens(cases, sizeof cases / sizeof *cases);

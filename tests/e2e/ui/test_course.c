@@ -281,9 +281,9 @@ static void the_title_names_the_version_once_the_student_types(void **)
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		press(s, keys[i]);
-		assert_lacks(screen_text(s), "etcd 3.4  ");
+		assert_lacks(screen_text(s), "etcd 3.6  ");
 		press(s, "get /n\r");
-		assert_shows(s, "etcd 3.4  ");
+		assert_shows(s, "etcd 3.6  ");
 	}
 	stop(s);
 }

@@ -32,7 +32,7 @@ static struct seen *start_recording(const char *lesson, const char *keys)
 	return s;
 }
 
-/* Output and the release's line are not compared. */
+/* Output, the etcd version and the release's line are not compared. */
 static void assert_script(const char *path, const char *expected)
 {
 	struct buf file = {0}, lines = {0};
@@ -40,7 +40,8 @@ static void assert_script(const char *path, const char *expected)
 
 	assert_int_equal(buf_read_file(&file, path), 0);
 	for (struct bytes rest = buf_bytes(&file); bytes_split(&rest, '\n', &line);)
-		if (line.n && line.p[0] != '|' && !bytes_starts(line, BYTES("# recorded by")))
+		if (line.n && line.p[0] != '|' && !bytes_starts(line, BYTES("# recorded by")) &&
+		    !bytes_is(line, "set etcd 3.6"))
 			buf_printf(&lines, "%.*s\n", (int)line.n, line.p);
 	assert_string_equal(buf_str(&lines), expected);
 	buf_free(&file);

@@ -9,7 +9,7 @@
 #include "pty.h"
 #include "shell/interpreter/syntax/command_line.h"
 
-#define SET_UP "set etcd 3.6\nput a 1" /* a pipe has another default version */
+#define SET_UP "put a 1"
 #define OTHER "put b 2"
 
 enum front_end { SCREEN, REPL, PLAIN, FRONT_ENDS };

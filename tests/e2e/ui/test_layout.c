@@ -205,7 +205,7 @@ static void a_table_is_whole_or_cut_at_the_edge(void **)
 	struct rig r;
 
 	rig_open_bare(&r, 3);
-	rig_type(&r, "endpoint status --cluster -w table");
+	rig_type(&r, "member list -w table");
 	for (int columns = 80; columns <= 200; columns += 40) {
 		int borders = 0;
 
@@ -213,7 +213,7 @@ static void a_table_is_whole_or_cut_at_the_edge(void **)
 		for (int y = 0; y < r.c.rows; y++)
 			borders += strstr(rig_row(&r, y), " +--") != NULL;
 		assert_int_equal(borders, 3);
-		assert_int_equal(rig_shows(&r, "ERRORS |"), columns >= 160);
+		assert_int_equal(rig_shows(&r, "IS LEARNER |"), columns >= 120);
 	}
 	rig_close(&r);
 }

@@ -504,6 +504,7 @@ static void a_deposed_leader_does_not_end_the_lease_line(void **)
 	struct rig r;
 
 	rig_open(&r, 3);
+	run(&r, "new --etcd=3.4"); /* later versions propose no revoke */
 	run(&r, "lease grant 5");
 	run(&r, "disk S1 --delay=8s");
 	run(&r, "put a 1 &");

@@ -938,7 +938,7 @@ static void an_event_of_an_earlier_command_was_not_missed(void **)
 	     "drop w1; resume w1; wait 3",
 	     "r2 finished", NULL, NO_EVENT},
 	    {"new --members=1; snapshot save s.db; put a 1; put a 2; informer a; kill S1; "
-	     "snapshot restore s.db; start S1 --data-dir=default.etcd; wait 5; put a 3",
+	     "etcdutl snapshot restore s.db; start S1 --data-dir=default.etcd; wait 5; put a 3",
 	     NO_EVENT, NULL, NULL},
 	};
 	struct rig rig;

@@ -48,13 +48,18 @@ static void etcd_is_blamed_only_for_its_own_bugs(void **)
 	    {WATCH "kill S1; wait 3", "this etcd bug", NULL},
 	    {WATCH "kill S1; restart S1; wait 3", "this etcd bug", NULL},
 	    {WATCH "kill S1 S2 S3; wait 9; restart S1 S2 S3; wait 3", "S2 from revision 2", NULL},
-	    {WATCH "drop w1; del a; compact 3; resume w1", "w1 missed a delete", NULL},
-	    {"put a 1; del a; compact 3; watch a --rev=3", "w1 missed a delete", NULL},
-	    {"put a 1; del a; compact 3; watch a --rev=3; put a 2", "w1 got the event", "missed"},
-	    {"put a 1; del a; compact 3; watch a; kill S1; wait 3", "w1 resumed", "missed"},
-	    {"put a 1; del a; compact 3; watch a --rev=3; kill S1; wait 3", "w1 resumed",
-	     "w1 missed"},
-	    {"put a 1; del a; compact 3; watch a --rev=3; put a 2; drop w1; del a; compact 5; "
+	    {"set etcd 3.4; " WATCH "drop w1; del a; compact 3; resume w1", "w1 missed a delete",
+	     NULL},
+	    {"set etcd 3.4; put a 1; del a; compact 3; watch a --rev=3", "w1 missed a delete",
+	     NULL},
+	    {"set etcd 3.4; put a 1; del a; compact 3; watch a --rev=3; put a 2",
+	     "w1 got the event", "missed"},
+	    {"set etcd 3.4; put a 1; del a; compact 3; watch a; kill S1; wait 3", "w1 resumed",
+	     "missed"},
+	    {"set etcd 3.4; put a 1; del a; compact 3; watch a --rev=3; kill S1; wait 3",
+	     "w1 resumed", "w1 missed"},
+	    {"set etcd 3.4; put a 1; del a; compact 3; watch a --rev=3; put a 2; drop w1; del a; "
+	     "compact 5; "
 	     "resume w1",
 	     "w1 missed a delete", NULL},
 	    {"set etcd 3.5; put a 1; del a; compact 3; watch a --rev=3", "w1 got 1 event",
@@ -113,7 +118,8 @@ static void a_result_is_told_in_the_users_terms(void **)
 	    {LEASE "lease keep-alive 1 --once", "renewed lease 1", "interrupt"},
 	    {"kill S1; restart S1; endpoint status", "that S2 leads", "term 1"},
 	    {"get \"\" --prefix --keys-only", "The store is empty", "written"},
-	    {"put a 1; del a; compact 3; get \"\" --from-key", "The store is empty", "written"},
+	    {"set etcd 3.4; put a 1; del a; compact 3; get \"\" --from-key", "The store is empty",
+	     "written"},
 	    {"put a 1; get b --from-key", "no key from \"b\" on", "written"},
 	};
 

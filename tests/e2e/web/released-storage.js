@@ -5,20 +5,25 @@
 // lost the questions of a run of whatif, so such a session has the work that was stored and linked to instead.
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
-const { ask, value, until, shows, newTab, open, reload, key, click, check } = require("./chromium.js");
+const { ask, value, until, shows, newTab, open, reload, key, click, run, check } = require("./chromium.js");
+const { handIn } = require("./support.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
-const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b", "05fb6727", "55513258"]
+const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b", "05fb6727", "55513258", "40329507"]
   .flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
 
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
 const address = () => `http://127.0.0.1:${server.address().port}/page.html`;
 
+// Opening names etcd 3.4 in the scripts of these releases.
+const withoutOldVersion = (work) => ({ ...work, branches: work.branches.map((branch) =>
+  ({ ...branch, script: atob(branch.script).replace(/^set etcd 3\.4\n| --etcd=3\.4/gm, "") })) });
+
 // A built-in exercise has today's text.
-async function assertOpen(session, { exercise, ...was }) {
+async function assertOpen(session, { exercise, format: then, ...was }) {
   await shows(session.programLine ?? "> " + session.command);
   const { exercise: today, format, ...is } = await value("openWork()");
-  assert.deepStrictEqual({ name: session.name, ...is }, { name: session.name, ...was });
+  assert.deepStrictEqual({ name: session.name, ...withoutOldVersion(is) }, { name: session.name, ...withoutOldVersion(was) });
 }
 
 // The tab has the release's storage when a reload brings today's page.
@@ -94,4 +99,22 @@ async function exerciseWithSlips() {
   }
 }
 
-server.listen(0, "127.0.0.1", () => check(storage, links, rejectedLines, exerciseWithSlips, workOnAChangedDemo, detoursInChangedDemos));
+// etcdctl 3.6 lacks the commands of these sessions.
+async function workOnEtcd34() {
+  const detour = sessions.find(({ name }) => name === "a detour in demo 22");
+  for (const begin of [() => reloadWith(detour), reload, () => open(address() + detour.link), reload]) {
+    await begin();
+    await shows("6278a666, 3, 8, 25 kB");
+    await run("version");
+    await shows("etcdctl version: 3.4.23");
+    await run("undo");
+  }
+  await reloadWith(sessions.find(({ name }) => name === "a solved exercise of a teacher"));
+  for (let round = 0; round < 2; round++) {
+    await shows("SOLVED");
+    assert.deepStrictEqual(await handIn("--exercises=tests/golden/released/40329507/version/exercises"), ["backup"]);
+    await reload();
+  }
+}
+
+server.listen(0, "127.0.0.1", () => check(storage, links, workOnEtcd34, rejectedLines, exerciseWithSlips, workOnAChangedDemo, detoursInChangedDemos));

@@ -14,7 +14,7 @@ for recording in indented.scope indented-transcript.scope; do
 	sed 's/| OK/| stale/' $recording >updated.scope
 	"$ETCDSCOPE" run --update updated.scope
 	grep -v '# recorded by' $recording >expected
-	grep -v '# recorded by' updated.scope | diff expected -
+	grep -v -e '# recorded by' -e 'set etcd 3.4$' updated.scope | diff expected -
 done
 
 # A client wrote without a quorum.  If the setting were ignored, that write would be sent again, and succeed.

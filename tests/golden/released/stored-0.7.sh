@@ -10,4 +10,4 @@ cd "$TMPDIR"
 "$ETCDSCOPE" run --verify saved.scope
 echo 'save restored.scope' | "$ETCDSCOPE" --restore repl
 grep -v '# recorded by' saved.scope >expected
-grep -v '# recorded by' restored.scope | diff expected -
+grep -v -e '# recorded by' -e '^set etcd 3.4$' restored.scope | diff expected -

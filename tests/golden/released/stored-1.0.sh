@@ -16,5 +16,5 @@ for session in "$released"/1379629d/[eu]*/ "$released"/fab84d28/*/ "$released"/4
 	case $session in
 	*/late/) awk '/^put (a 1|b 2)$/ { print "#?" } { print }' expected >steps && mv steps expected ;; # each was typed in the demo
 	esac
-	grep -v '# recorded by' restored.scope | diff expected -
+	sed '/# recorded by/d; /^set etcd 3.4$/d; s/ --etcd=3.4//' restored.scope | diff expected -
 done

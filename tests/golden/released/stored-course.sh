@@ -5,7 +5,7 @@
 cp -R tests/golden/released/b1c7320e/course "$work"
 cd "$work/course" || exit 1
 export XDG_CONFIG_HOME="$PWD/config" XDG_STATE_HOME="$PWD/state" XDG_DATA_HOME="$PWD/data"
-without_comments() { grep -v '^#' "$1"; }
+without_comments() { sed '/^#/d; s/ --etcd=3.4$//' "$1"; }
 
 is 'the grades of the file that was handed in' "$("$ETCDSCOPE" run --grade=csv solutions.scope | tr -d '\r')" "$(cat report.csv)"
 is 'the solved exercises' "$(echo exercise | "$ETCDSCOPE" repl | grep -c ' solved ')" 18

@@ -93,7 +93,7 @@ for mode in --verify --update --verify; do
 	try run $mode transcript.scope
 	is "the status of $mode of the transcript" $status 0
 done
-is 'the lines that run as new' "$(grep -c '^new;$' transcript.scope)" 1
+is 'the lines that run as new' "$(grep -c '^new --etcd=3.4;$' transcript.scope)" 1
 
 try run --grade "$stored/hand-in.scope"
 is 'the status of --grade' $status 0

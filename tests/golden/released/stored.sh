@@ -6,13 +6,16 @@ cp tests/golden/released/4b10b4f/* "$TMPDIR" && cd "$TMPDIR" || exit 1
 mkdir -p "$XDG_STATE_HOME/etcdscope" && mv journal-1 "$XDG_STATE_HOME/etcdscope"
 
 # That release filtered errors too.  The upgrade step is to add 2>&1.
-sed 's/^net --delay=x |/net --delay=x 2>\&1 |/' errors.scope >upgraded.scope
-"$ETCDSCOPE" run --verify kubernetes.scope upgraded.scope || exit 1
+# Its recordings name no release, so they need the step that keeps etcd 3.4 too.
+keep_3_4() { echo 'set etcd 3.4' && sed 's/^new/& --etcd=3.4/'; }
+sed 's/^net --delay=x |/net --delay=x 2>\&1 |/' errors.scope | keep_3_4 >upgraded.scope
+keep_3_4 <kubernetes.scope >upgraded-kubernetes.scope
+"$ETCDSCOPE" run --verify upgraded-kubernetes.scope upgraded.scope || exit 1
 {
 	printf '%s\n' 'branch' 'show counters' 'get a -w json' 'lease timetolive 1' 'branch main' 'continue' 'get a' | "$ETCDSCOPE" --restore repl
 	{ cat serve.scope && printf '%s\n' 'show counters' 'show store'; } | "$ETCDSCOPE" run -
 	printf '%s\n' 'get / --prefix --rev=4 -w json' 'lease list' 'snapshot status' | "$ETCDSCOPE" open host.db
-	printf '%s\n' 'new --from=host.db' 'endpoint hashkv' 'lease timetolive 1 --keys' | "$ETCDSCOPE" run -
+	printf '%s\n' 'new --etcd=3.4 --from=host.db' 'endpoint hashkv' 'lease timetolive 1 --keys' | "$ETCDSCOPE" run -
 } | sed -e '/^note: /d' -e 's/^c[0-9]-grpc-go: //' >actual.txt
 # expected.txt is what that release printed.  It labelled a named client's output with rN.
 sed 's/^r[0-9]: //' expected.txt | diff - actual.txt || exit 1

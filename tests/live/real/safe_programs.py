@@ -353,7 +353,7 @@ def stage_put(client: Client, fault: str) -> tuple[str, str]:
 
 
 def judge_put(client: Client, etcdscope: str) -> bool:
-    table = subprocess.run([etcdscope, "run", "-"], input="whatif -w json put k new\n", capture_output=True, text=True, check=True).stdout
+    table = subprocess.run([etcdscope, "run", "-"], input="set etcd 3.4\nwhatif -w json put k new\n", capture_output=True, text=True, check=True).stdout
     simulated = {(run["response"], run["effect"]) for run in json.loads(table)}
     staged = {fault: stage_put(client, fault) for fault in ("none", "stall", "partition")}
     agrees = set(staged.values()) == simulated

@@ -48,7 +48,7 @@ def send(server, run, command):
 
 
 def differences(path, commands, folder):
-    server = Server(folder, "--members=1", "--lease-ids=counter")  # the cases name the leases 1, 2, 3
+    server = Server(folder, "--etcd=3.4", "--members=1", "--lease-ids=counter")  # the cases name the leases 1, 2, 3
     run, differ = member.Run(Served(server)), 0
     try:
         server.type("play 1/64")

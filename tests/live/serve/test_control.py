@@ -60,6 +60,7 @@ class Control(Case):
                                         ("kill S3 >/dev/null", "", False), ("kill S2 | grep -c killed", "1\n", False)]:
             result = self.json("-w", "json", line)
             self.assertEqual((result["output"], "future revision" in result["error"]), (output, has_error), line)
+        self.ctl("restart S2 S3")
 
     def test_several_commands_are_rejected(self):
         self.ctl("put", "b", "1")

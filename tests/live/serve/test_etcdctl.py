@@ -40,7 +40,7 @@ class Etcdctl(Case):
         s.type("start S4", "wait 6")
         s.ports.append(int(re.search(r"S4, \S+ http://127.0.0.1:(\d+)", self.etcdctl("member list")).group(1)))
         c, member = self.connect(4), added.split()[1]
-        self.assertEqual(c.start("KV/Range", {1: "a"}).status(), (14, "etcdserver: rpc not supported for learner"))
+        self.assertEqual(c.start("KV/Range", {1: "a"}).status(), (9, "etcdserver: rpc not supported for learner"))
         self.assertIn("promoted", self.etcdctl("member promote " + member))
         self.assertIn("updated", self.etcdctl("member update %s --peer-urls=http://127.0.0.1:3" % member))
         c.put("a")

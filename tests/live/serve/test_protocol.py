@@ -144,7 +144,7 @@ class Protocol:
 class Ours(Protocol, Case):
     def setUp(self):
         super().setUp()
-        self.port, self.c = self.serve().ports[0], self.connect()
+        self.port, self.c = self.serve("--etcd=3.4").ports[0], self.connect()
 
 
 class Real(Protocol, Case):

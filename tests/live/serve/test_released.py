@@ -31,7 +31,7 @@ class Released(Case):
             self.assertEqual(c.makefile("rb").read(), b"0 3\nOK\n")
 
     def test_status_routes_accept_any_host_and_options(self):
-        port = self.serve().ports[0]
+        port = self.serve("--etcd=3.4").ports[0]
         for path, body in ("/health?exclude=NOSPACE", '{"health":"true"}'), ("/version", '{"etcdserver":"3.4.23","etcdcluster":"3.4.0"}'):
             for method in "GET", "OPTIONS":
                 self.assertEqual(gateway.request(port, method, path, None, {"Host": "etcd.test"}), (200, body))

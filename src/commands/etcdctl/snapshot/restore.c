@@ -234,7 +234,7 @@ const struct command_row cmd_snapshot_restore = {
     .usage = "snapshot restore <filename> [options]",
     .summary = "Creates a member's data directory from a snapshot file",
     .example =
-	"snapshot restore s.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "
+	"etcdutl snapshot restore s.db --name=S1 --initial-cluster=S1=http://127.0.0.1:12380 "
 	"--initial-advertise-peer-urls=http://127.0.0.1:12380 --initial-cluster-token=restore-1",
     .cost = "Adds no log entry, because the command works offline. After the restore, `start S1` "
 	    "starts member S1 from the restored directory.",
