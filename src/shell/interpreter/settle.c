@@ -277,11 +277,13 @@ static bool instant_continues(const struct shell *s)
 static void strike(struct shell *s)
 {
 	struct job *j = shell_edit_job(s, timed_fault_next(s));
+	bool is_usage_error = s->is_usage_error; /* of the command under way */
 
 	sleepers_forget(&s->sleepers, j->turn);
 	queue_remove(&s->bg, shell_job_place(s, j->turn));
 	j->resume = timed_fault_strike;
 	resume_late(s, j);
+	s->is_usage_error = is_usage_error;
 	shell_recycle(s, j);
 }
 

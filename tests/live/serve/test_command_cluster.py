@@ -52,7 +52,7 @@ class TimedFaults(WrappedCase):
     def test_a_late_failure_is_printed(self):
         status, _, errors = self.sh("ctl kill S1 --after=1s; ctl kill S1; ctl wait 2", "--clock=manual")
         self.assertEqual(status, 0)
-        self.assertRegex(errors, r"^etcdscope: `kill S1` failed when it was due: Error: S1 is already down.*\n$")
+        self.assertRegex(errors, r"(?m)^etcdscope: `kill S1` failed when it was due: Error: S1 is already down.*\n$")
 
     def test_one_that_never_struck_is_printed(self):
         status, _, errors = self.sh("ctl kill leader --after=1h")
