@@ -23,7 +23,13 @@ enum moment_kind {
 };
 
 /* What a member's line looks like from a moment on. */
-enum lifeline { LIFELINE_SAME, LIFELINE_LEADS, LIFELINE_FOLLOWS, LIFELINE_PAUSED, LIFELINE_DOWN };
+enum lifeline : uint8_t {
+	LIFELINE_SAME,
+	LIFELINE_LEADS,
+	LIFELINE_FOLLOWS,
+	LIFELINE_PAUSED,
+	LIFELINE_DOWN
+};
 
 static inline bool lifeline_is_stopped(enum lifeline line)
 {
@@ -51,7 +57,8 @@ struct moment {
 	uint64_t first_entry, last_entry; /* that travel in it; 0: none */
 	size_t step;
 	size_t other; /* message: its arrival or loss; arrival: its message; NO_MOMENT: none yet */
-	uint8_t kind, look, line;
+	uint8_t kind, look;
+	enum lifeline line;
 	enum member_change change;
 	uint16_t walls; /* MOMENT_WALL: between which lanes; bit i: i and i + 1 */
 	bool routine;	/* a heartbeat or a pre-vote: it gives way to a change of a role or a log */
@@ -72,7 +79,7 @@ struct moment {
 	bool is_highlighted;  /* the step tells it (highlight.h) */
 	/* These are set if a client has a line of its own (sequence_clients.h). */
 	uint8_t client_line;		 /* its number; 0: the shared line */
-	uint8_t client_look;		 /* enum lifeline: that line from here on */
+	enum lifeline client_look;	 /* that line from here on */
 	bool has_left_earlier;		 /* a request that arrives after its client has stopped */
 	uint8_t name_start, name_length; /* the client's name in the text, with its space */
 	char text[MOMENT_TEXT];		 /* "MsgApp 2", "ack 2", "fsync 2"; safe for a terminal */

@@ -121,9 +121,9 @@ static void draw_lines(const struct drawing *d)
 		if (m->kind == MOMENT_WALL)
 			draw_walls_from(d, m->walls, y);
 		else if (m->client_line)
-			draw_line_from(d, line_x(q, m, 0), (enum lifeline)m->client_look, y);
+			draw_line_from(d, line_x(q, m, 0), m->client_look, y);
 		else if (m->from <= q->members)
-			draw_line_from(d, sequence_x(q, m->from), (enum lifeline)m->line, y);
+			draw_line_from(d, sequence_x(q, m->from), m->line, y);
 	}
 }
 

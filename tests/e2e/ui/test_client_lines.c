@@ -33,18 +33,16 @@ static void expect_pictures(const struct expectation *cases, size_t n, bool asci
 static void the_newest_clients_have_lines_in_the_order_of_their_names(void **)
 {
 	static const struct expectation cases[] = {
-	    {TWO_AT_A_LOCK "as A put k a",
-	     120,
-	     36,
-	     {" A           B  ", "│───────────┼─────── put ─", "│◄──────────┼─"},
-	     "others"},
-	    {TWO_AT_A_LOCK "put k a", 120, 36, {"others         A           B  "}, " clients "},
-	    {"as A put k a", 80, 24, {" clients ", "─ A put ─"}},
-	    {"as B get k; as A watch k; put k a", 120, 36, {"│◄──────────┼─────── w1 PUT ─"}},
-	    {"as E get k; as D get k; as C get k; as B get k; as A get k",
-	     120,
-	     60,
-	     {" A        B        C        D  ", "─ E get ─"}}};
+	    {TWO_AT_A_LOCK "as A put k a", 120, 36,
+	     .parts = {" A           B  ", "│───────────┼─────── put ─", "│◄──────────┼─"},
+	     .absent = "others"},
+	    {TWO_AT_A_LOCK "put k a", 120, 36, .parts = {"others         A           B  "},
+	     .absent = " clients "},
+	    {"as A put k a", 80, 24, .parts = {" clients ", "─ A put ─"}},
+	    {"as B get k; as A watch k; put k a", 120, 36,
+	     .parts = {"│◄──────────┼─────── w1 PUT ─"}},
+	    {"as E get k; as D get k; as C get k; as B get k; as A get k", 120, 60,
+	     .parts = {" A        B        C        D  ", "─ E get ─"}}};
 
 	expect_pictures(cases, sizeof cases / sizeof *cases, false);
 }
@@ -52,18 +50,18 @@ static void the_newest_clients_have_lines_in_the_order_of_their_names(void **)
 static void a_line_shows_that_its_client_is_paused_or_dead(void **)
 {
 	static const struct expectation cases[] = {
-	    {TWO_AT_A_LOCK "pause B", 120, 36, {"│        paused  "}, "B paused  ║"},
-	    {TWO_AT_A_LOCK "pause B; wait 6",
-	     100,
-	     30,
-	     {"│        ┊ ", "lease 1 expired", " A: m/2"}},
-	    {TWO_AT_A_LOCK "pause B; as B get k", 120, 36, {"others", "┊────── B get ─"}},
-	    {SLOW_PUT "pause A; wait 0.3", 120, 36, {"┊…──"}},
-	    {SLOW_PUT "kill A; wait 0.3", 120, 36, {"× killed", "·…──"}, "canceled"},
-	    {SLOW_PUT "kill A; wait 0.3; as A get k", 120, 36, {"0.4 s             │──"}}};
+	    {TWO_AT_A_LOCK "pause B", 120, 36, .parts = {"│        paused  "},
+	     .absent = "B paused  ║"},
+	    {TWO_AT_A_LOCK "pause B; wait 6", 100, 30,
+	     .parts = {"│        ┊ ", "lease 1 expired", " A: m/2"}},
+	    {TWO_AT_A_LOCK "pause B; as B get k", 120, 36, .parts = {"others", "┊────── B get ─"}},
+	    {SLOW_PUT "pause A; wait 0.3", 120, 36, .parts = {"┊…──"}},
+	    {SLOW_PUT "kill A; wait 0.3", 120, 36, .parts = {"× killed", "·…──"},
+	     .absent = "canceled"},
+	    {SLOW_PUT "kill A; wait 0.3; as A get k", 120, 36, .parts = {"0.4 s             │──"}}};
 	static const struct expectation in_ascii[] = {
-	    {SLOW_PUT "pause A; wait 0.3", 120, 36, {" :..--", "->+--"}},
-	    {"partition S3; put k a", 120, 36, {"-X%"}}};
+	    {SLOW_PUT "pause A; wait 0.3", 120, 36, .parts = {" :..--", "->+--"}},
+	    {"partition S3; put k a", 120, 36, .parts = {"-X%"}}};
 
 	expect_pictures(cases, sizeof cases / sizeof *cases, false);
 	expect_pictures(in_ascii, sizeof in_ascii / sizeof *in_ascii, true);
@@ -72,14 +70,10 @@ static void a_line_shows_that_its_client_is_paused_or_dead(void **)
 static void a_cell_shows_a_short_printable_put(void **)
 {
 	static const struct expectation cases[] = {
-	    {"put k a; put key v; put key va; put k ''",
-	     80,
-	     24,
-	     {"[2 k=a  ] [3 key=v] [4 put  ] [5 k=   ]"}},
-	    {"put key va; put k é; put k 'a b'; put key --ignore-value",
-	     120,
-	     36,
-	     {"[2 key=va ] [3 put    ] [4 put    ] [5 put    ]"}}};
+	    {"put k a; put key v; put key va; put k ''", 80, 24,
+	     .parts = {"[2 k=a  ] [3 key=v] [4 put  ] [5 k=   ]"}},
+	    {"put key va; put k é; put k 'a b'; put key --ignore-value", 120, 36,
+	     .parts = {"[2 key=va ] [3 put    ] [4 put    ] [5 put    ]"}}};
 
 	expect_pictures(cases, sizeof cases / sizeof *cases, false);
 }
@@ -87,7 +81,8 @@ static void a_cell_shows_a_short_printable_put(void **)
 static void a_narrow_client_pane_wraps_its_hint(void **)
 {
 	expect_pictures(
-	    &(struct expectation){"get k", 137, 36, {"│   (no key was", "│   printed)"}}, 1, false);
+	    &(struct expectation){"get k", 137, 36, .parts = {"│   (no key was", "│   printed)"}},
+	    1, false);
 }
 
 static void demo_17_draws_the_rejected_txn(void **)
