@@ -46,20 +46,25 @@ static void must_show_words_whole(const struct scene *s, const struct sequence *
 	canvas_free(&c);
 }
 
+/* A Raft message has its row where it ends, so it does not order what its sender does next. */
+static bool precedes(const struct sequence *q, const struct sequence_item *a,
+		     const struct sequence_item *b)
+{
+	const struct moment *cause = sequence_moment(q, a), *effect = sequence_moment(q, b);
+
+	if (cause->kind == MOMENT_MESSAGE && cause->to == effect->from)
+		return a->part != ARROW_START && !cause->lost && cause->other < b->moment;
+	return !moment_is_raft_message(cause) && cause->from == effect->from &&
+	       a->moment < b->moment;
+}
+
 /* What a member does is never above a message that it has received, or above what it did before. */
 static void must_keep_order(const struct sequence *q)
 {
 	for (size_t i = 0; i < q->items.n; i++)
-		for (size_t k = 0; k < i; k++) {
-			const struct moment *cause = &q->m.list.v[q->items.v[k].moment];
-			const struct moment *effect = &q->m.list.v[q->items.v[i].moment];
-			bool received = cause->kind == MOMENT_MESSAGE &&
-					cause->to == effect->from && !cause->lost &&
-					cause->other < q->items.v[i].moment;
-
-			if (received || cause->from == effect->from)
+		for (size_t k = 0; k < q->items.n; k++)
+			if (precedes(q, &q->items.v[k], &q->items.v[i]))
 				assert_true(q->items.v[k].row <= q->items.v[i].row);
-		}
 }
 
 static void check_diagram(const struct scene *s, int demo)
