@@ -73,6 +73,15 @@ class Ctl(WrappedCase):
             status, printed, errors = self.ctl(line)
             self.assertEqual((status, printed, errors[:6]), (0, output, "note: "))
 
+    def test_messages_can_be_redirected_to_standard_output(self):
+        for line, expected, start in ("get a --rev=99 2>&1", 1, "Error:"), ("get a --cacert=x 2>&1", 0, "note: "):
+            status, output, errors = self.ctl(line)
+            self.assertEqual((status, output[:6], errors), (expected, start, ""))
+
+    def test_or_true_ignores_the_status(self):
+        for line in "get a | grep zz", "get a --rev=99":
+            self.assertEqual([self.ctl(line)[0], self.ctl(line + " || true")[0]], [1, 0], line)
+
     def test_an_error_does_not_affect_the_next_output(self):
         for line in "show endpoints | head -1", "show endpoints":
             self.assertEqual(self.ctl("get a --rev=99")[0], 1)

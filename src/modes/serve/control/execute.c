@@ -48,7 +48,7 @@ static bool is_among(const id_list *sorted, uint64_t id)
 static void sort_output(struct output rest, const struct command_line *l, const id_list *real,
 			struct result *r)
 {
-	bool pipes_errors = l->cut.npipes && l->cut.pipes->errors == ERRORS_PIPED;
+	bool pipes_errors = l->cut.pipes[0].errors == ERRORS_PIPED;
 
 	for (struct output field; output_next_field(&rest, &field);) {
 		struct output_part part = output_part_at(field, 0);
@@ -220,6 +220,8 @@ static void run_line(struct serving *sv, int caller, const struct line_reader *r
 		run_with_grep(sv, caller, l, r);
 	else
 		run_and_report(sv, caller, l, r);
+	if (script_status_is_ignored(reader))
+		r->status = 0;
 }
 
 /* The text means what it does at the prompt and in a replay, but a result has only one status. */
