@@ -1139,7 +1139,8 @@ static void what_was_typed_survives_a_demo(void **)
 	buf_clear(&file);
 	assert_int_equal(buf_read_file(&file, ".local/state/etcdscope/work-1.scope"), 0);
 	assert_string_equal(buf_str(&file),
-			    "put keep 1\n| OK\nput other 3\n| OK\n" RELEASE_LINE "\n");
+			    "set etcd 3.6\nput keep 1\n| OK\nput other 3\n| OK\n" RELEASE_LINE
+			    "\n");
 	assert_int_equal(exec(s, "demo 3", &out), SESSION_OK); /* nothing was typed since */
 	assert_string_equal(buf_str(&out), "");
 	assert_exec(s, "new", "");

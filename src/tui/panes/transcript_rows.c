@@ -201,9 +201,22 @@ static void add_packed_row(struct transcript_rows *rows, struct output row, bool
 	last_row(rows)->cuts_reply = cuts_reply;
 }
 
-/* Packs the n newest exchanges, the newest with that many lines of its reply.  Returns false if the newest had to be cut. */
-static bool pack(struct transcript_rows *rows, const struct transcript *t, size_t n,
-		 size_t newest_lines)
+/* "snapshot save a.db → Snapshot saved at a.db …" */
+static void put_packed(struct buf *out, struct output_parts *parts, const struct exchange *e,
+		       size_t lines, bool marks_rest)
+{
+	struct output rest = exchange_reply(e), line;
+
+	put_inline(out, parts, e, lines);
+	while (lines && output_next_line(&rest, &line))
+		lines--;
+	if (marks_rest && rest.text.n)
+		buf_puts(out, " …");
+}
+
+/* Packs the n newest exchanges, with so many lines of each reply.  Returns false if the newest had to be cut. */
+static bool pack_replies(struct transcript_rows *rows, const struct transcript *t, size_t n,
+			 size_t newest_lines, size_t earlier_lines)
 {
 	scoped(buf) line = {0}, condensed = {0}, shown = {0};
 	struct output_parts of_line = {0}, of_condensed = {0}, of_shown = {0};
@@ -215,17 +228,17 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 			add_packed_row(rows, output_of(&shown, &of_shown), cuts_reply);
 			buf_clear(&line);
 		}
-		size_t lines = i ? SIZE_MAX : newest_lines;
+		size_t lines = i ? earlier_lines : newest_lines;
 		bool joins = line.n > 0;
 
 		buf_puts(&line, joins ? "; " : n < t->current && i + 1 == n ? "…; " : "");
-		put_inline(&line, &of_line, &t->list.v[i], lines);
+		put_packed(&line, &of_line, &t->list.v[i], lines, i > 0);
 		whole =
 		    condense(&condensed, &of_condensed, output_of(&line, &of_line), rows->columns);
 		if (!whole && joins) {
 			add_packed_row(rows, output_of(&shown, &of_shown), cuts_reply);
 			buf_clear(&line);
-			put_inline(&line, &of_line, &t->list.v[i], lines);
+			put_packed(&line, &of_line, &t->list.v[i], lines, i > 0);
 			whole = condense(&condensed, &of_condensed, output_of(&line, &of_line),
 					 rows->columns);
 		}
@@ -238,6 +251,12 @@ static bool pack(struct transcript_rows *rows, const struct transcript *t, size_
 	vec_free(&of_condensed);
 	vec_free(&of_shown);
 	return whole;
+}
+
+static bool pack(struct transcript_rows *rows, const struct transcript *t, size_t n,
+		 size_t newest_lines)
+{
+	return pack_replies(rows, t, n, newest_lines, SIZE_MAX);
 }
 
 /* Replaces the rows with those of a text that ends in NUL, and returns their number. */
@@ -299,6 +318,9 @@ bool rows_pack_step(struct transcript_rows *rows, const struct transcript *t, in
 			}
 			return false;
 		}
+		pack_replies(rows, t, n, 0, 1);
+		if ((int)rows->list.n + reply_rows <= h)
+			return true;
 	}
 	if (inlines && !pack(rows, t, 1, 0) && wrap_inline(rows, t, h))
 		return false;

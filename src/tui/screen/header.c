@@ -49,12 +49,12 @@ static void put_revisions(struct buf *out, const struct scene *s)
 		    (long long)events->store.current_rev);
 }
 
-/* A user who types must know which version responds.  Until then, a demo's title needs the room. */
+/* A user who types must know which version responds.  Until then, a lesson's title needs the room. */
 static bool names_version(const struct scene *s, int columns)
 {
 	if (s->w->sole_endpoint) /* kine has no etcd version */
 		return false;
-	if (columns >= (player_steps(s->p) ? 120 : 80))
+	if (columns >= (player_steps(s->p) || player_exercise(s->p) ? 120 : 80))
 		return true;
 	return s->v->live && !s->v->clients && s->l.columns >= COLUMNS_STANDARD &&
 	       player_has_typed(s->p);

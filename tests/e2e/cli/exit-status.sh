@@ -13,7 +13,7 @@ usage() # message, arguments...
 
 try --version
 is 'status of --version' $status 0
-is --version "$(cat "$work/out")" 'etcdscope 1.0.25 (etcd 3.4.23)'
+is --version "$(cat "$work/out")" 'etcdscope 1.0.25 (etcd 3.6.14)'
 version=$(cat "$work/out")
 for mode in run serve connect ctl sim why; do
 	try $mode --version

@@ -273,8 +273,7 @@ static void background_requests_do_not_hide_a_failure(void **)
 	static const struct expectation cases[] = {
 	    {"lease grant 6; lease keep-alive 1 &; kill S1; put a 2",
 	     {"─ forward ─", "5 s │ client timeout"}},
-	    {"set etcd 3.4; " /* on later versions, the forwarded write stays in flight */
-	     "lock m --ttl=3 --endpoints=S3 &; lock m --endpoints=S2 &; watch a --endpoints=S3; "
+	    {"lock m --ttl=3 --endpoints=S3 &; lock m --endpoints=S2 &; watch a --endpoints=S3; "
 	     "partition S3; put a 1 --endpoints=S3",
 	     {"▒◄forward", "5 s │ client timeout"}},
 	    {"lock m --ttl=3 &; partition S3; get a --endpoints=S3",

@@ -12,7 +12,7 @@ async function verify() {
   let failed = 0;
   for (const file of files) {
     const engine = await start();
-    engine.put(fs.readFileSync(file));
+    engine.put(Buffer.concat([Buffer.from(file.includes("/3.4/") ? "set etcd 3.4\n" : ""), fs.readFileSync(file)]));
     const allowsNote = file.endsWith("/get-flag-conflicts.scope"); // as in tests/run
     const difference = engine.get(engine.calls.web_run(!allowsNote)).replace(/^script:\d+: note: explanatory output differs.*\n?/, "");
     if (difference) failed++, console.log(file + " prints something else:\n" + difference);
@@ -35,7 +35,7 @@ async function screens() {
     engine.calls.web_add_demo();
   }
   engine.calls.web_begin();
-  engine.put(JSON.stringify({ title, left: 1e9, branches: [{ script: text.toString("base64") }] }));
+  engine.put(JSON.stringify({ format: 3, title, left: 1e9, branches: [{ script: text.toString("base64") }] }));
   if (!engine.calls.web_open_lesson(0)) throw new Error(engine.get(engine.calls.web_error()));
   for (let steps = text.toString().split("\n#?").length; steps-- > 0; ) {
     process.stdout.write(screenOf(engine) + "\f");

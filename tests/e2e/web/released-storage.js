@@ -6,7 +6,7 @@
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, newTab, open, reload, key, click, run, check } = require("./chromium.js");
-const { handIn } = require("./support.js");
+const { handIn, withoutOldVersion } = require("./support.js");
 const page = fs.readFileSync(process.argv[2], "utf8");
 const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "fd8511ee", "3de5cebe", "d68e29ba", "744d4d2b", "05fb6727", "55513258", "40329507"]
   .flatMap((release) => JSON.parse(fs.readFileSync(`tests/golden/released/${release}/page-storage.json`, "utf8")));
@@ -14,10 +14,6 @@ const sessions = ["c1e30246", "0161b7eb", "1379629d", "e9591c73", "b1c7320e", "f
 let html = "";
 const server = http.createServer((request, response) => response.setHeader("Content-Type", "text/html").end(html));
 const address = () => `http://127.0.0.1:${server.address().port}/page.html`;
-
-// Opening names etcd 3.4 in the scripts of these releases.
-const withoutOldVersion = (work) => ({ ...work, branches: work.branches.map((branch) =>
-  ({ ...branch, script: atob(branch.script).replace(/^set etcd 3\.4\n| --etcd=3\.4/gm, "") })) });
 
 // A built-in exercise has today's text.
 async function assertOpen(session, { exercise, format: then, ...was }) {

@@ -55,7 +55,7 @@ async function correctedExercise() {
   await assertPasses();
   await openOldest();
   await shows("The exercise has been corrected");
-  assert.deepStrictEqual(commandsIn(await saved()), ["exercise hw", "kill S1", "wait 5"]);
+  assert.deepStrictEqual(commandsIn(await saved()), ["exercise hw --etcd=3.6", "kill S1", "wait 5"]);
   await run("kill S1");
   await shows("is not allowed");
   await assertPasses();
@@ -258,7 +258,7 @@ async function backUndoesOneCommand() {
 }
 
 async function versionStays() {
-  for (const [choice, setUp] of [[[], ["set etcd 3.6"]], [["set etcd 3.5"], ["set etcd 3.5"]], [["set etcd 3.4"], []]]) {
+  for (const [choice, setUp] of [[[], ["set etcd 3.6"]], [["set etcd 3.5"], ["set etcd 3.5"]], [["set etcd 3.4"], ["set etcd 3.4"]]]) {
     await newTab();
     await open(page);
     await run(...choice, "set snapshot-count 50", "put a 1");
@@ -275,7 +275,7 @@ async function exportedFreePlay() {
   await open(homework);
   await press("Home");
   await run("put c 1");
-  assert.deepStrictEqual(commandsIn(await saved()), ["new --members=5", "set etcd 3.5", "put c 1"]);
+  assert.deepStrictEqual(commandsIn(await saved()), ["new --etcd=3.6 --members=5", "set etcd 3.5", "put c 1"]);
 }
 
 // A script without questions is no lesson, so only the storage keeps it after `new`.
@@ -332,7 +332,7 @@ async function textSurvives() {
     assert.ok(before.includes(lines.at(-1).replace(/^\S+ /, "")), before);
     for (const again of [reload, () => open(page)]) {
       await again();
-      assert.strictEqual((await saved()).replace("set etcd 3.4\n", ""), before);
+      assert.strictEqual((await saved()).replace("set etcd 3.6\n", ""), before.replace("set etcd 3.6\n", ""));
     }
   }
 }
@@ -403,7 +403,7 @@ async function exerciseReturnsAfterNew() {
     await run(...between, "exercise counter");
     await shows("GOALS");
     await run("put /n 7");
-    assert.deepStrictEqual(commandsIn(await saved()), ["exercise counter", "get /n --consistency=s", "put /n 7"]);
+    assert.deepStrictEqual(commandsIn(await saved()), ["exercise counter --etcd=3.6", "get /n --consistency=s", "put /n 7"]);
     assert.ok((await storedWork()).some((text) => text.includes("put a 1")));
   }
 }

@@ -187,7 +187,7 @@ async function undoneCommandsAreNotHandedOut() {
   await lacks("password");
   await run("export all.html");
   await lacks("password");
-  for (const work of [workIn(link), lessonIn(await download("all.html"))]) assert.strictEqual(scriptsOf(work), "set etcd 3.6\nput a 1\nput b 2\n");
+  for (const work of [workIn(link), lessonIn(await download("all.html"))]) assert.strictEqual(scriptsOf(work), "put a 1\nput b 2\n");
   await reload();
   assert.match(scriptsOf(await value("openWork()")), /SECRET/);
   await newTab();

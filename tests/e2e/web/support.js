@@ -8,6 +8,10 @@ const storedWork = () => value("records().map((record) => record.work.branches.m
 const fragmentOf = (lesson) => "#session=" + zlib.gzipSync(JSON.stringify(lesson)).toString("base64url");
 const branch = (script, more) => ({ parent: 0, left: 0, script: Buffer.from(script).toString("base64"), ...more });
 
+// Opening names etcd 3.4 in the scripts of releases up to 1.0.24.
+const withoutOldVersion = (work) => ({ ...work, branches: work.branches.map((branch) =>
+  ({ ...branch, script: atob(branch.script).replace(/^set etcd 3\.4\n| --etcd=3\.4/gm, "") })) });
+
 function write(name, text) {
   fs.writeFileSync(path.join(process.env.TMPDIR, name), text);
   return path.join(process.env.TMPDIR, name);
@@ -21,4 +25,4 @@ async function handIn(...options) {
   return [...report.matchAll(/,"([\w-]+)","pass",/g)].map((match) => match[1]).sort();
 }
 
-module.exports = { solution, storedWork, fragmentOf, branch, write, handIn };
+module.exports = { solution, storedWork, fragmentOf, branch, write, handIn, withoutOldVersion };

@@ -2,7 +2,7 @@
 "use strict";
 const fs = require("fs"), http = require("http"), assert = require("assert");
 const { ask, value, until, shows, idle, lacks, download, wish, newTab, useTab, crash, open, reload, key, run, paste, click, drop, check, CTRL } = require("./chromium.js");
-const { solution, storedWork, fragmentOf, branch, write, handIn } = require("./support.js");
+const { solution, storedWork, fragmentOf, branch, write, handIn, withoutOldVersion } = require("./support.js");
 const [page, teachers] = process.argv.slice(2);
 const linkTo = (lesson) => page + fragmentOf(lesson);
 
@@ -443,7 +443,7 @@ async function releasedStorage() {
     await open(origin + name);
     await shows(text);
     const { exercise, ...was } = JSON.parse(lessonOf(name).work), { exercise: today, format, ...is } = await value("openWork()");
-    assert.deepStrictEqual(is, was);
+    assert.deepStrictEqual(withoutOldVersion(is), withoutOldVersion(was));
   }
   await run("demo 1", "exercise swap");
   await shows("> get /a");

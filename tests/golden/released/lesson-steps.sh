@@ -24,7 +24,6 @@ revise() {
 	demos/07-*) awk '/^put .* v1$/ { print "stepping on"; print; print "step until event"; getline; print; $0 = "stepping off" } 1' ;;
 	demos/08-*) awk '/^txn / { txn = $0 } !/^get /; END { print "#?"; print "stepping off"; print txn }' ;;
 	demos/16-*) sed 's/^kubectl create configmap .*/& --request-timeout=7s/' ;;
-	demos/27-*) sed 's/^snapshot save .*/& | head -1/' ;;
 	demos/31-*) sed -e 's/^as kubelet put/as A put/' -e 's/^as scheduler put/as B put/' ;;
 	*) cat ;;
 	esac
