@@ -84,7 +84,7 @@ static void a_change_that_did_not_come_is_explained(void **)
 	    {LEASE "lease grant 50; kill S1 S2 S3; wait 20", "no lease can expire", NULL},
 	    {LEASE "lease keep-alive 1 &; kill S1; wait 12; kill S2; wait 12",
 	     "lease 1 still exists", NULL},
-	    {WATCH "stall w1; kill S1; wait 8; wait 1", "does not read its stream",
+	    {WATCH "stall w1; kill S1; wait 8; wait 1", "is stalled and has not noticed",
 	     "hears nothing"},
 	    {WATCH "kill S1", "S1 went down. w1 has no connection", NULL},
 	    {WATCH "kill S2", "S2 went down", "w1"},

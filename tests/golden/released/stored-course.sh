@@ -9,7 +9,10 @@ without_comments() { sed '/^#/d; s/ --etcd=3.4$//' "$1"; }
 
 is 'the grades of the file that was handed in' "$("$ETCDSCOPE" run --grade=csv solutions.scope | tr -d '\r')" "$(cat report.csv)"
 is 'the solved exercises' "$(echo exercise | "$ETCDSCOPE" repl | grep -c ' solved ')" 18
-verify_except_labels saved.scope data/etcdscope/solutions/*.scope
+# Its kept solutions name no release, so outside a session they need the step that keeps etcd 3.4.
+cp -R data/etcdscope/solutions upgraded
+sed -i.old 's/^exercise .*/& --etcd=3.4/' upgraded/*.scope
+verify_except_labels saved.scope upgraded/*.scope
 is 'the status of --verify' $? 0
 try demo course
 has "$work/out" 'Exercise 17 '
