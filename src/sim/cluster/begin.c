@@ -23,7 +23,7 @@ static void start(struct world *w, unsigned number, const struct raft_config *cf
 static void log_contacts(struct world *w)
 {
 	for (unsigned i = 0; i < w->nmembers; i++) {
-		log_connections(w, w->members[i]);
+		peer_connections_log(w, w->members[i]);
 		log_leader(w, w->members[i]);
 	}
 }

@@ -55,13 +55,32 @@ static void review_end(struct world *w, const struct member *m, const struct mem
 	c->silent_ms = is_heard ? INT64_MAX : min_i64(c->silent_ms, w->now_ms);
 }
 
+void peer_connections_log(struct world *w, const struct member *m)
+{
+	for (unsigned peer = 1; can_connect(m) && peer <= w->nmembers; peer++)
+		if (peer != m->number)
+			log_connection(w, m, world_member(w, peer),
+				       peer_connected_since(w, m->number, peer));
+}
+
+void peer_connections_tick(struct world *w, const struct member *m)
+{
+	const struct peer_connection *own = w->peer_connections[m->number - 1];
+
+	for (unsigned i = 0; i < w->nmembers; i++)
+		if (own[i].silent_ms != INT64_MAX) {
+			peer_connections_log(w, m);
+			return;
+		}
+}
+
 void peer_connections_review(struct world *w)
 {
 	for (unsigned a = 0; a < w->nmembers; a++)
 		for (unsigned b = 0; b < w->nmembers; b++)
 			review_end(w, w->members[a], w->members[b]);
 	for (unsigned a = 0; a < w->nmembers; a++)
-		log_connections(w, w->members[a]);
+		peer_connections_log(w, w->members[a]);
 }
 
 void peer_connections_reopen(struct world *w, unsigned a, unsigned b)

@@ -259,6 +259,10 @@ bool process_strikes(struct world *w, struct member *m, enum kill_point point);
 void peer_connections_init(struct world *w, int64_t opened_ms);
 /* Opens and closes connections.  Call it after each cut, heal, start, exit, pause and resume. */
 void peer_connections_review(struct world *w);
+/* Writes the changes of a running member's connections to its log. */
+void peer_connections_log(struct world *w, const struct member *m);
+/* The same at a tick, because a silent connection ends without an event. */
+void peer_connections_tick(struct world *w, const struct member *m);
 /* Closes the connection between two members, and opens a new one if they can reach each other. */
 void peer_connections_reopen(struct world *w, unsigned a, unsigned b);
 /* Closes the others' connections to a member whose number goes to a new member. */

@@ -44,7 +44,7 @@ static void run_tick(struct world *w, struct member *m)
 		join_tick(w, m);
 		return;
 	}
-	log_tick(w, m);
+	peer_connections_tick(w, m);
 	server_tick(m, &env);
 	if (w->cfg.corrupt_check_ms)
 		corrupt_check_tick(w, m);

@@ -6,7 +6,6 @@
 #include "base/go/number.h"
 #include "base/go/quote.h"
 #include "base/split.h"
-#include "sim/cluster/join.h"
 #include "sim/cluster/private.h"
 
 /* Formats of a field, after its name. */
@@ -162,10 +161,10 @@ void log_leader(struct world *w, const struct member *m)
 	forget_heartbeats(log);
 }
 
-static void log_connection(struct world *w, const struct member *m, const struct member *peer)
+void log_connection(struct world *w, const struct member *m, const struct member *peer,
+		    int64_t opened_ms)
 {
 	int64_t *logged_ms = &log_of(w, m)->connected_ms[peer->number - 1];
-	int64_t opened_ms = peer_connected_since(w, m->number, peer->number);
 
 	if (opened_ms == *logged_ms)
 		return;
@@ -175,24 +174,6 @@ static void log_connection(struct world *w, const struct member *m, const struct
 	if (opened_ms != NOT_CONNECTED)
 		add(w, m, LINE_INFO, "peer became active", "\"peer-id\"" ID, peer->id);
 	*logged_ms = opened_ms;
-}
-
-void log_connections(struct world *w, const struct member *m)
-{
-	if (!member_up(m) || member_is_joining(m))
-		return;
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (w->members[i] != m)
-			log_connection(w, m, w->members[i]);
-}
-
-void log_tick(struct world *w, const struct member *m)
-{
-	const struct peer_connection *connections = w->peer_connections[m->number - 1];
-
-	for (unsigned i = 0; i < w->nmembers; i++)
-		if (connections[i].silent_ms != INT64_MAX && w->members[i] != m)
-			log_connection(w, m, w->members[i]);
 }
 
 /* ---- timing ---- */

@@ -18,11 +18,11 @@ void log_sigterm(struct world *w, const struct member *m);
 /* A killed process logs nothing. */
 void log_exit(struct world *w, const struct member *m, enum kill_how how);
 
-/* These two log what has changed since their last call, if the member runs. */
+/* These two log only what has changed since their last call. */
 void log_leader(struct world *w, const struct member *m);
-void log_connections(struct world *w, const struct member *m);
-/* A silent connection ends without an event, so each tick looks for that. */
-void log_tick(struct world *w, const struct member *m);
+/* opened_ms: since when m is connected to the peer, or NOT_CONNECTED. */
+void log_connection(struct world *w, const struct member *m, const struct member *peer,
+		    int64_t opened_ms);
 
 /* Timing. */
 void log_heartbeat(struct world *w, const struct member *m, unsigned to);
