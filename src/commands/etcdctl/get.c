@@ -81,11 +81,11 @@ static const struct flag_row flags[GET_FLAGS] = {
 		     .values = "CREATE|KEY|MODIFY|VALUE|VERSION",
 		     .normalize = normal_capitals,
 		     .help = "sort by this field"},
-    [GET_STREAM] =
-	{.name = "stream",
-	 .type = FLAG_BOOL,
-	 .since = ETCD_3_7,
-	 .help = "read with RangeStream, which allows no other order and no revision filter"},
+    [GET_STREAM] = {.name = "stream",
+		    .type = FLAG_BOOL,
+		    .since = ETCD_3_7,
+		    .help = "read with RangeStream, which takes no revision filter, and --order "
+			    "only as ASCEND by key"},
 };
 
 /* Index of a word in a list, whatever its case; -1: it is not there. */

@@ -282,8 +282,9 @@ void why_refused(struct buf *out, const struct question *q)
 		break;
 	case ERR_STREAM_SORTED:
 	case ERR_STREAM_FILTERED:
-		buf_puts(out, "A streamed read returns all keys of its range in ascending order. "
-			      "To sort them or filter them by revision, omit --stream.");
+		buf_puts(out,
+			 "A streamed read takes no revision filter, and --order only as ASCEND "
+			 "by key. To use these flags, omit --stream.");
 		break;
 	case ERR_VALUE_PROVIDED:
 		buf_puts(out, "--ignore-value keeps the old value, so no new one may be given.");

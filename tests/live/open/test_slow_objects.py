@@ -246,8 +246,9 @@ class Script(ObjectCase):
 
     def test_earlier_copies_of_plain_keys_get_one_warning(self):
         good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
+        self.store({"/app/a": "deleted long ago"})
         accident = self.store(good) + 1
-        self.store({"/app/a": "default", "/app/b": "default"})
+        self.store({"/app/b": "default", "/app/c": "default"})
         self.store({})
         self.open("now.db undelete /app/ --prefix --since=%d" % accident)
         rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
@@ -304,7 +305,7 @@ class Manifests(ObjectCase):
         self.store(good)
         self.put({**namespace(**TERMINATING), **objects(("Secret", "held", None), metadata=TERMINATING)})
         self.delete_keys(secret("gone"))
-        for flags in "", "--kind=secrets", "--since=1":
+        for flags in "", "--kind=secrets", "/registry/secrets/ --prefix", "--since=1":
             self.assertEqual(self.open("now.db undelete -n d -o yaml " + flags, 2), "")
             rev, = re.findall(r"still terminating.* (--rev=\d+)", self.notes)
         self.check_manifests(self.open("now.db undelete -n d -o yaml " + rev), good)

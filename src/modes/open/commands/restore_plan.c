@@ -290,13 +290,16 @@ void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct r
 	restore_plan_warn_of_new_claim(plan, deletion);
 }
 
-void restore_plan_warn_of_earlier_copies(struct restore_plan *plan)
+void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since)
 {
+	const struct store *s = plan->store;
 	size_t found = 0;
 
-	for (size_t i = 0; i < plan->items.n; i++)
-		if (find_earlier_deletion(plan->store, &plan->items.v[i]) && found++ == 0)
+	for (size_t i = 0; i < plan->items.n; i++) {
+		const struct change *deletion = find_earlier_deletion(s, &plan->items.v[i]);
+		if (deletion && s->ops->head(s, deletion).rev.main >= since && found++ == 0)
 			restore_plan_warn_of_earlier_copy(plan, &plan->items.v[i]);
+	}
 	if (found > 1)
 		buf_printf(&plan->warnings, "WARNING: other keys that have an earlier copy: %zu\n",
 			   found - 1);

@@ -365,8 +365,10 @@ static void write_plan(struct query *q, struct undelete *u)
 		advise_manifests(&u->plan.warnings, q);
 	}
 	restore_plan_order(&u->plan);
-	if (!as_yaml(u))
-		restore_plan_warn_of_earlier_copies(&u->plan);
+	if (!as_yaml(u) && !u->rev)
+		restore_plan_warn_of_earlier_copies(
+		    &u->plan,
+		    u->accident ? u->store.ops->head(&u->store, u->accident).rev.main : u->since);
 	u->written = (as_yaml(u) ? restore_put_manifests : restore_put_script)(&text, &u->plan);
 	leased_keys_put_comments(&u->leased, &text);
 	u->lost = count_lost(&u->plan);

@@ -27,7 +27,7 @@ struct undelete {
 
 /* Fills u->plan with the keys that the options select, and counts those that it passes over. */
 void undelete_select(struct undelete *u);
-/* Returns the current put of the Namespace object that -n names, or NULL if the selected range has none. */
+/* Returns the current put of the Namespace object that -n names, or NULL. */
 const struct change *undelete_find_namespace(const struct undelete *u);
 /* Returns true if the plan has a Kubernetes object to restore, although neither an option nor the
  * deletion of its namespace shows that it was deleted by accident. */

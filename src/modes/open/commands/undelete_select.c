@@ -176,7 +176,7 @@ const struct change *undelete_find_namespace(const struct undelete *u)
 	const struct change *found = NULL;
 	change_list live = {0};
 
-	s->ops->list(s, u->selection.range, u->now, &live);
+	s->ops->list(s, (struct key_range){.key = BYTES("\0"), .end = BYTES("\0")}, u->now, &live);
 	for (size_t i = 0; i < live.n && !found; i++) {
 		struct key_path path = key_path_of(s->ops->head(s, live.v[i]).key);
 		if (bytes_is(path.resource, "namespaces") && bytes_eq(path.name, u->selection.ns))
