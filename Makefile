@@ -156,6 +156,7 @@ $(B)/etcdscope: $(program_objects) $(B)/.files
 compile_commands.json: $(B)/.flags $(B)/.files
 	$(Q)sh src/tools/build/compile-commands.sh $(call quoted,$(compile)) $(all_c) >$@
 
+$(B)/man-tables: $(B)/obj/src/tools/generate/pane-pictures.o
 $(B)/man-tables $(B)/completion: $(B)/%: $(B)/obj/src/tools/generate/%.o $(archive)
 	$(call link)
 

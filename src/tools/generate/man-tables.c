@@ -2,7 +2,8 @@
  *
  * The text between the lines  .\" begin NAME  and  .\" end NAME  is replaced.  NAME is one of
  * `tables` below, or "options of MODE".  `begin commands: put, get` and `end commands` enclose the
- * entries of those commands.  `make man` installs the result, and a test compares it with the page.
+ * entries of those commands, and `begin pane CLIENT` and `end pane` a picture of that pane.
+ * `make man` installs the result, and a test compares it with the page.
  */
 #include <ctype.h>
 #include <stdio.h>
@@ -28,6 +29,7 @@
 #include "modes/cli/cli.h"
 #include "modes/commands.h"
 #include "kube/strategy/boundary.h"
+#include "tools/generate/pane-pictures.h"
 
 /* One character, as the manual's macros want it; the number of bytes that it took. */
 static size_t put_character(const char *s)
@@ -453,6 +455,15 @@ static void put_screen(void)
 	player_free(p);
 }
 
+/* title ends with a newline. */
+static void put_pane(const char *title)
+{
+	struct buf text = {0};
+
+	pane_picture_put(&text, (struct bytes){title, strcspn(title, "\n")});
+	put_literal(&text, true);
+}
+
 static void put_legend(void)
 {
 	struct buf text = {0};
@@ -559,6 +570,7 @@ static void (*table_of(const char *line, const char *edge))(void)
 int main(int argc, char **argv)
 {
 	static const char commands_mark[] = ".\\\" begin commands:";
+	static const char pane_mark[] = ".\\\" begin pane ";
 	FILE *page = argc == 2 ? fopen(argv[1], "r") : NULL;
 	bool inside = false;
 	char *line = NULL;
@@ -575,7 +587,7 @@ int main(int argc, char **argv)
 		void (*put)(void) = table_of(line, "begin");
 		enum mode mode = mode_of(line, "begin");
 
-		if (strcmp(line, ".\\\" end commands\n") == 0 || table_of(line, "end") ||
+		if (strcmp(line, ".\\\" end commands\n") == 0 || strcmp(line, ".\\\" end pane\n") == 0 || table_of(line, "end") ||
 		    mode_of(line, "end") != MODE_COUNT)
 			inside = false;
 		if (!inside)
@@ -586,6 +598,10 @@ int main(int argc, char **argv)
 			put_options(mode);
 		if (strncmp(line, commands_mark, strlen(commands_mark)) == 0) {
 			put_commands(line + strlen(commands_mark), done);
+			inside = true;
+		}
+		if (strncmp(line, pane_mark, strlen(pane_mark)) == 0) {
+			put_pane(line + strlen(pane_mark));
 			inside = true;
 		}
 		inside |= put || mode != MODE_COUNT;
