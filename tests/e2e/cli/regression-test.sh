@@ -1,6 +1,6 @@
-# A recording as a regression test: the README's scenario, and --keep.
+# A recording as a regression test: the scenario of etcdscope-script(5), and --keep.
 . tests/e2e/cli/expect.inc
-sed -n '/^    as A lock m &$/,/^$/s/^    //p' README.md >"$work/scenario"
+sed -n '/^as A lock m &$/,/^save /p' man/etcdscope-script.5 >"$work/scenario"
 cd "$work" || exit 1
 
 verifies() # what, path, summary

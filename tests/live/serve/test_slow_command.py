@@ -83,10 +83,10 @@ class Examples(WrappedCase):
         self.assertRegex(output, r"(?s)NOSPACE.*compacted revision \d+\nFinished defragmenting.*NOSPACE *\nOK\n$")
 
     def test_readme(self):
-        test, loop = re.search(r"(?m)^    \$ cat lock\.sh\n((?:    [^$].*\n)+)    \$ ((?:.+\n)+)", read(ROOT / "README.md")).groups()
+        test, command = re.search(r"(?m)^    \$ cat lock\.sh\n((?:    [^$].*\n)+)    \$ ((?:.+\n)+)", read(ROOT / "README.md")).groups()
         self.file("lock.sh", textwrap.dedent(test))
-        output, _ = self.run_script(loop)
-        self.assertEqual((output.count("holder  A"), "FAILED" in output), (3, False), output)
+        output, _ = self.run_script(command + "echo status $?\n")
+        self.assertRegex(output, r"holder  A.*\nstatus 0\n$")
 
 
 if __name__ == "__main__":
