@@ -40,7 +40,7 @@ static const struct pane_picture {
      .commands = {"put a 1", "put a 2", "del a", "put a 3"},
      .labels = {{"{2", "the key index"},
 		{"1 ──", "an old value"},
-		{"3    ", "the current value"},
+		{"3    ", "current value"},
 		{"(5,0)", "a row of bbolt: revision 5, sub-revision 0"}}},
     {.title = "STORY",
      .commands = {"watch a", "put a 1"},
