@@ -514,23 +514,38 @@ const char *sequence_api_server_name(const struct scene *s, int columns)
 	return "API" MARK_OMITTED;
 }
 
-static void draw_centred_name(struct canvas *c, int x, int y, int room, enum style style,
-			      const char *name)
+/* Whether two clients' names would look the same if only their first `room` columns were drawn. */
+static bool names_start_alike(const struct canvas *c, const struct sequence *q, int room)
 {
-	scoped(buf) text = {0};
+	for (unsigned line = 1; line < q->nclients; line++) {
+		scoped(buf) name = {0}, next = {0};
 
-	put_fitting(c, &text, bytes_of(name), room, false);
-	canvas_puts(c, max_int(x - canvas_width(c, buf_bytes(&text)) / 2, 0), y, style,
-		    buf_str(&text));
+		put_fitting(c, &name, bytes_of(q->clients[line].name), room, false);
+		put_fitting(c, &next, bytes_of(q->clients[line + 1].name), room, false);
+		if (strcmp(buf_str(&name), buf_str(&next)) == 0)
+			return true;
+	}
+	return false;
+}
+
+static void draw_centred_name(struct canvas *c, int x, int y, enum style style, const char *name)
+{
+	canvas_puts(c, max_int(x - canvas_width(c, bytes_of(name)) / 2, 0), y, style, name);
 }
 
 bool draw_client_names(struct canvas *c, int y, const struct sequence *q, enum style style)
 {
+	int room = q->client_pitch - 1;
+	bool keep_end = names_start_alike(c, q, room);
+
 	if (q->nclients && uses_shared_line(q))
-		draw_centred_name(c, q->margin, y, q->client_pitch - 1, style, "others");
-	for (unsigned line = 1; line <= q->nclients; line++)
-		draw_centred_name(c, sequence_client_x(q, line), y, q->client_pitch - 1,
-				  STYLE_TITLE, q->clients[line].name);
+		draw_centred_name(c, q->margin, y, style, "others");
+	for (unsigned line = 1; line <= q->nclients; line++) {
+		scoped(buf) name = {0};
+
+		put_fitting(c, &name, bytes_of(q->clients[line].name), room, keep_end);
+		draw_centred_name(c, sequence_client_x(q, line), y, STYLE_TITLE, buf_str(&name));
+	}
 	return q->nclients > 0;
 }
 

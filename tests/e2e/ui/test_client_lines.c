@@ -47,6 +47,16 @@ static void the_newest_clients_have_lines_in_the_order_of_their_names(void **)
 	expect_pictures(cases, sizeof cases / sizeof *cases, false);
 }
 
+static void long_names_keep_the_part_in_which_they_differ(void **)
+{
+	static const struct expectation cases[] = {
+	    {"as scheduler-1 get k; as scheduler-2 get k", 100, 30, .parts = {"…duler-1 …duler-2"}},
+	    {"as old-scheduler get k; as new-scheduler get k", 100, 30,
+	     .parts = {"new-sch… old-sch…"}}};
+
+	expect_pictures(cases, sizeof cases / sizeof *cases, false);
+}
+
 static void a_line_shows_that_its_client_is_paused_or_dead(void **)
 {
 	static const struct expectation cases[] = {
@@ -101,6 +111,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(the_newest_clients_have_lines_in_the_order_of_their_names),
+	    cmocka_unit_test(long_names_keep_the_part_in_which_they_differ),
 	    cmocka_unit_test(a_line_shows_that_its_client_is_paused_or_dead),
 	    cmocka_unit_test(a_cell_shows_a_short_printable_put),
 	    cmocka_unit_test(a_narrow_client_pane_wraps_its_hint),
