@@ -30,7 +30,8 @@ static const struct word words[] = {
      .brief = "a member's ordered list of write requests",
      .meaning = "The Raft log is a member's ordered list of write requests. Each request is an "
 		"entry, and an entry's position in the log is called its index. Committed entries "
-		"are identical on all members that have them.",
+		"are identical on all members that have them. For the messages that a member's "
+		"process logs, type `show logs`.",
      .demo = 1},
     {.names = {"term", "raft term", "depose", "currentTerm"},
      .brief = "a numbered period that begins with an election",

@@ -36,6 +36,16 @@ has "$work/out" '  help back '
 say 'help make-mirror'
 has "$work/out" 'is not simulated'
 
+# A flag's name may be a common word, so it is not searched for as one.
+say 'help --limit'
+is 'the first command with --limit' "$(results | head -n 1)" 'help get'
+say 'help --after=1s'
+for command in kill restart pause resume partition cut heal; do
+	is "$command among the commands with --after" "$(results | grep -c "^help $command\$")" 1
+done
+say 'help heal'
+has "$work/out" '  --after=DURATION '
+
 # A shell gets lines for a shell.
 try help --snapshot-count
 has "$work/out" 'set snapshot-count <'

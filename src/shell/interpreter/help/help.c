@@ -20,7 +20,7 @@
 #include "etcd/api/version.h"
 #include "shell/interpreter/screen_setting.h"
 
-enum { FLAG_COLUMNS = 26 };
+enum { FLAG_COLUMNS = 26, NAME_COLUMNS = 22 };
 
 static const char group_title[] = "Usage: one of these commands; `help COMMAND` describes each\n";
 
@@ -54,6 +54,8 @@ const char *flag_value_label(const struct flag_row *f)
 		return f->values;
 	if (f->fallback && f->fallback[0] && strcmp(f->fallback, "0") != 0)
 		return f->fallback;
+	if (f->type == FLAG_DURATION)
+		return "DURATION";
 	return f->type == FLAG_INT64 ? "N" : placeholder_of(f->name);
 }
 
@@ -243,6 +245,37 @@ static bool is_abbreviated(const struct command_row *r, const struct bytes *word
 	return false;
 }
 
+static bool has_own_flag(const struct command_row *r, struct bytes name)
+{
+	for (size_t i = 0; i < r->nflags; i++)
+		if (bytes_is(name, r->flags[i].name))
+			return true;
+	return false;
+}
+
+/* Lists the commands that have the flag which the topic names.  Returns false if there is none. */
+static bool put_commands_with_flag(const struct help_request *request, struct buf *out)
+{
+	const char *program = request->is_from_shell ? "etcdscope " : "";
+	bool any = false;
+
+	for (size_t i = 0; i < request->table.n; i++) {
+		const struct command_row *r = request->table.rows[i];
+
+		if (!command_is_available(r) || !has_own_flag(r, request->topic))
+			continue;
+		if (!any)
+			buf_printf(out, "These describe --%.*s:\n", (int)request->topic.n,
+				   request->topic.p);
+		size_t start = out->n;
+
+		buf_printf(out, "  %shelp %-*s  ", program, NAME_COLUMNS, r->name);
+		say_wrapped(out, help_row_in_mode(r).summary, out->n - start);
+		any = true;
+	}
+	return any;
+}
+
 static void put_search(const struct help_request *request, struct bytes first_word, struct buf *out)
 {
 	size_t start = out->n;
@@ -257,7 +290,7 @@ static void put_search(const struct help_request *request, struct bytes first_wo
 
 /* For a topic that is no page, term or setting.  An abbreviation counts only if it is the whole topic, so
  * that `help go back` is a search. */
-static void help_command(const struct help_request *request, struct buf *out)
+static void help_command(const struct help_request *request, bool is_flag, struct buf *out)
 {
 	struct command_table table = request->table;
 	struct topic_words words = split_topic(request->topic);
@@ -283,7 +316,7 @@ static void help_command(const struct help_request *request, struct buf *out)
 			help_search(request, r, out);
 	} else if (words.count == 1 && command_is_not_simulated(words.first[0])) {
 		buf_printf(out, "%s\n", buf_str(&err));
-	} else {
+	} else if (!is_flag || !put_commands_with_flag(request, out)) {
 		put_search(request, words.first[0], out);
 	}
 }
@@ -418,7 +451,7 @@ void command_help_in(struct help_request request, struct buf *out)
 		put_term(out, w);
 		if (!asked.n && is_command(table, name)) {
 			buf_putc(out, '\n');
-			help_command(&request, out);
+			help_command(&request, is_flag, out);
 		}
 		if (setting) {
 			buf_putc(out, '\n');
@@ -431,7 +464,7 @@ void command_help_in(struct help_request request, struct buf *out)
 	} else if (asked.n) {
 		buf_printf(out, "unknown term: `help words` lists them\n");
 	} else {
-		help_command(&request, out);
+		help_command(&request, is_flag, out);
 		if (w) { /* a term too, such as lease */
 			buf_putc(out, '\n');
 			put_term(out, w);
