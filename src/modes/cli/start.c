@@ -93,9 +93,12 @@ static bool load(struct session *s, const struct arguments *a, struct buf *err)
 static int fail_to_load(struct session *s, struct buf *err)
 {
 	message(err, 0);
-	if (session_was_restored(s))
+	if (session_was_restored(s)) {
 		message_printf("The restored session is kept: `etcdscope --restore` recovers it");
-	session_abandon(s);
+		session_abandon(s);
+	} else {
+		session_free(s);
+	}
 	buf_free(err);
 	return PROGRAM_USAGE;
 }

@@ -78,6 +78,7 @@ is 'the steps after step 2' "$(grep -o 'Step . of 3' "$work/out")" 'Step 3 of 3'
 try demo i14 2
 is 'the steps of an incident after step 2' "$(grep -o 'Step . of 3' "$work/out")" 'Step 3 of 3'
 try demo "$work/own.scope" 4
+is 'journals that a missing step leaves' "$(find "$XDG_STATE_HOME" -name 'journal-*')" ''
 is 'a missing step' "$status $(cat "$work/err")" '2 etcdscope: there is no step 4: the last one is 3'
 is 'a number in a title' "$(opened gone 410)" 'Demo 25 Kubernetes compaction'
 finish
