@@ -25,7 +25,7 @@ void look_notes_after_line(struct session *s, const struct command_line *l, size
 		return;
 	if (is_input && before && player_is_displaced(p, before - 1))
 		tell_displaced(s, player_displaceable_look(p, before - 1));
-	if (!is_input && session_succeeded(s) && line_is_plain_look(l) &&
+	if (!is_input && player_line_status(p) == 0 && line_is_plain_look(l) &&
 	    player_has_typed_question(p))
 		buf_puts(session_warning(s),
 			 "Not saved: add --keep to make it part of the lesson.");

@@ -9,21 +9,6 @@ void player_set_catalog(struct player *p, struct catalog *c)
 	p->stage.catalog = p->b->points.v[0]->stage.catalog = c;
 }
 
-const struct exercise *player_first_exercise(const struct player *p)
-{
-	const struct branch *first = p->branches.v[0];
-	const struct exercise *e = NULL;
-	scoped(command_line) l = {0};
-	size_t i = 0;
-
-	while (i < first->inputs.n && first->inputs.v[i]->kind != ITEM_COMMAND)
-		i++;
-	if (i < first->inputs.n && command_line_peek(&l, input_text(first->inputs.v[i])) &&
-	    l.row == &cmd_open_exercise && p->stage.catalog)
-		e = catalog_named(p->stage.catalog, l.args[0]);
-	return e;
-}
-
 static bool is_of_attempt(const struct input *in)
 {
 	return in->row && in->row != &cmd_open_exercise && !in->row->sets;

@@ -86,27 +86,9 @@ static void add_begun(struct player *p, struct input *in, struct player_mark mar
 
 /* --- lines that change nothing */
 
-bool player_only_looks(const struct command_line *l)
-{
-	const struct command_row *row = l->row;
-
-	if (!row || row->layer == LAYER_STAGE)
-		return false;
-	for (size_t i = 0; i < l->nargs && !bytes_is(l->args[i], "--"); i++)
-		if (bytes_is(l->args[i], "--help"))
-			return true;
-	return (row->group == GROUP_LOOKING || row->looks) && !line_has_keep(l) &&
-	       (!row->changes_from || l->nargs < row->changes_from);
-}
-
 bool player_shows_rejected_status(const struct player *p, const struct command_line *l)
 {
 	return p->rejected_status && l->row == &cmd_show && command_line_has_argument(l, "exit");
-}
-
-bool player_draws_as_script(const struct player *p, const struct command_line *l)
-{
-	return line_has_keep(l) || (line_is_plain_look(l) && !player_first_exercise(p));
 }
 
 static void copy_error(struct kept_error *to, const struct shell *from)

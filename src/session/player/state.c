@@ -2,6 +2,9 @@
  * whether Ctrl-C has come. */
 #include "session/player/state.h"
 
+#include "session/player/exercises.h"
+#include "session/script/rows.h"
+
 #include "commands/simulator/rows.h"
 #include "shell/interpreter/job.h"
 
@@ -131,4 +134,34 @@ void player_consider_interrupt(struct player *p, struct input *in)
 	} else if (in->done && in->stop_at == p->at.event) {
 		shell_interrupt(p->stage.sh);
 	}
+}
+
+size_t annotations_first_question(struct bytes lines)
+{
+	struct bytes rest = lines, line;
+
+	while (scope_next_line(&rest, &line))
+		if (scope_line_kind(line) == LINE_QUESTION)
+			return (size_t)(line.p - lines.p);
+	return lines.n;
+}
+
+bool annotations_have_question(const struct buf *lines)
+{
+	return lines && annotations_first_question(buf_bytes(lines)) < lines->n;
+}
+
+const struct exercise *player_first_exercise(const struct player *p)
+{
+	const struct branch *first = p->branches.v[0];
+	const struct exercise *e = NULL;
+	scoped(command_line) l = {0};
+	size_t i = 0;
+
+	while (i < first->inputs.n && first->inputs.v[i]->kind != ITEM_COMMAND)
+		i++;
+	if (i < first->inputs.n && command_line_peek(&l, input_text(first->inputs.v[i])) &&
+	    l.row == &cmd_open_exercise && p->stage.catalog)
+		e = catalog_named(p->stage.catalog, l.args[0]);
+	return e;
 }

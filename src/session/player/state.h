@@ -127,6 +127,8 @@ static inline bool player_is_narrated(const struct player *p)
 bool player_has_asked(const struct player *p);
 /* Returns the lines of player_annotate at the present position; NULL or empty if there are none. */
 const struct buf *player_annotations_here(const struct player *p);
+/* Returns the offset of the first `#?` line among such lines, or their length if they have none. */
+size_t annotations_first_question(struct bytes lines);
 /* Returns true if such lines, which may be NULL, include a question. */
 bool annotations_have_question(const struct buf *lines);
 /* Returns true if the line is `show exit`, and would report the status of a line that is no input. */

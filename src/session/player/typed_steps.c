@@ -8,15 +8,6 @@
 
 /* --- looks */
 
-bool line_is_plain_look(const struct command_line *l)
-{
-	if (!l->row || l->row->group != GROUP_LOOKING || l->row->layer != LAYER_SHELL ||
-	    !player_only_looks(l))
-		return false;
-	return !command_line_has_argument(l, "--help") && !command_line_has_argument(l, "-h") &&
-	       !(l->row == &cmd_whatif && whatif_opens_run(l));
-}
-
 /* A script does not repeat the rejected line, so it would print something else. */
 static bool is_about_rejected_line(const struct player *p, const struct command_line *l)
 {
@@ -36,30 +27,6 @@ bool player_look_becomes_step(const struct player *p, const struct command_line 
 void player_require_keep(struct player *p, bool on)
 {
 	p->requires_keep = on;
-}
-
-const char *player_displaceable_look(const struct player *p, size_t i)
-{
-	const struct input *in = p->b->inputs.v[i];
-
-	if (!in->typed || !in->row || in->row->group != GROUP_LOOKING ||
-	    annotations_have_question(in->annotations) || player_first_exercise(p))
-		return NULL;
-	scoped(command_line) l = {0};
-
-	return command_line_peek(&l, input_text(in)) && line_is_plain_look(&l) ? in->text : NULL;
-}
-
-static bool acts(const struct input *in)
-{
-	return in->kind == ITEM_COMMAND && in->row && in->row->group != GROUP_LOOKING;
-}
-
-bool player_is_displaced(const struct player *p, size_t i)
-{
-	const struct branch *b = p->b;
-
-	return i + 1 < b->inputs.n && acts(b->inputs.v[i + 1]) && player_displaceable_look(p, i);
 }
 
 /* --- questions */

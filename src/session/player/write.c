@@ -101,22 +101,6 @@ static void write_input(const struct player *p, const struct input *in, struct b
 		scope_put_outputs(out, (struct bytes){in->output, in->noutput});
 }
 
-/* The offset of the first `#?` line; the length of the text if it has none. */
-static size_t first_question(struct bytes lines)
-{
-	struct bytes rest = lines, line;
-
-	while (scope_next_line(&rest, &line))
-		if (scope_line_kind(line) == LINE_QUESTION)
-			return (size_t)(line.p - lines.p);
-	return lines.n;
-}
-
-bool annotations_have_question(const struct buf *lines)
-{
-	return lines && first_question(buf_bytes(lines)) < lines->n;
-}
-
 static bool asks(const struct input *in)
 {
 	return in->kind == ITEM_QUESTION || annotations_have_question(in->annotations);
@@ -246,7 +230,7 @@ static void write_until(const struct player *p, size_t end, struct buf *out, boo
 {
 	struct writer w = {.p = p, .out = out, .end = end, .with_output = with_output};
 	struct bytes opening = buf_bytes(&p->opening);
-	size_t heading = detour_begins_step(p, 0) ? 0 : first_question(opening);
+	size_t heading = detour_begins_step(p, 0) ? 0 : annotations_first_question(opening);
 	size_t question_at = needs_question_at(p), i = 0;
 
 	escape_comments(out, (struct bytes){opening.p, heading});

@@ -111,7 +111,8 @@ static bool read_nested(const struct job *j, struct command_line *l, struct byte
 		name = bytes_of(l->row->name);
 	if (is_valid)
 		return may_run(j, l->row) || reject(j, name, err);
-	if (cause == CAUSE_CANNOT_NEST && !command_resembles_etcdctl(name))
+	if (cause == CAUSE_CANNOT_NEST &&
+	    !command_resembles_etcdctl(command_table_registered(), name))
 		reject(j, name, err); /* a program of the host */
 	return false;
 }

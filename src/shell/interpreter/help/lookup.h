@@ -28,7 +28,7 @@ void command_put_familiar_words(struct buf *out, const char *command);
 void command_suggest(struct command_table table, struct bytes word, struct bytes argument,
 		     struct buf *err);
 /* Returns true if the word is the first word of an etcdctl command, its beginning, or a likely typo of one. */
-bool command_resembles_etcdctl(struct bytes word);
+bool command_resembles_etcdctl(struct command_table table, struct bytes word);
 
 struct help_request {
 	struct command_table table;

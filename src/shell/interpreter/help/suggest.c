@@ -106,9 +106,8 @@ static struct bytes similar_name(struct command_table table, struct bytes word)
 	return best;
 }
 
-bool command_resembles_etcdctl(struct bytes word)
+bool command_resembles_etcdctl(struct command_table table, struct bytes word)
 {
-	struct command_table table = command_table_registered();
 	struct bytes similar = similar_name(table, word);
 
 	for (size_t i = 0; i < table.n; i++) {

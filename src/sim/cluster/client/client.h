@@ -231,6 +231,8 @@ static inline int64_t watch_client_next_retry(const struct world *w)
 void watch_client_retry(struct world *w);
 /* Updates every watch at a member for connections_review. */
 void watch_client_review(struct world *w);
+/* Does that for one connected client that is at a member. */
+void watch_client_review_one(struct world *w, struct watch_client *c);
 /* Reconnects the endpoint's watchers, possibly at another address. */
 void watch_client_endpoint_died(struct world *w, unsigned address);
 /* Reconnects the waiting watchers that would choose this endpoint: at once, or at their next

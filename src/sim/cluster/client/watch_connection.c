@@ -156,7 +156,7 @@ void watch_client_retry(struct world *w)
 
 /* After a silence that was too short for a timeout, a stream goes on as if nothing had been, unless
  * something of it was lost. */
-static void review(struct world *w, struct watch_client *c)
+void watch_client_review_one(struct world *w, struct watch_client *c)
 {
 	if (connection_is_silent(w, c->at)) {
 		close_by(w, c, timeout_ms(w, c));
@@ -176,32 +176,8 @@ void watch_client_review(struct world *w)
 		struct watch_client *c = watch_client_at(w, i);
 
 		if (watch_client_is_connected(c) && c->at)
-			review(w, c);
+			watch_client_review_one(w, c);
 	}
-}
-
-/* A watcher also waits while the response that creates it is unread. */
-static bool has_lost_stream(const struct world *w, const struct watch_client *c)
-{
-	const struct member *m = c->at ? world_member(w, c->at) : NULL;
-	bool is_served = m && member_alive(m) && watchable_find(&m->watchable, c->stream);
-
-	return c->state == WATCH_WAITING && !is_served;
-}
-
-void watch_client_continue(struct world *w, struct watch_client *c)
-{
-	if (watch_client_is_frozen(w, c))
-		return;
-	bool must_reconnect = has_lost_stream(w, c);
-
-	watch_client_read_unread(w, c);
-	if (!watch_client_is_connected(c) || c->outside || w->cfg.simple_watches)
-		return;
-	if (must_reconnect)
-		watch_client_reconnect(w, c);
-	else if (c->at)
-		review(w, c);
 }
 
 void watch_client_endpoint_died(struct world *w, unsigned address)

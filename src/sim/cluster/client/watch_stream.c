@@ -283,3 +283,27 @@ void watch_client_ask_progress(struct world *w, struct member *m, uint64_t strea
 	server_progress(m, &env, all.v, all.n);
 	vec_free(&all);
 }
+
+/* A watcher also waits while the response that creates it is unread. */
+static bool has_lost_stream(const struct world *w, const struct watch_client *c)
+{
+	const struct member *m = c->at ? world_member(w, c->at) : NULL;
+	bool is_served = m && member_alive(m) && watchable_find(&m->watchable, c->stream);
+
+	return c->state == WATCH_WAITING && !is_served;
+}
+
+void watch_client_continue(struct world *w, struct watch_client *c)
+{
+	if (watch_client_is_frozen(w, c))
+		return;
+	bool must_reconnect = has_lost_stream(w, c);
+
+	watch_client_read_unread(w, c);
+	if (!watch_client_is_connected(c) || c->outside || w->cfg.simple_watches)
+		return;
+	if (must_reconnect)
+		watch_client_reconnect(w, c);
+	else if (c->at)
+		watch_client_review_one(w, c);
+}
