@@ -172,6 +172,10 @@ void moments_read_watch(struct moment_reader *a)
 
 	if (a->r->watch.news == WATCH_CUT) {
 		moment_add_word(a, 0, "w%llu cut", w);
+	} else if (a->r->watch.news == WATCH_STALLED) {
+		moment_add_word(a, 0, "w%llu stalled", w);
+	} else if (a->r->watch.news == WATCH_READS) {
+		moment_add_word(a, 0, "w%llu reads", w);
 	} else if (a->r->watch.news == WATCH_CANCELED) {
 		snprintf(text, sizeof text, "w%llu canceled", w);
 		add_client(a, true, text);

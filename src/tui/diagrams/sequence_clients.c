@@ -77,20 +77,27 @@ struct line_state {
 	uint32_t command;   /* that the last fault hit */
 };
 
-static enum lifeline look_after(enum fault_kind fault)
+/* Returns LIFELINE_SAME if the record neither stops nor continues its client. */
+static enum lifeline look_after(const struct trace_record *r)
 {
-	if (fault == FAULT_CLIENT_KILL)
+	if (r->kind == TRACE_WATCH && r->watch.news == WATCH_STALLED)
+		return LIFELINE_PAUSED;
+	if (r->kind == TRACE_WATCH && r->watch.news == WATCH_READS)
+		return LIFELINE_FOLLOWS;
+	if (r->kind != TRACE_FAULT)
+		return LIFELINE_SAME;
+	if (r->fault.kind == FAULT_CLIENT_KILL)
 		return LIFELINE_DOWN;
-	return fault == FAULT_CLIENT_PAUSE ? LIFELINE_PAUSED : LIFELINE_FOLLOWS;
+	return r->fault.kind == FAULT_CLIENT_PAUSE ? LIFELINE_PAUSED : LIFELINE_FOLLOWS;
 }
 
-static void read_fault(struct client_line *line, struct line_state *state, struct moment *m,
-		       const struct trace_fault *fault)
+static void change_look(struct client_line *line, struct line_state *state, struct moment *m,
+			struct line_state next)
 {
-	if (state->look == LIFELINE_SAME && fault->kind == FAULT_CLIENT_RESUME)
+	if (state->look == LIFELINE_SAME && next.look == LIFELINE_FOLLOWS)
 		line->first = LIFELINE_PAUSED;
-	*state = (struct line_state){look_after(fault->kind), fault->command};
-	m->client_look = state->look;
+	*state = next;
+	m->client_look = next.look;
 }
 
 /* Returns false if the moment is of a second process of a paused client, which needs the shared line. */
@@ -133,8 +140,10 @@ static void assign_moments(struct sequence *q, const struct scene *s)
 		if (!line)
 			continue;
 		idmap_set(&lines, party.command, line);
-		if (r->kind == TRACE_FAULT)
-			read_fault(&q->clients[line], &states[line], m, &r->fault);
+		struct line_state next = {look_after(r), party.command};
+
+		if (next.look != LIFELINE_SAME)
+			change_look(&q->clients[line], &states[line], m, next);
 		else if (!read_activity(&states[line], m, party.command))
 			continue;
 		move_to_line(m, line);

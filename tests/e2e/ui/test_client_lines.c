@@ -65,6 +65,7 @@ static void a_line_shows_that_its_client_is_paused_or_dead(void **)
 	    {TWO_AT_A_LOCK "pause B; wait 6", 100, 30,
 	     .parts = {"│        ┊ ", "lease 1 expired", " A: m/2"}},
 	    {TWO_AT_A_LOCK "pause B; as B get k", 120, 36, .parts = {"others", "┊────── B get ─"}},
+	    {"as W watch k; put k 1; pause W; put k 2", 120, 36, .parts = {"w1 stalled", "┊"}},
 	    {SLOW_PUT "pause A; wait 0.3", 120, 36, .parts = {"┊…──"}},
 	    {SLOW_PUT "kill A; wait 0.3", 120, 36, .parts = {"× killed", "·…──"},
 	     .absent = "canceled"},

@@ -390,7 +390,7 @@ void observe_watch_request(struct world *w, const struct watch_client *c)
 void observe_stall(struct world *w, const struct watch_client *c)
 {
 	record_watcher(
-	    w, TRACE_RAFT, c, .kind = TRACE_WATCH,
+	    w, TRACE_STORY, c, .kind = TRACE_WATCH,
 	    .watch = {.watcher = c->number, .news = c->stalled ? WATCH_STALLED : WATCH_READS});
 }
 

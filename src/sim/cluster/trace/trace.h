@@ -60,8 +60,8 @@ enum watch_news {
 	WATCH_MOVED,
 	WATCH_SYNCED,
 	WATCH_TOLD_PROGRESS, /* level raft */
-	WATCH_STALLED,	     /* the client does not read; level raft */
-	WATCH_READS	     /* it does again; level raft */
+	WATCH_STALLED,	     /* the client does not read */
+	WATCH_READS	     /* it does again */
 };
 
 enum endpoint_news {
