@@ -103,7 +103,6 @@ async function workOnEtcd34() {
     await shows("6278a666, 3, 8, 25 kB");
     await run("version");
     await shows("etcdctl version: 3.4.23");
-    await run("undo");
   }
   await reloadWith(sessions.find(({ name }) => name === "a solved exercise of a teacher"));
   for (let round = 0; round < 2; round++) {
