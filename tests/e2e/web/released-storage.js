@@ -106,7 +106,7 @@ async function workOnEtcd34() {
   }
   await reloadWith(sessions.find(({ name }) => name === "a solved exercise of a teacher"));
   for (let round = 0; round < 2; round++) {
-    await shows("SOLVED");
+    await shows("GOALS solved");
     assert.deepStrictEqual(await handIn("--exercises=tests/golden/released/40329507/version/exercises"), ["backup"]);
     await reload();
   }
