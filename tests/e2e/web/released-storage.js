@@ -18,7 +18,7 @@ const address = () => `http://127.0.0.1:${server.address().port}/page.html`;
 // A built-in exercise has today's text.
 async function assertOpen(session, { exercise, format: then, ...was }) {
   await shows(session.programLine ?? "> " + session.command);
-  const { exercise: today, format, ...is } = await value("openWork()");
+  const { exercise: today, format, name, ...is } = await value("openWork()");
   assert.deepStrictEqual({ name: session.name, ...withoutOldVersion(is) }, { name: session.name, ...withoutOldVersion(was) });
 }
 
