@@ -47,5 +47,5 @@ keyboard, terminal = pty.openpty()
 os.write(keyboard, b"exercise counter\nsave back.scope\nquit\n")
 subprocess.run([program, "repl"], stdin=terminal, stdout=terminal, check=True, timeout=600)
 lines = [line for line in open("back.scope").read().splitlines() if line[:1] not in "|#"]
-assert lines == ["exercise counter", "get /n", "V=$VALUE"], lines
+assert lines == ["exercise counter --etcd=3.6", "get /n", "V=$VALUE"], lines
 END
