@@ -226,7 +226,7 @@ async function solutionThatNoLongerPasses() {
   await download("solutions.scope");
   await shows("counter does not pass");
   await restore(solution("04-counter").join("\n"), "Restored 1 solution.");
-  assert.strictEqual(fs.readFileSync(await download("counter.replaced.scope"), "utf8"), counter);
+  assert.strictEqual(fs.readFileSync(await download("counter.replaced.scope"), "utf8"), counter.replace("exercise counter", "$& --etcd=3.4"));
   assert.deepStrictEqual(await handIn(), ["counter"]);
 }
 
@@ -241,7 +241,7 @@ async function namesOfObjectProperties() {
     await reload();
   }
   await click("Hand in");
-  assert.deepStrictEqual(fs.readFileSync(await download("solutions.scope"), "utf8").match(/(?<=^exercise ).*/gm), ["swap", ...names]);
+  assert.deepStrictEqual(fs.readFileSync(await download("solutions.scope"), "utf8").match(/(?<=^exercise )\S+/gm), ["swap", ...names]);
 }
 
 async function damagedStorage() {
@@ -365,7 +365,7 @@ async function files() {
   await reload();
   await run(solution("03-swap")[1]);
   await click("Hand in");
-  assert.match(fs.readFileSync(await download("solutions.scope"), "utf8"), /^exercise own-swap\ntxn/m);
+  assert.match(fs.readFileSync(await download("solutions.scope"), "utf8"), /^exercise own-swap --etcd=3\.6\ntxn/m);
   await drop(own);
   await shows("Your earlier one is under My work");
 }

@@ -51,8 +51,16 @@ def script_open_failure(program, path, excused):
     return failure(done) or (f"these lines are now rejected: {', '.join(new)}" if new else "")
 
 
+def name_release(path):
+    """Up to 1.0.24, scripts without a release line ran on etcd 3.4.  The line stands for the upgrade step."""
+    text = path.read_bytes()
+    if path.suffix == ".scope" and path.parent.name != "exercises" and text and b"# recorded by etcdscope " not in text:
+        path.write_bytes(text + b"# recorded by etcdscope 1.0.24\n")
+
+
 def open_failure(program, path, excused=()):
     """Why a file does not open whole, or an empty string."""
+    name_release(path)
     if path.suffix == ".json":
         return failure(run(program, "theme", "--check", path))
     if "exercises" in path.parts[-3:]:
@@ -63,17 +71,9 @@ def open_failure(program, path, excused=()):
     return script_open_failure(program, path, excused)
 
 
-def name_release(path):
-    """The lessons of 1.0.24 are shipped without a release line, and their output is that of its default, etcd 3.4."""
-    text = path.read_bytes()
-    if text and b"# recorded by etcdscope " not in text:
-        path.write_bytes(text + b"# recorded by etcdscope 1.0.24\n")
-
-
 def result_failure(program, path):
     """Why a file no longer gives its result, or an empty string."""
-    if path.suffix == ".scope" and path.parent.name not in ("exercises", "bugs"):
-        name_release(path)
+    name_release(path)
     if path.parent.name == "solutions":
         return failure(run(program, "run", "--grade", path))
     if path.suffix == ".json" or path.parent.name in ("exercises", "bugs"):
