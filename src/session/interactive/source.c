@@ -197,25 +197,33 @@ static struct bytes marked_line(const struct scope *scope, struct bytes text)
 	return text;
 }
 
-/* Keeps the text before the next command.  Returns false if no command follows.  `#!` lines are left out,
- * because they would turn the saved session into an invalid exercise. */
-static bool read_to_command(struct session *s)
+/* Keeps an item that is no command.  `#!` lines are left out, because they would turn the saved session
+ * into an invalid exercise. */
+static void keep_text(struct session *s, const struct scope_item *it)
+{
+	struct sourced *script = s->sourced;
+
+	if (it->kind == ITEM_QUESTION)
+		request_names_ask(&script->names, player_world(s->player));
+	if (it->kind == ITEM_NARRATION)
+		transcript_note_comment(&script->reader.note, it->line, it->text);
+	struct bytes line = marked_line(&script->scope, it->text);
+
+	if (it->kind != ITEM_BLANK && !bytes_starts(line, BYTES("#!")))
+		session_annotate(s, line);
+}
+
+/* Keeps the text before the next command or item of kind `end`.  Returns false if neither follows. */
+static bool read_until(struct session *s, enum item_kind end)
 {
 	struct sourced *script = s->sourced;
 
 	for (; script->next < script->scope.items.n; script->next++) {
 		const struct scope_item *it = &script->scope.items.v[script->next];
 
-		if (it->kind == ITEM_COMMAND)
+		if (it->kind == ITEM_COMMAND || it->kind == end)
 			return true;
-		if (it->kind == ITEM_QUESTION)
-			request_names_ask(&script->names, player_world(s->player));
-		if (it->kind == ITEM_NARRATION)
-			transcript_note_comment(&script->reader.note, it->line, it->text);
-		struct bytes line = marked_line(&script->scope, it->text);
-
-		if (it->kind != ITEM_BLANK && !bytes_starts(line, BYTES("#!")))
-			session_annotate(s, line);
+		keep_text(s, it);
 	}
 	return false;
 }
@@ -228,7 +236,7 @@ static bool resume(struct session *s, struct buf *out, struct buf *err)
 
 	player_batch_progress(s->player, true);
 	enum session_result result = run_line(s, out, &why);
-	while ((result == SESSION_OK || result == SESSION_SCREEN) && read_to_command(s))
+	while ((result == SESSION_OK || result == SESSION_SCREEN) && read_until(s, ITEM_COMMAND))
 		result = run_item(s, &script->scope.items.v[script->next++], out, &why);
 	if (script->reader.status.exit) {
 		buf_printf(&why, "the script exited with status %d", script->reader.status.exit);
@@ -345,7 +353,7 @@ static bool run_source(struct session *s, const struct typed *t)
 	if (read_script(s->sourced, t->err)) {
 		s->sourced->reader = new_reader(s->sourced);
 		s->sourced->names.is_in_set_up = s->sourced->scope.has_questions;
-		read_to_command(s); /* a title must stay the first line */
+		read_until(s, ITEM_QUESTION); /* the version goes below the title, and in no step */
 		use_old_default(s, t);
 		return resume(s, t->out, t->err);
 	}

@@ -159,6 +159,14 @@ static void write_after(struct writer *w, size_t i)
 		escape_comments(w->out, buf_bytes(in->annotations));
 }
 
+static bool sets_version(const struct input *in)
+{
+	scoped(command_line) l = {0};
+
+	return in->row && in->row->sets && command_line_peek(&l, input_text(in)) &&
+	       version_set_by(&l);
+}
+
 /* A script's requests have numbers from its first question on, or all of them if it has none.
  * Returns the input before which a bare `#?` gives them the numbers that they had in the session;
  * SIZE_MAX if none is needed. */
@@ -175,7 +183,8 @@ static size_t needs_question_at(const struct player *p)
 		const struct input *in = b->inputs.v[i];
 		numbering = numbering || in->free_play;
 		has_set_up = has_set_up || !numbering;
-		if (first == SIZE_MAX && numbering && in->kind == ITEM_COMMAND && !in->setup)
+		if (first == SIZE_MAX && numbering && in->kind == ITEM_COMMAND && !in->setup &&
+		    !sets_version(in))
 			first = i;
 		if (asks(in))
 			return first;

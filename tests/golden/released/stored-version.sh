@@ -34,6 +34,11 @@ for round in 1 2; do
 done
 is 'its title' "$(head -n 1 recording.scope)" '# A recording'
 
+# The version is no part of a sourced lesson's first step.
+printf '%s\n' '# Title' '#? Who leads?' leader '# recorded by etcdscope 1.0.24' >question.scope
+repl 'source question.scope' 'save sourced.scope'
+is 'a sourced lesson' "$(head -n 4 sourced.scope | tr '\n' ,)" '# Title,set etcd 3.4,#? Who leads?,leader,'
+
 printf '%s\n' '# Recorded by etcdscope serve. It holds every value that clients wrote.' '# recorded by etcdscope 1.0.24' version |
 	"$ETCDSCOPE" run - >out
 has out 'etcdctl version: 3.4.23'
