@@ -124,7 +124,9 @@ static void kill_or_disarm(struct shell *s, unsigned member, enum kill_how how, 
 	if (at != KILL_NEVER)
 		sim_kill(s->w, member, how, at);
 	else if (!sim_disarm_kill(s->w, member))
-		command_note(s, "S%u had no `kill --at` to cancel; `interrupt` cancels --after",
+		command_note(s,
+			     "S%u had no `kill --at` to cancel; to cancel --after, find its job "
+			     "with `jobs`, and `interrupt` that",
 			     member);
 }
 

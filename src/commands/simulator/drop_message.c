@@ -21,8 +21,8 @@ static void run_drop_message(struct shell *s, struct job *j, const struct parsed
 	if (!message) {
 		command_fail(
 		    s, j, STATUS_BAD_ARGS,
-		    "no message is in flight from S%u to S%u: type `stepping on`, and then "
-		    "`step until send` until one is",
+		    "no message is in flight from S%u to S%u: type `stepping on` and a request "
+		    "such as `put k a`, and then repeat `step until send`",
 		    from, to);
 		return;
 	}

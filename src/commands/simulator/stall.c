@@ -36,7 +36,8 @@ const struct command_row cmd_stall = {
 	"The member buffers the unread responses in a channel. When the channel is full "
 	"(128 responses by default), etcd marks the watcher as blocked (a victim, in "
 	"etcd's terms) and keeps trying to deliver its events. If the stream ends, the client "
-	"notices only after `resume`: it then reconnects, or gets its unread events and the error.",
+	"notices only when the stall ends: it then reconnects, or gets its unread events and the "
+	"error.",
     .example = "stall w1",
     .arguments = "@watcher",
     .flags = flags,

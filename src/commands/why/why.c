@@ -21,6 +21,8 @@
 #include "commands/why/story/narrative.h"
 #include "commands/why/vacancy.h"
 #include "commands/why/why.h"
+
+#include <inttypes.h>
 #include "kube/components/view.h"
 #include "shell/interpreter/help/real_cluster.h"
 #include "sim/cluster/client/endpoint.h"
@@ -358,6 +360,25 @@ static bool has_new_result(const struct account *a, struct bytes client)
 	return false;
 }
 
+/* Tells of the newest command that has ended a lease's holder of that name, if one is recorded. */
+static void put_ended_client(const struct account *a, struct bytes name, struct buf *out)
+{
+	for (size_t i = 0; i < ENDED_CLIENTS; i++) {
+		const struct ended_client *c = &a->faults.clients[i];
+
+		if (!c->lease || !bytes_is(name, c->name))
+			continue;
+		buf_puts(out, "At ");
+		time_put_clock(out, c->ms);
+		buf_puts(out, ", `");
+		text_safe(out, bytes_of(c->command), false);
+		buf_printf(out,
+			   "` ended it; `why lease %" PRIx64 "` tells what became of its lease.\n",
+			   (uint64_t)c->lease);
+		return;
+	}
+}
+
 /* `why CLIENT` after the client's command has ended.  Returns false if the text is no such name. */
 static bool explain_former_client(const struct shell *s, struct bytes name, struct buf *out)
 {
@@ -375,6 +396,8 @@ static bool explain_former_client(const struct shell *s, struct bytes name, stru
 		explain_watcher(s, k, out);
 	else if (has_new_result(&s->account, name))
 		buf_puts(out, "`why` tells how its last one ended.\n");
+	else
+		put_ended_client(&s->account, name, out);
 	return true;
 }
 
@@ -440,7 +463,7 @@ static void put_valid_arguments(struct buf *out, const struct world *w)
 	buf_puts(out, "`why` takes ");
 	if (!w->sole_endpoint)
 		buf_printf(out, "`leader`, a member (%s), ", command_member_range(w));
-	buf_puts(out, "a watcher (w1), a background command (r2), a running client's name, a lease "
+	buf_puts(out, "a watcher (w1), a background command (r2), a client's name, a lease "
 		      "(lease 1), a key or the text of an error.\n");
 }
 

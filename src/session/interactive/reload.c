@@ -71,8 +71,10 @@ const struct command_row cmd_reload = {
     .unnoted = true, /* the journal gets an ordinary load and position */
     .usage = "reload",
     .summary = "Reads the open lesson's file again after you have edited it",
-    .description = "It returns to the same step, or to the last one. If the file has an error, "
-		   "nothing changes. Commands that you have typed are kept in a file.",
+    .description =
+	"It returns to the same step, or to the final one if the lesson has become shorter. "
+	"If the file has an error, nothing changes. Commands that you have typed leave "
+	"the session; they are saved in a separate file, which a message names.",
     .example = "reload",
     .on_session = run_reload,
 };

@@ -247,6 +247,7 @@ const struct command_row cmd_new = {
     .usage = "new [--members=N] [--seed=N] [--from=FILE] "
 	     "[--<setting>=VALUE ...]",
     .summary = "Starts a new cluster",
+    .description = "It inherits nothing from the previous cluster, so repeat flags such as --etcd.",
     .example = "new --members=5 --seed=7",
     .arguments = "--@setting",
     .starts_cluster = true,

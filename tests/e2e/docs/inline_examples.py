@@ -23,6 +23,7 @@ SET_UP = {
     r"^etcdutl snapshot restore": "snapshot save s.db",
     r"^drop S1 S2|drop S3 S1$": "stepping on; put a 1; step until send",
     r"^drop S2 S1": "stepping on; put a 1 --endpoints=S2; step until send",
+    r"--lease=1$": "lease grant 10",
     r"^back ": "put a 1",
     r"^export .* --no-answers": "exercise swap",
 }

@@ -573,7 +573,8 @@ const struct command_row cmd_record = {
     .usage = "record <file> [--force] | record off",
     .summary = "Writes the session to a script, and updates the file after each command",
     .description = "A command that only displays something is written if it has --keep, as in "
-		   "`show locks --keep`, or if it is the only command after a typed question. "
+		   "`show locks --keep`, or if it is the first command after a typed question, "
+		   "unless the next command acts on the cluster. "
 		   "`etcdscope run --verify` checks the script.",
     .example = "record lesson.scope",
     .arguments = "@file",
