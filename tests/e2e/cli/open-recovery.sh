@@ -199,9 +199,9 @@ is 'undelete by value' "$(ask "$work/denied" undelete --contains=allow | grep ^p
 is 'history by value' "$(ask "$work/denied" history --contains=good | awk '{ printf "%s %s, ", $2, $3 }')" 'put k, del k, '
 is 'diff by value' "$(ask $files/monday.db $files/tuesday.db diff --contains=Ingress | cut -d' ' -f1)" deleted
 
-# The simulator's store gives the same output.
+# The simulator's store gives the same output.  The file is of etcd 3.4.
 for line in 'history b --patch' 'history "" --prefix -w json' deleted 'deleted -w json' 'diff start end' 'diff 12 10 --script'; do
-	is "$line" "$(printf 'new --from=tests/fixtures/history.db\nversion\n%s\n' "$line" | "$ETCDSCOPE" run - | sed '1,/^API version/d')" \
+	is "$line" "$(printf 'new --etcd=3.4 --from=tests/fixtures/history.db\nversion\n%s\n' "$line" | "$ETCDSCOPE" run - | sed '1,/^API version/d')" \
 		"$(echo "$line" | "$ETCDSCOPE" open tests/fixtures/history.db)"
 done
 finish
