@@ -103,7 +103,7 @@ static void put_origin(struct exchange *e, struct origin_of_request origin)
 	scoped(buf) typed = {0}, brief = {0};
 	size_t begin = e->reply.n;
 
-	if (origin.command >= e->number)
+	if (!origin.text || origin.command >= e->number)
 		return;
 	struct command_facts facts = command_facts_of(bytes_of(origin.text));
 	bool names_holder = facts.client[0] && (facts.row == &cmd_lock || facts.row == &cmd_elect);

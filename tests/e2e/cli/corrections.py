@@ -252,7 +252,7 @@ class UndoOtherLines(Case):
 
     def test_in_a_pipe_a_comment_describes_the_undo(self):
         self.pipe('put a 1', 'put a 2', '# Take that back.', 'undo', 'save piped.scope')
-        self.assertEqual(commands(self.read('piped.scope')), ['put a 1'])
+        self.assertEqual(commands(self.read('piped.scope')), ['set etcd 3.6', 'put a 1'])
 
 
 class UndoOfAScriptsStep(Case):
@@ -299,7 +299,7 @@ class UndoOfADetour(Case):
                 self.assertEqual([line for line in commands(saved) if line.startswith('put')], ['put a 1'], (front_end, start))
 
     def test_its_branch_keeps_the_command(self):
-        self.assertEqual(commands(self.session('screen', *self.PLACES[1], 'put x 1', 'undo', 'branch b')), ['put a 1', 'put x 1'])
+        self.assertEqual(commands(self.session('screen', *self.PLACES[1], 'put x 1', 'undo', 'branch b')), ['set etcd 3.6', 'put a 1', 'put x 1'])
 
 
 class CutStep(Case):

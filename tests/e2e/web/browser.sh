@@ -10,5 +10,5 @@ exercise=$TMPDIR/exercise.html
 printf 'partition S3\nexport %s --no-answers\n' "$exercise" | "$ETCDSCOPE" --plain demo e14 >/dev/null
 node tests/e2e/web/browser.js "$page" "$homework" "$exercise" || exit 1
 size=$(wc -c <"$page")
-limit=1199000 # 2 % above the same page of 1.0.24
+limit=1224000 # 2 % above the same page of 1.0.25
 [ "$size" -le $limit ] || { echo "the page has $size bytes: $limit are the most" && exit 1; }

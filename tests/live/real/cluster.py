@@ -63,12 +63,17 @@ def end_of_records(path):
         return f.tell() - len(head)
 
 
+def real_flags(setting):
+    """Returns etcd's flags for a flag of `new`."""
+    is_3_7 = subprocess.check_output(["etcd", "--version"]).startswith(b"etcd Version: 3.7.")
+    return (FLAGS_3_7 if is_3_7 else FLAGS).get(setting, setting).split()
+
+
 class Cluster:
     def __init__(self, settings=(), relayed=False):
         """settings: the flags of `new`; relayed: there will be partitions or slow links."""
         size = next((int(s[10:]) for s in settings if s.startswith("--members=")), 3)
-        flags = FLAGS_3_7 if subprocess.check_output(["etcd", "--version"]).startswith(b"etcd Version: 3.7.") else FLAGS
-        args = [flag for s in settings if not s.startswith("--members=") for flag in flags.get(s, s).split()]
+        args = [flag for s in settings if not s.startswith("--members=") for flag in real_flags(s)]
         self.env = dict(os.environ, ETCDCTL_API="3", GOMAXPROCS="1", GOGC="400")  # many clusters share few processors
         self.reserved, self.tracers, self.spawned = [], [], []
         shm = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None

@@ -108,7 +108,7 @@ def writing():
 
 def running():
     """A member writes all the time: each look shows one revision exactly, and finds no damage."""
-    lines = ["put k%d @repeat(100,x)" % i for i in range(20000)] + ["snapshot save busy.db --to-host"]
+    lines = ["set etcd 3.4"] + ["put k%d @repeat(100,x)" % i for i in range(20000)] + ["snapshot save busy.db --to-host"]
     run(options.etcdscope, "run", "-", text="\n".join(lines).encode())
     m, stop = restored("running", "busy.db"), threading.Event()
 
