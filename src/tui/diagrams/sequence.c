@@ -191,6 +191,8 @@ void sequence_of_trace(struct sequence *q, const struct scene *s, int columns)
 
 void sequence_free(struct sequence *q)
 {
+	for (; q->nclients; q->nclients--)
+		free(q->clients[q->nclients].name);
 	moments_free(&q->m);
 	vec_free(&q->items);
 	vec_free(&q->rows);

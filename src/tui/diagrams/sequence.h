@@ -52,7 +52,7 @@ struct sequence_row {
 enum { CLIENT_LINES_MAX = 4 };
 
 struct client_line {
-	const char *name;    /* in the world's heap */
+	char *name;	     /* a copy, because an animation's sequence can outlive the world */
 	enum lifeline first; /* its look before the first moment */
 };
 

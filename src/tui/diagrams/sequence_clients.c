@@ -65,8 +65,8 @@ static void choose_clients(struct sequence *q, const struct scene *s, unsigned m
 
 		if (party.command && strcmp(party.name, DEFAULT_CLIENT) != 0 &&
 		    !line_named(q, party.name))
-			q->clients[++q->nclients] =
-			    (struct client_line){.name = party.name, .first = LIFELINE_FOLLOWS};
+			q->clients[++q->nclients] = (struct client_line){
+			    .name = xstrdup(party.name), .first = LIFELINE_FOLLOWS};
 	}
 	qsort(q->clients + 1, q->nclients, sizeof *q->clients, by_name);
 }
