@@ -373,7 +373,8 @@ static void put_ended_client(const struct account *a, struct bytes name, struct 
 		buf_puts(out, ", `");
 		text_safe(out, bytes_of(c->command), false);
 		buf_printf(out,
-			   "` ended it; `why lease %" PRIx64 "` tells what became of its lease.\n",
+			   "` ended a command of this client; `why lease %" PRIx64
+			   "` tells what became of its lease.\n",
 			   (uint64_t)c->lease);
 		return;
 	}
@@ -396,8 +397,7 @@ static bool explain_former_client(const struct shell *s, struct bytes name, stru
 		explain_watcher(s, k, out);
 	else if (has_new_result(&s->account, name))
 		buf_puts(out, "`why` tells how its last one ended.\n");
-	else
-		put_ended_client(&s->account, name, out);
+	put_ended_client(&s->account, name, out);
 	return true;
 }
 

@@ -257,6 +257,13 @@ class Script(ObjectCase):
         self.assertNotIn("earlier copy", self.notes)
         self.assertEqual(self.run_script()[-1], good)
 
+    def test_a_larger_second_deletion_does_not_hide_the_earlier_copy(self):
+        self.store({"/app/a": "real", "/app/b": "real"})
+        self.store({"/app/a": "default", "/app/b": "default", "/app/c": "default"})
+        self.store({})
+        self.open("now.db undelete /app/ --prefix")
+        self.assertIn("/app/a: this copy was created after a deletion", self.notes)
+
     def test_plain_keys_alone_get_no_manifests(self):
         self.undelete({"/app/k": "v"}, {}, "/app/k", 2)
         self.assertIn("omit -o yaml\n", self.notes)

@@ -366,9 +366,7 @@ static void write_plan(struct query *q, struct undelete *u)
 	}
 	restore_plan_order(&u->plan);
 	if (!as_yaml(u) && !u->rev)
-		restore_plan_warn_of_earlier_copies(
-		    &u->plan,
-		    u->accident ? u->store.ops->head(&u->store, u->accident).rev.main : u->since);
+		restore_plan_warn_of_earlier_copies(&u->plan, u->since);
 	u->written = (as_yaml(u) ? restore_put_manifests : restore_put_script)(&text, &u->plan);
 	leased_keys_put_comments(&u->leased, &text);
 	u->lost = count_lost(&u->plan);
