@@ -21,10 +21,11 @@ function hash(text) {
 }
 
 const commandsOf = (work) => JSON.stringify(work.branches);
-// The engine names an exercise that `new` has closed "free play", so the title stays the one that the lesson was opened with.
+// The title stays the one that the lesson was opened with, although the engine names an exercise that `new` has closed "free play".
+// Only free play takes the engine's title, which is that of a typed lesson.
 function readWork(text) {
-  const work = JSON.parse(text);
-  return work.title === "free play" && current?.work ? { ...work, title: current.work.title } : work;
+  const work = JSON.parse(text), title = current?.work?.title ?? "free play";
+  return title === "free play" ? work : { ...work, title };
 }
 const openWork = (allBranches = true) => readWork(engine.get(calls.web_lesson(allBranches)));
 
