@@ -21,13 +21,14 @@ function hash(text) {
 }
 
 const commandsOf = (work) => JSON.stringify(work.branches);
-// The title stays the one that the lesson was opened with, although the engine names an exercise that `new` has closed "free play".
-// Only free play takes the engine's title, which is that of a typed lesson.
-function readWork(text) {
-  const work = JSON.parse(text), title = current?.work?.title ?? "free play";
-  return title === "free play" ? work : { ...work, title };
+// The engine names an exercise that `new` has closed "free play", so the title stays the one that the lesson was opened with.
+const readWork = (text) => ({ ...JSON.parse(text), ...(current?.work && { title: current.work.title }) });
+
+// A link of free play has one branch, and keeps the engine's title, which is that of a typed lesson.
+function openWork(allBranches = true) {
+  const text = engine.get(calls.web_lesson(allBranches));
+  return !allBranches && current?.work?.title === "free play" ? JSON.parse(text) : readWork(text);
 }
-const openWork = (allBranches = true) => readWork(engine.get(calls.web_lesson(allBranches)));
 
 const isRecord = (value) => isText(value?.id) && isObject(value.work) && isText(value.key ?? "");
 
