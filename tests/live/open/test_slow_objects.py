@@ -244,18 +244,39 @@ class Script(ObjectCase):
             self.check_manifests(self.advised(self.notes), secret())
         self.assertFalse((self.home / "objects.sh").exists())
 
-    def test_earlier_copies_of_plain_keys_get_one_warning(self):
-        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
+    def advised_copies(self, flags, others):
+        """Follows the one warning of an earlier copy, and returns what that restores."""
+        self.open("now.db undelete /app/ --prefix " + flags)
+        rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
+        self.assertIn("other keys that have an earlier copy: %d\n" % others, self.notes)
+        self.open("now.db undelete /app/ --prefix " + rev)
+        self.assertNotIn("earlier copy", self.notes)
+        return self.run_script()[-1]
+
+    def delete_twice(self, good):
+        """Returns the revision of the accident.  One key was also deleted long before it."""
         self.store({"/app/a": "deleted long ago"})
         accident = self.store(good) + 1
         self.store({"/app/b": "default", "/app/c": "default"})
         self.store({})
-        self.open("now.db undelete /app/ --prefix --since=%d" % accident)
-        rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
-        self.assertIn("other keys that have an earlier copy: 1\n", self.notes)
-        self.open("now.db undelete /app/ --prefix " + rev)
-        self.assertNotIn("earlier copy", self.notes)
-        self.assertEqual(self.run_script()[-1], good)
+        return accident
+
+    def test_earlier_copies_of_plain_keys_get_one_warning(self):
+        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
+        self.assertEqual(self.advised_copies("--since=%d" % self.delete_twice(good), 1), good)
+
+    def test_the_warning_names_a_copy_from_the_accident_without_since(self):
+        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
+        self.delete_twice(good)
+        self.assertEqual(self.advised_copies("", 2), good)
+
+    def test_the_warning_names_the_first_of_keys_deleted_one_by_one(self):
+        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
+        accident = self.store(good) + 1
+        self.delete_keys(["/app/b", "/app/a", "/app/c"])
+        self.put(dict.fromkeys(good, "default"))
+        self.store({})
+        self.assertEqual(self.advised_copies("--since=%d" % accident, 2), good)
 
     def test_a_larger_second_deletion_does_not_hide_the_earlier_copy(self):
         self.store({"/app/a": "real", "/app/b": "real"})

@@ -290,16 +290,28 @@ void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct r
 	restore_plan_warn_of_new_claim(plan, deletion);
 }
 
-void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since)
+void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since, int64_t accident)
 {
 	const struct store *s = plan->store;
+	const struct restore_item *nearest = nullptr;
+	int64_t distance = INT64_MAX;
 	size_t found = 0;
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		const struct change *deletion = find_earlier_deletion(s, &plan->items.v[i]);
-		if (deletion && s->ops->head(s, deletion).rev.main >= since && found++ == 0)
-			restore_plan_warn_of_earlier_copy(plan, &plan->items.v[i]);
+
+		if (!deletion || s->ops->head(s, deletion).rev.main < since)
+			continue;
+		int64_t own_distance = llabs(s->ops->head(s, deletion).rev.main - accident);
+
+		found++;
+		if (own_distance < distance) {
+			nearest = &plan->items.v[i];
+			distance = own_distance;
+		}
 	}
+	if (nearest)
+		restore_plan_warn_of_earlier_copy(plan, nearest);
 	if (found > 1)
 		buf_printf(&plan->warnings, "WARNING: other keys that have an earlier copy: %zu\n",
 			   found - 1);
