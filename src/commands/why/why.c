@@ -1,4 +1,6 @@
 /* why: the last error in plain words, with the numbers behind it and what to do. */
+#include <inttypes.h>
+
 #include "etcd/api/bug.h"
 #include "shell/interpreter/keep.h"
 #include "sim/invariants/check.h"
@@ -21,8 +23,6 @@
 #include "commands/why/story/narrative.h"
 #include "commands/why/vacancy.h"
 #include "commands/why/why.h"
-
-#include <inttypes.h>
 #include "kube/components/view.h"
 #include "shell/interpreter/help/real_cluster.h"
 #include "sim/cluster/client/endpoint.h"
@@ -329,15 +329,21 @@ static bool explain_named(const struct shell *s, struct bytes name, struct buf *
 	return true;
 }
 
-static bool has_sent_request(const struct world *w, struct bytes client)
+/* Returns NULL if the client has sent none, or if that is forgotten. */
+static const struct call *last_request(const struct world *w, struct bytes client)
 {
-	for (size_t i = 0; i < w->calls.n; i++) {
+	for (size_t i = w->calls.n; i-- > 0;) {
 		const struct call *c = &w->calls.v[i];
 
 		if (c->command && !c->actor && bytes_is(client, c->client))
-			return true;
+			return c;
 	}
-	return false;
+	return NULL;
+}
+
+static bool has_failed(const struct call *c)
+{
+	return c && c->response && c->response->error && c->ending != ENDED_BY_INTERRUPT;
 }
 
 /* Returns the client's last watcher that was canceled, or NULL. */
@@ -360,7 +366,7 @@ static bool has_new_result(const struct account *a, struct bytes client)
 	return false;
 }
 
-/* Tells of the newest command that has ended a lease's holder of that name, if one is recorded. */
+/* Tells of the newest command that has ended or paused a lease's holder of that name, if one is recorded. */
 static void put_ended_client(const struct account *a, struct bytes name, struct buf *out)
 {
 	for (size_t i = 0; i < ENDED_CLIENTS; i++) {
@@ -373,7 +379,7 @@ static void put_ended_client(const struct account *a, struct bytes name, struct 
 		buf_puts(out, ", `");
 		text_safe(out, bytes_of(c->command), false);
 		buf_printf(out,
-			   "` ended a command of this client; `why lease %" PRIx64
+			   "` stopped this client's keep-alives; `why lease %" PRIx64
 			   "` tells what became of its lease.\n",
 			   (uint64_t)c->lease);
 		return;
@@ -384,17 +390,20 @@ static void put_ended_client(const struct account *a, struct bytes name, struct 
 static bool explain_former_client(const struct shell *s, struct bytes name, struct buf *out)
 {
 	const struct explanation *e = &s->explanation;
-	bool has_failed = e->client && bytes_is(name, e->client);
+	bool has_last_error = e->client && bytes_is(name, e->client);
 	const struct watch_client *k = canceled_watcher(s->w, name);
+	const struct call *c = last_request(s->w, name);
 
-	if (bytes_is(name, DEFAULT_CLIENT) || (!has_failed && !k && !has_sent_request(s->w, name)))
+	if (bytes_is(name, DEFAULT_CLIENT) || (!has_last_error && !k && !c))
 		return false;
 	text_safe(out, name, false);
 	buf_puts(out, " is not running a command.\n");
-	if (has_failed)
+	if (has_last_error)
 		put_explanation(s, out, !is_of_last_command(s) || e->ms < s->w->now_ms);
 	else if (k)
 		explain_watcher(s, k, out);
+	else if (has_failed(c))
+		buf_printf(out, "Its last request failed: %s\n", error_text(c->response->error));
 	else if (has_new_result(&s->account, name))
 		buf_puts(out, "`why` tells how its last one ended.\n");
 	put_ended_client(&s->account, name, out);

@@ -20,10 +20,9 @@ struct explanation {
 	uint64_t event; /* for an error, the last simulation event before its cause was written */
 	uint64_t call;	/* the request that it is about; 0: none */
 	int64_t lease;	/* for a read, the lease whose end the cause tells; 0: none */
-	const char
-	    *client; /* the name of the failed command's client, in the world's heap; or NULL */
-	uint32_t command; /* the shell's command that was running */
-	uint32_t cluster; /* see struct member */
+	const char *client; /* that ran the failed command, in the world's heap; or NULL */
+	uint32_t command;   /* the shell's command that was running */
+	uint32_t cluster;   /* see struct member */
 };
 
 /* Copies *from and its texts to *to, which must be valid or zeroed. */
