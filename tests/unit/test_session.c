@@ -612,7 +612,7 @@ static void reload_returns_to_the_step(void **)
 	write_file("edited.scope", "#? A\nput a 1\n#? B\nput a 2\n#? C\nput a 3\n");
 	assert_exec(s, "demo edited.scope; goto 2", "");
 	write_file("edited.scope", "#? A\nput a 1\n#? B\nput a 20\n#? C\nput a 3\n");
-	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 2 of 3.");
+	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 2 of 3");
 	assert_exec(s, "get a", "a\n20\n");
 	assert_exec(s, "put b 1", "OK\n"); /* in a branch of free play */
 	assert_reload(s, SESSION_OK, "* at step 2 of 3. Your 2 commands are kept*");
@@ -622,7 +622,7 @@ static void reload_returns_to_the_step(void **)
 	assert_reload(s, SESSION_ERROR, "*edited.scope:2: *");
 	assert_true(hash_of(s) == before);
 	write_file("edited.scope", "#? A\nput a 7\n");
-	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 1 of 1.");
+	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 1 of 1");
 
 	before = hash_of(s);
 	session_abandon(s);
@@ -631,11 +631,25 @@ static void reload_returns_to_the_step(void **)
 	assert_true(hash_of(s) == before);
 	assert_notice(s, "* the session journal-*/edited.scope has changed, * `put a 8`");
 	assert_null(strstr(session_notice(s), "put a 1")); /* of the earlier loads */
-	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 1 of 1.");
+	assert_reload(s, SESSION_OK, "Reloaded edited.scope at step 1 of 1");
 	assert_exec(s, "new", "");
 	assert_reload(s, SESSION_ERROR, "no file is open*");
 	session_free(s);
 	unlink("edited.scope");
+}
+
+static void a_typed_demo_takes_no_step(void **)
+{
+	static const char *const lines[] = {"demo 8 3", "demo i1 3", "demo e1 3", "demo a.scope 3"};
+	struct session *s = begin_quietly();
+	scoped(buf) out = {0};
+
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		assert_int_equal(exec(s, lines[i], &out), SESSION_ERROR);
+		assert_non_null(strstr(buf_str(&out), "type `goto 3`"));
+	}
+	assert_int_equal(exec(s, "demo incident 3", &out), SESSION_OK);
+	session_free(s);
 }
 
 static void a_lesson_opened_by_title_is_restored(void **)
@@ -1472,6 +1486,7 @@ int main(void)
 	    cmocka_unit_test(a_file_that_was_sourced_is_not_needed_again),
 	    cmocka_unit_test(what_cannot_be_restored_is_said_and_kept),
 	    cmocka_unit_test(reload_returns_to_the_step),
+	    cmocka_unit_test(a_typed_demo_takes_no_step),
 	    cmocka_unit_test(a_lesson_opened_by_title_is_restored),
 	    cmocka_unit_test(a_script_comes_back_as_it_was),
 	    cmocka_unit_test(a_changed_demo_is_reported_however_it_was_named),

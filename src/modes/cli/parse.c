@@ -358,18 +358,6 @@ static void read_help(struct arguments *a)
 		}
 }
 
-static bool is_number(const char *word)
-{
-	return *word && !word[strspn(word, "0123456789")];
-}
-
-/* A lesson's number or a file.  After a title, a number is part of the title. */
-static bool may_precede_step(const char *word)
-{
-	return is_number(word + (*word == 'i' || *word == 'e')) || files_is_file(word) ||
-	       demos_is_like_path(word);
-}
-
 /* `demo leader crash` names one demo, and `demo 8 3` a step of one. */
 static void read_topic(struct arguments *a)
 {
@@ -377,8 +365,8 @@ static void read_topic(struct arguments *a)
 
 	if (a->mode == MODE_SCREEN && o->nwords && asks_for_help(o->words[0])) {
 		read_help(a);
-	} else if (a->mode == MODE_DEMO && o->nwords == 2 && may_precede_step(o->words[0]) &&
-		   is_number(o->words[1])) {
+	} else if (a->mode == MODE_DEMO && o->nwords == 2 &&
+		   demos_names_step(o->words[0], o->words[1])) {
 		a->step = o->words[1];
 		o->nwords = 1;
 	} else if (a->mode == MODE_DEMO && o->nwords > 1 && !o->restore &&

@@ -313,16 +313,28 @@ char *demos_operand(const struct command_line *l)
 	return operand;
 }
 
-bool demos_is_like_path(const char *which)
+static bool is_like_path(const char *which)
 {
 	return strchr(which, '/') || scope_has_extension(which);
+}
+
+static bool is_digits(const char *word)
+{
+	return *word && !word[strspn(word, "0123456789")];
+}
+
+bool demos_names_step(const char *lesson, const char *step)
+{
+	bool is_numbered = is_digits(lesson + (*lesson == 'i' || *lesson == 'e'));
+
+	return is_digits(step) && (is_numbered || files_is_file(lesson) || is_like_path(lesson));
 }
 
 bool demos_means_file(const struct demo_list *list, const char *which)
 {
 	struct buf ignored = {0};
 	const struct demo *d = demos_named(list, which, &ignored);
-	bool like_path = demos_is_like_path(which);
+	bool like_path = is_like_path(which);
 	bool exists = files_is_file(which);
 
 	buf_free(&ignored);

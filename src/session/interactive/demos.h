@@ -21,8 +21,9 @@ const struct demo *demos_named(const struct demo_list *list, const char *which, 
 /* Returns the name or path in a `demo` command: its arguments joined by spaces, with ~ expanded.  The
  * caller frees it. */
 char *demos_operand(const struct command_line *l);
-/* Returns true if the name has a slash or the extension of scripts. */
-bool demos_is_like_path(const char *which);
+/* Returns true if the words are a lesson's number or file, and a step.  After a title, a number is part of
+ * the title. */
+bool demos_names_step(const char *lesson, const char *step);
 /* Is `which` a script's path instead of a demo's name?  An existing *.scope file wins over a demo
  * of that name; any other file does not.  A directory is not a file. */
 bool demos_means_file(const struct demo_list *list, const char *which);

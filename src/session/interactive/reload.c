@@ -27,7 +27,6 @@ static void put_confirmation(struct buf *out, const struct player *p, const char
 	text_safe(out, bytes_of(base_name(path)), false);
 	if (player_steps(p))
 		buf_printf(out, " at step %zu of %zu", player_step_number(p), player_steps(p));
-	buf_putc(out, '.');
 }
 
 static bool run_reload(struct session *s, const struct typed *t)
@@ -55,7 +54,7 @@ static bool run_reload(struct session *s, const struct typed *t)
 	return_to_step(s->player, step);
 	put_confirmation(t->err, s->player, path.p);
 	if (message.n)
-		buf_printf(t->err, " %s", message.p);
+		buf_printf(t->err, ". %s", message.p);
 	return true;
 }
 
@@ -73,8 +72,8 @@ const struct command_row cmd_reload = {
     .summary = "Reads the open lesson's file again after you have edited it",
     .description =
 	"It returns to the same step, or to the final one if the lesson has become shorter. "
-	"If the file has an error, nothing changes. Commands that you have typed leave "
-	"the session; they are saved in a separate file, which a message names.",
+	"If the file cannot be read or has a syntax error, nothing changes. Commands that you "
+	"have typed are removed from the session, and saved in a file that a message names.",
     .example = "reload",
     .on_session = run_reload,
 };

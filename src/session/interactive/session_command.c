@@ -53,10 +53,26 @@ void session_put_lessons(struct session *s, struct buf *out)
 	buf_free(&line);
 }
 
+/* Only `etcdscope demo` takes a step.  Returns false, with a message, if the line has one. */
+static bool check_no_step(const struct typed *t)
+{
+	char *lesson = typed_word(t, 0), *step = typed_word(t, 1);
+	bool has_step = demos_names_step(lesson, step);
+
+	if (has_step)
+		buf_printf(t->err, "demo takes no step here: omit it, and then type `goto %s`",
+			   step);
+	free(lesson);
+	free(step);
+	return !has_step;
+}
+
 static bool run_demo(struct session *s, const struct typed *t)
 {
 	if (t->l->nargs == 0)
 		return list_demos(s, t);
+	if (t->l->nargs == 2 && !s->restoring && !check_no_step(t))
+		return false;
 	char *name = demos_operand(t->l);
 	bool ok = true;
 	if (session_means_lesson_list(s, name))
