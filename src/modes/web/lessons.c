@@ -255,7 +255,11 @@ int web_has_attempt(void)
 const char *web_link_loss(void)
 {
 	buf_clear(&page.answer);
-	typed_lesson_put_loss(&page.answer, page.app.p, "It");
+	if (typed_lesson_follows_exercise(page.app.p))
+		buf_puts(&page.answer,
+			 "It lacks your questions, because it begins with an exercise");
+	else
+		typed_lesson_put_loss(&page.answer, page.app.p, "It");
 	return buf_str(&page.answer);
 }
 

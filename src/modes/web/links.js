@@ -70,7 +70,7 @@ async function followAddress() {
 
 async function copyLink() {
   if (calls.web_is_busy()) return;
-  const text = JSON.stringify(openWork(false)), hasAttempt = calls.web_has_attempt(), loss = engine.get(calls.web_link_loss());
+  const text = JSON.stringify(linkedWork()), hasAttempt = calls.web_has_attempt(), loss = engine.get(calls.web_link_loss());
   const packed = await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream("gzip"))).arrayBuffer();
   const data = btoa(Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   if (data.length > LINK_CHARACTERS_MAX || text.length > LINK_BYTES_MAX) return act(() => notice("The session is too large for a link: `save FILE` downloads it."));

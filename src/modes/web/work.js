@@ -24,10 +24,12 @@ const commandsOf = (work) => JSON.stringify(work.branches);
 // The engine names an exercise that `new` has closed "free play", so the title stays the one that the lesson was opened with.
 const readWork = (text) => ({ ...JSON.parse(text), ...(current?.work && { title: current.work.title }) });
 
-// A link of free play has one branch, and keeps the engine's title, which is that of a typed lesson.
-function openWork(allBranches = true) {
-  const text = engine.get(calls.web_lesson(allBranches));
-  return !allBranches && current?.work?.title === "free play" ? JSON.parse(text) : readWork(text);
+const openWork = () => readWork(engine.get(calls.web_lesson(true)));
+
+// What a link contains.  A typed lesson has a title of its own.
+function linkedWork() {
+  const text = engine.get(calls.web_lesson(false)), work = JSON.parse(text);
+  return work.title === "free play" ? readWork(text) : work;
 }
 
 const isRecord = (value) => isText(value?.id) && isObject(value.work) && isText(value.key ?? "");

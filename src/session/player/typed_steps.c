@@ -64,9 +64,14 @@ static size_t count_questions(const struct player *p, const struct branch *b)
 	return q.lines.n;
 }
 
+size_t player_typed_questions(const struct player *p)
+{
+	return count_questions(p, p->b);
+}
+
 bool player_has_typed_question(const struct player *p)
 {
-	return count_questions(p, p->b) && !player_first_exercise(p);
+	return player_typed_questions(p) && !player_first_exercise(p);
 }
 
 struct bytes player_first_annotation(const struct player *p)

@@ -21,6 +21,8 @@ const char *player_displaceable_look(const struct player *p, size_t i);
 /* Returns true if the next input has displaced input i. */
 bool player_is_displaced(const struct player *p, size_t i);
 
+/* Returns the number of questions that were typed in the current branch. */
+size_t player_typed_questions(const struct player *p);
 /* Returns true if the current branch has a typed question, and the session began with no exercise. */
 bool player_has_typed_question(const struct player *p);
 /* Returns the first line that was typed before the first command of free play; the player owns it. */

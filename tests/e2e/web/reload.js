@@ -283,7 +283,7 @@ async function scriptStaysAScript() {
   await open(page);
   await value(`openFile(new File([${JSON.stringify("put a 1\nput b 1\n")}], "plain.scope"))`);
   await run("new", "put c 1");
-  assert.doesNotMatch(await value("openWork(false).branches.map(({ script }) => atob(script)).join('')"), /put [ab]/);
+  assert.doesNotMatch(await value("linkedWork().branches.map(({ script }) => atob(script)).join('')"), /put [ab]/);
   await reload();
   await run("branch main");
   await shows("of 2");

@@ -197,6 +197,14 @@ async function undoneCommandsAreNotHandedOut() {
   await lacks("your attempt");
 }
 
+async function aLinkOfATypedLessonHasNoOtherLessonsTitle() {
+  await open(page);
+  await run("demo 1");
+  assert.match(workIn(await copiedLink()).title, /^Demo 1/);
+  await run("new", "#? One?", "put a 1");
+  assert.strictEqual(workIn(await copiedLink()).title, "lesson.scope");
+}
+
 // ---- the user's own work
 
 async function variablesSurviveAReload() {
@@ -267,7 +275,7 @@ async function typedAnswerSaysWhereItWent() {
 async function submitRunsHintAndUndo() {
   await open(page + "#demo=e5");
   const submit = async (text) => (await key("Escape"), await type(":" + text), await click("Submit"));
-  const answers = async () => scriptsOf(await value("openWork(false)")).match(/^submit .*/gm) ?? [];
+  const answers = async () => scriptsOf(await value("linkedWork()")).match(/^submit .*/gm) ?? [];
   for (const word of ["hint", "undo"]) await submit(word);
   assert.deepStrictEqual(await answers(), []);
   await submit("99");
@@ -374,7 +382,7 @@ async function savedFileIsADemo() {
 
 check(everyStudentStartsAtTheFirstQuestion, aTypedSetUpIsTheFirstStep, aNarratedSetUpIsPlayedAndKeepsItsText,
   workStaysWithALessonThatIsExportedAgain, workNeitherShowsNorHidesTheAnswersOfAPage, exportedFreePlayHasItsOwnWork, aTypedLessonKeepsItsTitleAndWarnsOfALostQuestion,
-  studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut,
+  studentHasNoDemosAndNoTypedAnswers, onlyALessonIsHandedOut, undoneCommandsAreNotHandedOut, aLinkOfATypedLessonHasNoOtherLessonsTitle,
   variablesSurviveAReload, variablesOfAScriptSurviveAReload, exportsOfAScriptEndWithNewAfterAReload, anOwnExportReturnsAfterAReload,
   aRunSurvivesAReload, typedAnswerSaysWhereItWent, submitRunsHintAndUndo,
   helpAfterNextIsNoAnswer, submitNeedsAnAcceptedLine, submitWaitsForTheEndOfABlock,

@@ -99,6 +99,17 @@ async function aLostQuestionIsNamedAfterAReload() {
   assert.strictEqual(teacher.loss(), "");
 }
 
+async function questionsAfterAnExerciseAreNotDroppedSilently() {
+  const teacher = await newPage();
+  teacher.type("exercise swap", "new", "#? One?", "put a 1", "export a.html --no-answers");
+  assert.match(teacher.screen(), /this branch begins with an exercise/);
+  assert.match(teacher.loss(), /^It lacks your questions/);
+  const edited = teacher.download("save a.scope").replace(/^[^]*?^new/m, "new");
+  const author = await newPage({ files: { "a.scope": edited } });
+  author.type("demo ./a.scope");
+  await stepThrough(author.exported("a.html --no-answers"), ["#? One?", "put a 1"], false);
+}
+
 // Release 40329507 stored this work, and saved that script.
 async function storedWorkOfARelease() {
   const stored = "tests/golden/released/40329507/page-looks";
@@ -130,7 +141,8 @@ async function aSolvedPredictionHasNoSubmit() {
 }
 
 (async () => {
-  const checks = [questionsExtendAnOpenedLesson, aLostQuestionIsNamedAfterAReload, storedWorkOfARelease, buttonsScrollOnlyALongText, aSolvedPredictionHasNoSubmit];
+  const checks = [questionsExtendAnOpenedLesson, aLostQuestionIsNamedAfterAReload, questionsAfterAnExerciseAreNotDroppedSilently,
+    storedWorkOfARelease, buttonsScrollOnlyALongText, aSolvedPredictionHasNoSubmit];
   for (const [name, check] of [...lessons.map((lesson) => [lesson.name, () => typedLessonEqualsItsFile(lesson)]), ...checks.map((each) => [each.name, each])])
     await check().catch((error) => {
       console.log(`${name}: ${error.stack}`);

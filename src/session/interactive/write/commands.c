@@ -455,13 +455,25 @@ static bool export_page(struct session *s, struct player *lesson, const char *pa
 	return ok;
 }
 
-static bool export_html(struct session *s, const struct to_write *w, struct buf *err)
+/* Returns false, with a message, if the file would lack a typed question. */
+static bool can_export_questions(const struct player *p, struct buf *err)
 {
-	if (typed_lesson_put_loss(err, s->player, "this branch")) {
+	if (typed_lesson_follows_exercise(p))
+		buf_puts(err, "this branch begins with an exercise, so the file would lack your "
+			      "questions. Type `save FILE`, delete its lines above `new`, and "
+			      "export it after `demo FILE` (in a browser, press Open)");
+	else if (typed_lesson_put_loss(err, p, "this branch"))
 		buf_puts(err, ". To export it as it is, type `save FILE`, then `demo FILE` (in a "
 			      "browser, press Open)");
+	else
+		return true;
+	return false;
+}
+
+static bool export_html(struct session *s, const struct to_write *w, struct buf *err)
+{
+	if (!can_export_questions(s->player, err))
 		return false;
-	}
 	bool is_typed = typed_lesson_exists(s->player);
 	struct player *lesson = is_typed ? typed_lesson_open(s->player, w->path) : s->player;
 
@@ -574,7 +586,7 @@ const struct command_row cmd_record = {
     .summary = "Writes the session to a script, and updates the file after each command",
     .description = "A command that only displays something is written if it has --keep, as in "
 		   "`show locks --keep`, or if it is the first command after a typed question, "
-		   "unless the next command acts on the cluster. "
+		   "unless a command such as get, put or wait follows in that step. "
 		   "`etcdscope run --verify` checks the script.",
     .example = "record lesson.scope",
     .arguments = "@file",

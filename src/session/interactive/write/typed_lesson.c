@@ -17,6 +17,11 @@ bool typed_lesson_exists(const struct player *p)
 	return !is_detour && !has_run && player_has_typed_question(p);
 }
 
+bool typed_lesson_follows_exercise(const struct player *p)
+{
+	return player_has_left_exercise(p) && player_typed_questions(p);
+}
+
 /* Appends nothing if the script has no title. */
 static void put_title_of(struct buf *out, struct bytes script)
 {

@@ -7,6 +7,9 @@
 /* Returns true if the current branch has typed questions.  The result is false in an exercise, in a run of
  * whatif, and in a branch that has left a loaded script before its end. */
 bool typed_lesson_exists(const struct player *p);
+/* Returns true if it has typed questions after an exercise that `new` has closed.  A page or a link of such
+ * a branch has the exercise, but not those questions. */
+bool typed_lesson_follows_exercise(const struct player *p);
 /* Returns a new player at the start of that lesson, to free with player_free.  Without a title of its
  * own, it is named after the script that `path` would have.  Returns NULL after an interrupt. */
 [[nodiscard]] struct player *typed_lesson_open(const struct player *p, const char *path);
