@@ -30,7 +30,7 @@ const char *buf_str(const struct buf *b)
 
 struct bytes buf_bytes(const struct buf *b)
 {
-	return (struct bytes){buf_str(b), b->n};
+	return b->p ? (struct bytes){b->p, b->n} : BYTES("");
 }
 
 void buf_reserve(struct buf *b, size_t more)
