@@ -143,7 +143,7 @@ static void a_late_reply_names_its_client(void **)
 	rig_close(&r);
 	play(&r, "as A elect m x &;as B elect m y &;del m/1");
 	expect(&r, " B: m/2", true);
-	expect(&r, "&: y", false);
+	expect(&r, " B: y", false);
 	rig_close(&r);
 }
 

@@ -51,16 +51,19 @@ def script_open_failure(program, path, excused):
     return failure(done) or (f"these lines are now rejected: {', '.join(new)}" if new else "")
 
 
-def name_release(path):
-    """Up to 1.0.24, scripts without a release line ran on etcd 3.4.  The line stands for the upgrade step."""
+def upgraded(path):
+    """Keeps a script without a release line on etcd 3.4, as the upgrade steps of 1.0.25 say, and returns its path."""
     text = path.read_bytes()
-    if path.suffix == ".scope" and path.parent.name != "exercises" and text and b"# recorded by etcdscope " not in text:
-        path.write_bytes(text + b"# recorded by etcdscope 1.0.24\n")
+    first = re.search(rb"^(#\?|[^#|~\s])", text, re.MULTILINE)
+    if path.suffix == ".scope" and path.parent.name != "exercises" and first and b"# recorded by etcdscope " not in text:
+        # A `new` below `user passwd` is a password.
+        commands = re.sub(rb"(?m)^user passwd .*\n.*\n.*|^(new)\b(?!.*--etcd)", lambda m: b"new --etcd=3.4" if m[1] else m[0], text[first.start():])
+        path.write_bytes(text[:first.start()] + b"set etcd 3.4\n" + commands)
+    return path
 
 
 def open_failure(program, path, excused=()):
     """Why a file does not open whole, or an empty string."""
-    name_release(path)
     if path.suffix == ".json":
         return failure(run(program, "theme", "--check", path))
     if "exercises" in path.parts[-3:]:
@@ -73,7 +76,6 @@ def open_failure(program, path, excused=()):
 
 def result_failure(program, path):
     """Why a file no longer gives its result, or an empty string."""
-    name_release(path)
     if path.parent.name == "solutions":
         return failure(run(program, "run", "--grade", path))
     if path.suffix == ".json" or path.parent.name in ("exercises", "bugs"):
@@ -108,7 +110,7 @@ def result_failures(program, directory, patterns):
     for name, path in files_in(directory).items():
         if is_verified_elsewhere(name, path):
             continue
-        text = result_failure(program, path)
+        text = result_failure(program, upgraded(path))
         matching = {pattern for pattern in patterns if fnmatch.fnmatchcase(name, pattern.partition(":")[0])}
         if text and matching:
             unused -= matching
@@ -139,7 +141,7 @@ def failures(program, subject, directory):
         return result_failures(program, directory, of_free_play)
     with tarfile.open(subject) as archive:
         archive.extractall(directory)
-    return ((name, open_failure(program, path)) for name, path in files_in(directory).items())
+    return ((name, open_failure(program, upgraded(path))) for name, path in files_in(directory).items())
 
 
 def main(program, subject):

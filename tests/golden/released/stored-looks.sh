@@ -15,7 +15,7 @@ mkfifo "$work/input"
 "$ETCDSCOPE" --restore repl <"$work/input" >"$work/out" 2>&1 &
 exec 3>"$work/input"
 printf '%s\n' leader "save $work/before.scope" >&3
-until [ -e "$work/before.scope" ]; do sleep 0.05; done
+while [ ! -e "$work/before.scope" ] && kill -0 $!; do sleep 0.05; done
 kill -KILL $! && wait
 exec 3>&-
 echo "save $work/after.scope" | "$ETCDSCOPE" --restore repl >"$work/out" 2>&1
