@@ -24,7 +24,7 @@ static const struct flag_row flags[KILL_FLAGS] = {
 	 .type = FLAG_STRING,
 	 .values = "append|fsync|send|commit|apply|reply|never",
 	 .help = "delay the kill until just before the member next performs the given operation; "
-		 "never cancels such a kill"},
+		 "--at=never cancels such a kill"},
     [KILL_FLAG_AFTER] = TIMED_FAULT_FLAG,
 };
 

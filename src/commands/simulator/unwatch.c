@@ -24,11 +24,11 @@ const struct command_row cmd_drop = {
     .usage = "drop <wN> | <sender> <receiver>",
     .summary = "Disconnects a watcher, or loses one message between two members",
     .description =
-	"The watcher gets no events until you reconnect it with `resume`. Watchers are named w1, "
-	"w2 and so on in the order of their creation; r2 names a waiting lock's watcher. "
-	"`drop S1 S2` loses the oldest Raft message in flight from S1 to S2, and names it. Without "
-	"latency, a message is in flight only between two steps: type `stepping on`, a request and "
-	"`step until send` first.",
+	"A dropped watcher gets no events until you reconnect it with `resume`. Watchers are named "
+	"w1, w2 and so on in the order of their creation; r2 names a waiting lock's watcher. "
+	"`drop S1 S2` loses the oldest Raft message in flight from S1 to S2, and prints which "
+	"message that was. Without latency, a message is in flight only between two steps: type "
+	"`stepping on`, a request and `step until send` first.",
     .example = "drop w1",
     .offers = {{OFFER_CONNECTED_WATCHER, "@", "cut its connection"}},
     .arguments = "@watcher",

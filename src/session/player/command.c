@@ -208,7 +208,7 @@ const struct command_row cmd_back = {
 	"There, it does nothing directly after a rejected line or an assignment. "
 	"`undo` never drops the later steps of a script: a terminal rejects it, and in a pipe it "
 	"only goes back. "
-	"It also only goes back in a sourced file, `serve` and `connect`.",
+	"In a sourced file, `serve` and `connect`, `undo` is the same as `back`.",
     .example = "back event 3",
     .arguments = "step|event|command",
     .rewinds = REWIND_BY_STEPS,

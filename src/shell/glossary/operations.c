@@ -79,8 +79,7 @@ static const struct word words[] = {
     {.names = {"restore", "disaster recovery", "bump", "recovery"},
      .brief = "creates a cluster from a snapshot",
      .meaning =
-	 "The command `etcdutl snapshot restore` creates the data directories of a new cluster "
-	 "from a "
+	 "`etcdutl snapshot restore` creates the data directories of a new cluster from a "
 	 "backup. Writes made after the backup are lost. The new cluster starts at the backup's "
 	 "revision, unless you raise the revision with --bump-revision and --mark-compacted (added "
 	 "in etcd 3.5.10, and in late releases of 3.4). Give each restore a new "
