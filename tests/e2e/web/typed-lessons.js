@@ -100,8 +100,8 @@ async function aLostQuestionIsNamedAfterAReload() {
 }
 
 async function questionsAfterAnExerciseAreNotDroppedSilently() {
-  const teacher = await newPage();
-  teacher.type("exercise swap", "new", "#? One?", "put a 1", "export a.html --no-answers");
+  const teacher = await newPage({ files: { "swap.scope": fs.readFileSync("demos/exercises/03-swap.scope", "utf8") } });
+  teacher.type("demo ./swap.scope", "new", "#? One?", "put a 1", "export a.html --no-answers");
   assert.match(teacher.screen(), /this branch begins with an exercise/);
   assert.match(teacher.loss(), /^It lacks your questions/);
   const edited = teacher.download("save a.scope").replace(/^[^]*?^new/m, "new");
