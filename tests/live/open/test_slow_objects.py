@@ -244,39 +244,35 @@ class Script(ObjectCase):
             self.check_manifests(self.advised(self.notes), secret())
         self.assertFalse((self.home / "objects.sh").exists())
 
-    def advised_copies(self, flags, others):
-        """Follows the one warning of an earlier copy, and returns what that restores."""
-        self.open("now.db undelete /app/ --prefix " + flags)
-        rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
-        self.assertIn("other keys that have an earlier copy: %d\n" % others, self.notes)
+    def restored_with(self, rev):
         self.open("now.db undelete /app/ --prefix " + rev)
-        self.assertNotIn("earlier copy", self.notes)
+        self.assertNotIn("earlier cop", self.notes)
         return self.run_script()[-1]
 
-    def delete_twice(self, good):
-        """Returns the revision of the accident.  One key was also deleted long before it."""
+    def test_earlier_copies_of_plain_keys_get_one_warning(self):
+        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
         self.store({"/app/a": "deleted long ago"})
         accident = self.store(good) + 1
         self.store({"/app/b": "default", "/app/c": "default"})
         self.store({})
-        return accident
+        for flag in "", "--since=1":
+            self.open("now.db undelete /app/ --prefix " + flag)
+            self.assertRegex(self.notes, r"3 keys have earlier copies, which were deleted at revisions %d to %d;" % (accident - 4, accident))
+            self.assertNotRegex(self.notes, r"--rev=\d")
+        self.open("now.db undelete /app/ --prefix --since=%d" % accident)
+        rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
+        self.assertIn("other keys that have an earlier copy: 1\n", self.notes)
+        self.assertEqual(self.restored_with(rev), good)
 
-    def test_earlier_copies_of_plain_keys_get_one_warning(self):
+    def test_copies_deleted_one_by_one_get_their_revisions(self):
         good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
-        self.assertEqual(self.advised_copies("--since=%d" % self.delete_twice(good), 1), good)
-
-    def test_the_warning_names_a_copy_from_the_accident_without_since(self):
-        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
-        self.delete_twice(good)
-        self.assertEqual(self.advised_copies("", 2), good)
-
-    def test_the_warning_names_the_first_of_keys_deleted_one_by_one(self):
-        good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
-        accident = self.store(good) + 1
+        intact = self.store(good)
         self.delete_keys(["/app/b", "/app/a", "/app/c"])
         self.put(dict.fromkeys(good, "default"))
         self.store({})
-        self.assertEqual(self.advised_copies("--since=%d" % accident, 2), good)
+        self.open("now.db undelete /app/ --prefix")
+        self.assertIn("deleted at revisions %d to %d;" % (intact + 1, intact + 3), self.notes)
+        self.assertEqual(self.restored_with("--rev=%d" % intact), good)
 
     def test_a_larger_second_deletion_does_not_hide_the_earlier_copy(self):
         self.store({"/app/a": "real", "/app/b": "real"})

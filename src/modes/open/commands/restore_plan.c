@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 
+#include "base/minmax.h"
 #include "base/text.h"
 #include "commands/history/change.h"
 #include "kube/object/key_path.h"
@@ -290,31 +291,49 @@ void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct r
 	restore_plan_warn_of_new_claim(plan, deletion);
 }
 
-void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since, int64_t accident)
+/* The items whose keys had an earlier life. */
+struct earlier_copies {
+	const struct restore_item *first;
+	size_t count;
+	int64_t oldest, newest; /* the revisions at which those lives ended */
+};
+
+static struct earlier_copies find_earlier_copies(const struct restore_plan *plan, int64_t since)
 {
 	const struct store *s = plan->store;
-	const struct restore_item *nearest = nullptr;
-	int64_t distance = INT64_MAX;
-	size_t found = 0;
+	struct earlier_copies found = {.oldest = INT64_MAX};
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		const struct change *deletion = find_earlier_deletion(s, &plan->items.v[i]);
 
 		if (!deletion || s->ops->head(s, deletion).rev.main < since)
 			continue;
-		int64_t own_distance = llabs(s->ops->head(s, deletion).rev.main - accident);
-
-		found++;
-		if (own_distance < distance) {
-			nearest = &plan->items.v[i];
-			distance = own_distance;
-		}
+		if (found.count++ == 0)
+			found.first = &plan->items.v[i];
+		found.oldest = min_i64(found.oldest, s->ops->head(s, deletion).rev.main);
+		found.newest = max_i64(found.newest, s->ops->head(s, deletion).rev.main);
 	}
-	if (nearest)
-		restore_plan_warn_of_earlier_copy(plan, nearest);
-	if (found > 1)
+	return found;
+}
+
+/* Only the user knows which of several deletions was the accident. */
+void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since)
+{
+	struct earlier_copies found = find_earlier_copies(plan, since);
+
+	if (found.oldest < found.newest) {
+		buf_printf(&plan->warnings,
+			   "WARNING: %zu keys have earlier copies, which were deleted at revisions "
+			   "%" PRId64 " to %" PRId64 "; `history` lists those deletions, and --rev "
+			   "selects the keys that a revision had\n",
+			   found.count, found.oldest, found.newest);
+		return;
+	}
+	if (found.first)
+		restore_plan_warn_of_earlier_copy(plan, found.first);
+	if (found.count > 1)
 		buf_printf(&plan->warnings, "WARNING: other keys that have an earlier copy: %zu\n",
-			   found - 1);
+			   found.count - 1);
 }
 
 void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct change *c)

@@ -352,14 +352,6 @@ static void ask_for_since(struct query *q, struct undelete *u)
 			"accident\n");
 }
 
-/* The revision of the largest deletion, or of --since; if there is neither, the last one. */
-static int64_t accident_revision(const struct undelete *u)
-{
-	if (u->accident)
-		return u->store.ops->head(&u->store, u->accident).rev.main;
-	return u->has_since ? u->since : u->now;
-}
-
 static void write_plan(struct query *q, struct undelete *u)
 {
 	scoped(buf) text = {0};
@@ -374,7 +366,7 @@ static void write_plan(struct query *q, struct undelete *u)
 	}
 	restore_plan_order(&u->plan);
 	if (!as_yaml(u) && !u->rev)
-		restore_plan_warn_of_earlier_copies(&u->plan, u->since, accident_revision(u));
+		restore_plan_warn_of_earlier_copies(&u->plan, u->since);
 	u->written = (as_yaml(u) ? restore_put_manifests : restore_put_script)(&text, &u->plan);
 	leased_keys_put_comments(&u->leased, &text);
 	u->lost = count_lost(&u->plan);
