@@ -400,12 +400,12 @@ static bool explain_former_client(const struct shell *s, struct bytes name, stru
 	buf_puts(out, " is not running a command.\n");
 	if (has_last_error)
 		put_explanation(s, out, !is_of_last_command(s) || e->ms < s->w->now_ms);
-	else if (k)
-		explain_watcher(s, k, out);
 	else if (has_failed(c))
 		buf_printf(out, "Its last request failed: %s\n", error_text(c->response->error));
-	else if (has_new_result(&s->account, name))
+	else if (!k && has_new_result(&s->account, name))
 		buf_puts(out, "`why` tells how its last one ended.\n");
+	if (k && !has_last_error)
+		explain_watcher(s, k, out);
 	put_ended_client(&s->account, name, out);
 	return true;
 }
