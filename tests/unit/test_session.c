@@ -648,6 +648,7 @@ static void a_typed_demo_takes_no_step(void **)
 		assert_int_equal(exec(s, lines[i], &out), SESSION_ERROR);
 		assert_non_null(strstr(buf_str(&out), "type `goto 3`"));
 	}
+	assert_int_equal(exec(s, "demo i1 end", &out), SESSION_ERROR);
 	assert_int_equal(exec(s, "demo incident 3", &out), SESSION_OK);
 	session_free(s);
 }

@@ -236,6 +236,11 @@ void demos_put_numbers(struct buf *out)
 
 /* --- choosing */
 
+static bool is_digits(const char *word)
+{
+	return *word && !word[strspn(word, "0123456789")];
+}
+
 /* A name is a prefix of the title, or a part of the file name without its extension. */
 static bool is_named(const struct demo *d, const char *which)
 {
@@ -244,7 +249,8 @@ static bool is_named(const struct demo *d, const char *which)
 
 	if (n == 0 || scope_has_extension(which))
 		return false;
-	if (which[0] == 'i' && d->incident && strtol(which + 1, NULL, 10) == d->incident)
+	if (which[0] == 'i' && is_digits(which + 1) && d->incident &&
+	    strtol(which + 1, NULL, 10) == d->incident)
 		return true;
 	return strncasecmp(d->name, which, n) == 0 ||
 	       (strstr(file, which) && strspn(which, "0123456789") < n);
@@ -316,11 +322,6 @@ char *demos_operand(const struct command_line *l)
 static bool is_like_path(const char *which)
 {
 	return strchr(which, '/') || scope_has_extension(which);
-}
-
-static bool is_digits(const char *word)
-{
-	return *word && !word[strspn(word, "0123456789")];
 }
 
 bool demos_names_step(const char *lesson, const char *step)
