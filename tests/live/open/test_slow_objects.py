@@ -244,10 +244,16 @@ class Script(ObjectCase):
             self.check_manifests(self.advised(self.notes), secret())
         self.assertFalse((self.home / "objects.sh").exists())
 
-    def restored_with(self, rev):
-        self.open("now.db undelete /app/ --prefix " + rev)
-        self.assertNotIn("earlier cop", self.notes)
-        return self.run_script()[-1]
+    def assert_advice_restores(self, good, accident, flags, others):
+        """Follows the warning as a user who recognises the accident in the history."""
+        self.open("now.db undelete /app/ --prefix " + flags)
+        self.assertEqual(self.notes.count("this copy was created after a deletion"), 1)
+        self.assertIn("other keys that have an earlier copy: %d\n" % others, self.notes)
+        self.assertNotRegex(self.notes, r"--rev=\d")
+        self.assertRegex(self.open("now.db history /app/ --prefix"), r"\b%d +del /app/" % accident)
+        self.open("now.db undelete /app/ --prefix --rev=%d" % (accident - 1))
+        self.assertNotIn("earlier copy", self.notes)
+        self.assertEqual(self.run_script()[-1], good)
 
     def test_earlier_copies_of_plain_keys_get_one_warning(self):
         good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
@@ -255,24 +261,18 @@ class Script(ObjectCase):
         accident = self.store(good) + 1
         self.store({"/app/b": "default", "/app/c": "default"})
         self.store({})
-        for flag in "", "--since=1":
-            self.open("now.db undelete /app/ --prefix " + flag)
-            self.assertRegex(self.notes, r"3 keys have earlier copies, which were deleted at revisions %d to %d;" % (accident - 4, accident))
-            self.assertNotRegex(self.notes, r"--rev=\d")
-        self.open("now.db undelete /app/ --prefix --since=%d" % accident)
-        rev, = re.findall(r"this copy was created after a deletion.* (--rev=\d+)", self.notes)
-        self.assertIn("other keys that have an earlier copy: 1\n", self.notes)
-        self.assertEqual(self.restored_with(rev), good)
+        self.open("now.db undelete /app/ --prefix")
+        self.assertIn("other keys that have an earlier copy: 2\n", self.notes)
+        self.assert_advice_restores(good, accident, "--since=%d" % accident, 1)
 
-    def test_copies_deleted_one_by_one_get_their_revisions(self):
+    def test_copies_that_were_deleted_one_by_one_and_then_twice_more(self):
         good = {"/app/a": "real", "/app/b": "real", "/app/c": "real"}
-        intact = self.store(good)
+        accident = self.store(good) + 1
         self.delete_keys(["/app/b", "/app/a", "/app/c"])
         self.put(dict.fromkeys(good, "default"))
+        self.store(dict.fromkeys(good, "default"))
         self.store({})
-        self.open("now.db undelete /app/ --prefix")
-        self.assertIn("deleted at revisions %d to %d;" % (intact + 1, intact + 3), self.notes)
-        self.assertEqual(self.restored_with("--rev=%d" % intact), good)
+        self.assert_advice_restores(good, accident, "", 2)
 
     def test_a_larger_second_deletion_does_not_hide_the_earlier_copy(self):
         self.store({"/app/a": "real", "/app/b": "real"})

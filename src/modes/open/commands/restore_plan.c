@@ -5,7 +5,6 @@
 
 #include <inttypes.h>
 
-#include "base/minmax.h"
 #include "base/text.h"
 #include "commands/history/change.h"
 #include "kube/object/key_path.h"
@@ -291,49 +290,25 @@ void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct r
 	restore_plan_warn_of_new_claim(plan, deletion);
 }
 
-/* The items whose keys had an earlier life. */
-struct earlier_copies {
-	const struct restore_item *first;
-	size_t count;
-	int64_t oldest, newest; /* the revisions at which those lives ended */
-};
-
-static struct earlier_copies find_earlier_copies(const struct restore_plan *plan, int64_t since)
+/* Only the user knows which deletion was the accident, and one key's revision may lack the other keys. */
+void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since)
 {
 	const struct store *s = plan->store;
-	struct earlier_copies found = {.oldest = INT64_MAX};
+	size_t found = 0;
 
 	for (size_t i = 0; i < plan->items.n; i++) {
 		const struct change *deletion = find_earlier_deletion(s, &plan->items.v[i]);
 
-		if (!deletion || s->ops->head(s, deletion).rev.main < since)
-			continue;
-		if (found.count++ == 0)
-			found.first = &plan->items.v[i];
-		found.oldest = min_i64(found.oldest, s->ops->head(s, deletion).rev.main);
-		found.newest = max_i64(found.newest, s->ops->head(s, deletion).rev.main);
+		if (deletion && s->ops->head(s, deletion).rev.main >= since && found++ == 0)
+			restore_plan_warn(
+			    plan, plan->items.v[i].last.key,
+			    "this copy was created after a deletion, and may be empty; "
+			    "`history` lists the deletions, and --rev with a deletion's "
+			    "revision minus 1 selects the keys before it");
 	}
-	return found;
-}
-
-/* Only the user knows which of several deletions was the accident. */
-void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since)
-{
-	struct earlier_copies found = find_earlier_copies(plan, since);
-
-	if (found.oldest < found.newest) {
-		buf_printf(&plan->warnings,
-			   "WARNING: %zu keys have earlier copies, which were deleted at revisions "
-			   "%" PRId64 " to %" PRId64 "; `history` lists those deletions, and --rev "
-			   "selects the keys that a revision had\n",
-			   found.count, found.oldest, found.newest);
-		return;
-	}
-	if (found.first)
-		restore_plan_warn_of_earlier_copy(plan, found.first);
-	if (found.count > 1)
+	if (found > 1)
 		buf_printf(&plan->warnings, "WARNING: other keys that have an earlier copy: %zu\n",
-			   found.count - 1);
+			   found - 1);
 }
 
 void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct change *c)

@@ -51,8 +51,8 @@ void restore_plan_order(struct restore_plan *plan);
 void restore_plan_warn(struct restore_plan *plan, struct bytes key, const char *text);
 /* Warns if the item's key had an earlier life, and names the --rev that selects it. */
 void restore_plan_warn_of_earlier_copy(struct restore_plan *plan, const struct restore_item *item);
-/* Warns of the items whose earlier life ended at revision `since` or later.  It names a --rev only if all those
- * lives ended at one revision. */
+/* Warns of the first item whose earlier life ended at revision `since` or later, without naming a --rev, and
+ * counts the others. */
 void restore_plan_warn_of_earlier_copies(struct restore_plan *plan, int64_t since);
 /* Warns if c puts or deletes a claim that the target has too, but without the same volume. */
 void restore_plan_warn_of_new_claim(struct restore_plan *plan, const struct change *c);
