@@ -346,6 +346,13 @@ static bool has_failed(const struct call *c)
 	return c && c->response && c->response->error && c->ending != ENDED_BY_INTERRUPT;
 }
 
+static void put_failure(const struct call *c, struct buf *out)
+{
+	buf_puts(out, "At ");
+	time_put_clock(out, c->end_ms);
+	buf_printf(out, ", a request of this client failed: %s\n", error_text(c->response->error));
+}
+
 /* Returns the client's last watcher that was canceled, or NULL. */
 static const struct watch_client *canceled_watcher(const struct world *w, struct bytes client)
 {
@@ -401,7 +408,7 @@ static bool explain_former_client(const struct shell *s, struct bytes name, stru
 	if (has_last_error)
 		put_explanation(s, out, !is_of_last_command(s) || e->ms < s->w->now_ms);
 	else if (has_failed(c))
-		buf_printf(out, "Its last request failed: %s\n", error_text(c->response->error));
+		put_failure(c, out);
 	else if (!k && has_new_result(&s->account, name))
 		buf_puts(out, "`why` tells how its last one ended.\n");
 	if (k && !has_last_error)
